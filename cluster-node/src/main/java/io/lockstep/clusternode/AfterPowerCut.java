@@ -107,7 +107,8 @@ final class AfterPowerCut {
         }
     }
 
-    private static long snapshotPosition(RecordingLog raft) {
+    /** Of the last one; 0 where there is none. */
+    static long snapshotPosition(RecordingLog raft) {
         final RecordingLog.@Nullable Entry snapshot = raft.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
         return snapshot == null ? 0 : snapshot.logPosition;
     }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * {@code cold} in the member's directory says where they are.
  */
 final class ColdCopy {
+    private static final String PLACE = "cold";
     private static final String INDEX = "SHA256SUMS";
     private static final String SEPARATOR = "  ";
 
@@ -36,21 +37,33 @@ final class ColdCopy {
      *
      * @param dataDir the member's
      * @param coldDir may be one for all members
+     * @param owner who writes there: {@code node-0}, say
      * @throws IOException where its place is not here: what is written where a disk is not mounted disappears under it
      */
-    ColdCopy(Path dataDir, Path coldDir, int memberId) throws IOException {
-        final Path place = dataDir.resolve("cold");
-        if (!Files.exists(place)) {
-            final Path own = coldDir.toAbsolutePath().resolve("node-" + memberId);
-            Files.createDirectories(own);
-            ForcedLog.write(place, own.toString());
+    ColdCopy(Path dataDir, Path coldDir, String owner) throws IOException {
+        if (place(dataDir).isEmpty()) {
+            notePlace(
+                    dataDir,
+                    Files.createDirectories(coldDir.toAbsolutePath().resolve(owner))
+                            .toString());
         }
-        directory = Path.of(Files.readString(place).strip());
+        directory = Path.of(place(dataDir));
         if (!Files.isDirectory(directory)) {
             throw new IOException("old files of the log are in " + directory
-                    + ", which is not here: mount it, or write into " + place + " where it is");
+                    + ", which is not here: mount it, or write into " + dataDir.resolve(PLACE) + " where it is");
         }
-        ending = ".new-" + memberId;
+        ending = ".new-" + owner;
+    }
+
+    /** Where a member's old files are; empty where it has brought none away. */
+    static String place(Path dataDir) throws IOException {
+        final Path file = dataDir.resolve(PLACE);
+        return Files.exists(file) ? Files.readString(file).strip() : "";
+    }
+
+    /** Writes that down. */
+    static void notePlace(Path dataDir, String place) throws IOException {
+        ForcedLog.write(dataDir.resolve(PLACE), place);
     }
 
     /**

@@ -18,6 +18,10 @@ final class DataDirectory implements AutoCloseable {
 
     DataDirectory(Path path) throws IOException {
         this.path = path.toAbsolutePath().normalize();
+        if (Files.isSymbolicLink(this.path) && Files.notExists(this.path)) { // made here, it might vanish under a disk
+            throw new IOException(this.path + " is a link to " + Files.readSymbolicLink(this.path)
+                    + ", which is not there: mount its disk, or on a new one make that directory");
+        }
         Files.createDirectories(this.path);
         lock = new LockedFile(
                 this.path.resolve("lock"),
@@ -31,6 +35,7 @@ final class DataDirectory implements AutoCloseable {
         if (DataExchange.wasInterrupted(path)) {
             throw new IOException("the replacement of " + path + " was interrupted: run ./lockstep replace again");
         }
+        mustBeFinished(path);
         final File state = new File(cluster(), "recording.log");
         final String[] recordings = archive().list((directory, name) -> name.endsWith(".rec"));
         if (state.length() > 0 && (recordings == null || recordings.length == 0)) {
@@ -38,6 +43,22 @@ final class DataDirectory implements AutoCloseable {
                     "the log in " + archive() + " is missing, but " + cluster()
                             + " is still there. Do not move or delete anything: ./lockstep replace gives it a copy of another member's data, if that is safe (ops/runbooks/damaged-log.md)");
         }
+    }
+
+    /** This file is in a backup from its beginning until a member could start from it. */
+    static Path unfinished(Path directory) {
+        return directory.resolve("backup-unfinished");
+    }
+
+    /** @throws IOException where it is such a backup */
+    static void mustBeFinished(Path directory) throws IOException {
+        if (Files.exists(unfinished(directory))) {
+            throw new IOException(directory + " is a backup that is not whole yet: let ./lockstep backup --follow run");
+        }
+    }
+
+    Path path() {
+        return path;
     }
 
     /** The recording that holds the log; null where the member begins. */

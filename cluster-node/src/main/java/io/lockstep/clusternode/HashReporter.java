@@ -3,13 +3,12 @@ package io.lockstep.clusternode;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.exceptions.AeronException;
-import io.aeron.security.CredentialsSupplier;
-import io.lockstep.codecs.Handshake;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.DiskReportEncoder;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.log.StateReportEncoder;
 import io.lockstep.process.ProcessClock;
+import io.lockstep.process.log.Login;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -129,17 +128,7 @@ final class HashReporter implements EngineHost.CheckpointListener, AutoCloseable
                 .ingressEndpoints(config.members().ingressEndpoints())
                 .egressChannel("aeron:udp?term-length=64k|endpoint="
                         + config.members().get(config.id()).host() + ":0")
-                .credentialsSupplier(new CredentialsSupplier() {
-                    @Override
-                    public byte[] encodedCredentials() {
-                        return Handshake.hello(principal.name());
-                    }
-
-                    @Override
-                    public byte[] onChallenge(byte[] challenge) {
-                        return Handshake.answer(principal.name(), principal.secret(), challenge);
-                    }
-                });
+                .credentialsSupplier(new Login(principal));
     }
 
     private void report(Aeron aeron, AeronCluster cluster) {

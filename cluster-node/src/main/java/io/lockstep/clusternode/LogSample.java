@@ -38,6 +38,17 @@ record LogSample(long position, String header) {
         return last.header.isEmpty() ? at(log.lastBut(1), log) : last;
     }
 
+    /** The last frame with something in it: members may differ in what fills up a term. */
+    static LogSample last(Recording log) throws IOException {
+        for (Map.Entry<Long, Path> segment : log.segments().descendingMap().entrySet()) {
+            final int offset = TornTail.lastDataFrame(segment.getValue());
+            if (offset >= 0) {
+                return at(segment.getKey() + offset, log);
+            }
+        }
+        return at(log.segments().firstKey(), log);
+    }
+
     /** What a member answers to a position as somebody wrote it. */
     static String answer(String position, DataDirectory data) throws IOException {
         return position.matches("[0-9]{1,18}") ? at(Long.parseLong(position), data.log()).header : "";

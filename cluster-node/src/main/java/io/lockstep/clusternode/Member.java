@@ -69,6 +69,7 @@ public final class Member implements AutoCloseable {
         statusServer.watch(free);
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogSample.ROUTE, position -> LogSample.answer(position, node.data()));
+        statusServer.show(LogLayout.ROUTE, _ -> LogLayout.of(node.data()).text());
         LOG.info("member {} runs, status at http://{}:{}/status", config.id(), config.httpHost(), statusServer.port());
     }
 
@@ -112,6 +113,11 @@ public final class Member implements AutoCloseable {
     /** Of the log, where the last snapshot was taken that this member has whole; 0 where it has none. */
     public long snapshotPosition() {
         return upkeep.latestSnapshot().position();
+    }
+
+    /** Position where the log begins that it has on its own disk. */
+    public long logBegin() {
+        return upkeep.logBegin();
     }
 
     /** Waits until a part of the member has stopped by itself; false after the limit. */

@@ -44,6 +44,7 @@ final class MemberCopy {
         if (Files.exists(to)) {
             throw new IOException(to + " exists already: move it away, or name another directory");
         }
+        DataDirectory.mustBeFinished(from);
         if (!Files.isRegularFile(from.resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME))) {
             throw new IOException("no member's data in " + from);
         }

@@ -2,7 +2,6 @@ package io.lockstep.clusternode;
 
 import io.lockstep.process.HostPort;
 import io.lockstep.process.log.ClusterAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -14,14 +13,6 @@ public record Members(List<Address> addresses) {
 
     /** Where one member is. */
     public record Address(String host, int basePort) {
-        public Address {
-            if (basePort > LAST_BASE_PORT) {
-                throw new IllegalArgumentException(
-                        "members: a member uses the nine ports after its own, too, so that may be " + LAST_BASE_PORT
-                                + " at most, not " + basePort);
-            }
-        }
-
         String archive() {
             return host + ":" + (basePort + 1);
         }
@@ -45,6 +36,28 @@ public record Members(List<Address> addresses) {
         int httpPort() {
             return basePort + 6;
         }
+
+        /** Where other members answer while it takes a copy from them. */
+        int copiesPort() {
+            return basePort + 7;
+        }
+
+        /** @param setting where it stands */
+        static Address parse(String setting, String text) {
+            final HostPort address = HostPort.parse(setting, text);
+            if (address.port() > LAST_BASE_PORT) {
+                throw new IllegalArgumentException(
+                        setting + ": a member uses the nine ports after its own, too, so that may be " + LAST_BASE_PORT
+                                + " at most, not " + address.port());
+            }
+            return new Address(address.host(), address.port());
+        }
+
+        /** As settings say it. */
+        @Override
+        public String toString() {
+            return host + ":" + basePort;
+        }
     }
 
     public Members {
@@ -56,12 +69,8 @@ public record Members(List<Address> addresses) {
 
     /** @param members each {@code host:basePort} */
     public static Members parse(List<String> members) {
-        final List<Address> addresses = new ArrayList<>();
-        for (String member : members) {
-            final HostPort address = HostPort.parse("members", member);
-            addresses.add(new Address(address.host(), address.port()));
-        }
-        return new Members(addresses);
+        return new Members(
+                members.stream().map(member -> Address.parse("members", member)).toList());
     }
 
     public int count() {
@@ -74,11 +83,7 @@ public record Members(List<Address> addresses) {
 
     /** As one of them reaches all. */
     ClusterAddress seenFrom(int id) {
-        return new ClusterAddress(
-                addresses.stream()
-                        .map(member -> member.host() + ":" + member.basePort())
-                        .toList(),
-                get(id).host());
+        return new ClusterAddress(addresses.stream().map(Address::toString).toList(), get(id).host());
     }
 
     /** As the consensus module wants it. */

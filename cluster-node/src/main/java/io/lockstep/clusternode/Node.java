@@ -7,6 +7,7 @@ import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
+import io.aeron.cluster.codecs.BackupQueryDecoder;
 import io.aeron.cluster.service.ClusterClock;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
@@ -36,7 +37,7 @@ public final class Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
     /** Control messages between a member's own parts. */
-    private static final String LOCAL_CONTROL = "aeron:ipc?term-length=64k";
+    static final String LOCAL_CONTROL = "aeron:ipc?term-length=64k";
 
     private static final int CONTROL_TERM_LENGTH = 64 * 1024;
     private static final int TERM_LENGTH = 1024 * 1024;
@@ -45,7 +46,7 @@ public final class Node implements AutoCloseable {
     private static final int BATCH = 256;
 
     /** With less room the archive begins no recording, and a member ends that needs one: for an election, or a snapshot. */
-    private static final long LEAST_SPACE = 16 << 20;
+    static final long LEAST_SPACE = 16 << 20;
 
     /**
      * How often the driver clears away what has ended, which takes it three looks. Until then the leader cannot send its log anew to a
@@ -193,7 +194,8 @@ public final class Node implements AutoCloseable {
                 .clusterMembers(config.members().clusterMembers())
                 .clusterDir(data.cluster())
                 .markFileDir(runtime.file("cluster-mark"))
-                .archiveContext(localArchive().idleStrategy(config.idle().strategy()))
+                .archiveContext(localArchive(aeronDirectory())
+                        .idleStrategy(config.idle().strategy()))
                 .ingressChannel("aeron:udp?term-length=256k")
                 .isIpcIngressAllowed(true)
                 .ingressFragmentLimit(BATCH)
@@ -225,7 +227,7 @@ public final class Node implements AutoCloseable {
                 .epochClock(ProcessClock::epochMs)
                 .clusterDir(data.cluster())
                 .markFileDir(runtime.file("cluster-mark"))
-                .archiveContext(localArchive().idleStrategy(engineIdle()))
+                .archiveContext(localArchive(aeronDirectory()).idleStrategy(engineIdle()))
                 .aeron(engineClient())
                 .ownsAeronClient(true)
                 .clusteredService(service)
@@ -248,9 +250,10 @@ public final class Node implements AutoCloseable {
                 .clientName("engine"));
     }
 
-    private AeronArchive.Context localArchive() {
+    /** For a client of the archive that has the same media driver. */
+    static AeronArchive.Context localArchive(String aeronDirectory) {
         return new AeronArchive.Context()
-                .aeronDirectoryName(aeronDirectory())
+                .aeronDirectoryName(aeronDirectory)
                 .controlRequestChannel(LOCAL_CONTROL)
                 .controlResponseChannel(LOCAL_CONTROL);
     }
@@ -261,8 +264,14 @@ public final class Node implements AutoCloseable {
                 : config.idle().strategy();
     }
 
-    /** Only an operator asks for snapshots and the like, and none is taken that may not fit on the disks. */
+    /**
+     * A member's principal may ask for a copy. Only an operator asks for snapshots and the like, and none is taken that may not fit on
+     * the disks.
+     */
     private boolean mayAdminister(int protocolId, int actionId, Object type, byte[] encodedPrincipal) {
+        if (actionId == BackupQueryDecoder.TEMPLATE_ID && Principals.role(encodedPrincipal) == Role.MEMBER) {
+            return true;
+        }
         return Principals.role(encodedPrincipal) == Role.OPERATOR && state.diskOfCell() != DiskSpace.HARDLY_ANY;
     }
 
@@ -281,7 +290,7 @@ public final class Node implements AutoCloseable {
 
     /** Another client of the member's archive, to be closed by the caller. */
     AeronArchive connectToArchive() {
-        return AeronArchive.connect(localArchive().idleStrategy(new SleepingMillisIdleStrategy()));
+        return AeronArchive.connect(localArchive(aeronDirectory()).idleStrategy(new SleepingMillisIdleStrategy()));
     }
 
     DataDirectory data() {

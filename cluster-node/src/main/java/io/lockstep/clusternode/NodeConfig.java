@@ -9,10 +9,15 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A member's settings; {@code ops/config/node.conf} says what each means. Durations are in nanoseconds, lengths in bytes. */
+/**
+ * A member's settings; {@code ops/config/node.conf} says what each means. Durations are in nanoseconds, lengths in bytes.
+ *
+ * @param backup null where none follows the cell
+ */
 public record NodeConfig(
         int id,
         Members members,
+        Members.@Nullable Address backup,
         Path dataDir,
         Path principals,
         String strategies,
@@ -66,6 +71,7 @@ public record NodeConfig(
         check(
                 Integer.bitCount(segmentLength) == 1 && segmentLength >= logTermLength,
                 "segment-length: a power of two, not below log-term-length");
+        check(backup == null || !members.addresses().contains(backup), "backup: an address of its own, not a member's");
         check(maxSessions >= members.count() + 2, "max-sessions: every member has one, and two gateways at least");
     }
 
@@ -79,9 +85,11 @@ public record NodeConfig(
     public static NodeConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("node", file, settings);
         final Idle idle = word(config, "idle", "backoff, sleep or spin", Idle::parse);
+        final String backup = config.getString("backup");
         return new NodeConfig(
                 config.getInt("id"),
                 Members.parse(config.getStringList("members")),
+                backup.isEmpty() ? null : Members.Address.parse("backup", backup),
                 Path.of(config.getString("data-dir")),
                 Path.of(config.getString("principals")),
                 config.getString("strategies"),

@@ -19,12 +19,7 @@ final class Ports {
     static void check(NodeConfig config) throws IOException {
         final Members.Address member = config.members().get(config.id());
         for (int offset = FIRST_UDP; offset <= LAST_UDP; offset++) {
-            final InetSocketAddress address = resolve(member.host(), member.basePort() + offset);
-            try (DatagramSocket socket = new DatagramSocket(address)) {
-                socket.getLocalPort();
-            } catch (BindException e) {
-                throw inUse("UDP", address, e);
-            }
+            checkUdp(member.host(), member.basePort() + offset);
         }
         final InetSocketAddress http = resolve(config.httpHost(), member.httpPort());
         try (ServerSocket socket = new ServerSocket()) {
@@ -35,11 +30,22 @@ final class Ports {
         }
     }
 
+    /** @throws IOException that names it, where it cannot be opened */
+    static void checkUdp(String host, int port) throws IOException {
+        final InetSocketAddress address = resolve(host, port);
+        try (DatagramSocket socket = new DatagramSocket(address)) {
+            socket.getLocalPort();
+        } catch (BindException e) {
+            throw inUse("UDP", address, e);
+        }
+    }
+
     private static InetSocketAddress resolve(String host, int port) throws IOException {
         try {
             return new InetSocketAddress(InetAddress.getByName(host), port);
         } catch (UnknownHostException e) {
-            throw new IOException("this machine does not know the host " + host + " (settings members, http-host)", e);
+            throw new IOException(
+                    "this machine does not know the host " + host + " (settings members, backup, http-host)", e);
         }
     }
 
@@ -48,7 +54,7 @@ final class Ports {
                 "cannot open " + protocol + " port " + address.getPort() + " at "
                         + address.getAddress().getHostAddress() + ": " + why.getMessage()
                         + ". Another process may use it, or the address is another machine's (settings members,"
-                        + " http-host)",
+                        + " backup, http-host)",
                 why);
     }
 }

@@ -47,13 +47,17 @@ public final class ReplaceMain implements Callable<Integer> {
             names = "--from",
             paramLabel = "DIR",
             description =
-                    "A backup, or the directory of another member, which may run (default: the leader's, if it is beside this member's).")
+                    "A backup, or the directory of another member, which may run (default: the leader's if it is beside this member's, else --fetch).")
     private @Nullable Path from;
+
+    @Option(names = "--fetch", description = "Take the copy from another member over the network.")
+    private boolean fetch;
 
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description = "How long the other members may take to be well (default: ${DEFAULT-VALUE}).")
+            description =
+                    "How long the other members may take to be well, or to send anything (default: ${DEFAULT-VALUE}).")
     private int waitSeconds = 20;
 
     @Spec
@@ -70,6 +74,9 @@ public final class ReplaceMain implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     command.commandLine(), "--wait: at least 1 second, not " + waitSeconds);
         }
+        if (fetch && from != null) {
+            throw new CommandLine.ParameterException(command.commandLine(), "either --from or --fetch, not both");
+        }
         settings.set("id", id);
         settings.set("data-dir", dataDir);
         return settings.run((file, all) -> {
@@ -81,7 +88,7 @@ public final class ReplaceMain implements Callable<Integer> {
     private int replace(NodeConfig config) {
         final PrintWriter out = command.commandLine().getOut();
         try {
-            new Replacement(config, Duration.ofSeconds(waitSeconds), out::println).carryOut(from);
+            new Replacement(config, Duration.ofSeconds(waitSeconds), out::println).carryOut(from, fetch);
             out.println("member " + id + " is replaced. Start it as before: it takes the rest from the others");
             return 0;
         } catch (IOException e) {

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a member other data: a copy of another member's, or of a backup. It then remembers neither what it had confirmed nor its
+ * Gives a member other data: a copy of another member's, of a backup, or one over the network. It then remembers neither what it had confirmed nor its
  * votes, which is safe only while all others work together without it. Its own data is not touched until that, and the copy, are checked.
  */
 final class Replacement {
@@ -29,10 +29,11 @@ final class Replacement {
     /**
      * Does it all.
      *
-     * @param from a member's directory, or a copy of one; null is the leader's, beside this member's
+     * @param from a member's directory, or a copy of one; null is the leader's if that is beside this member's, else the network
+     * @param mustFetch over the network, whatever is beside
      * @throws IOException with why not, and what to do
      */
-    void carryOut(@Nullable Path from) throws IOException {
+    void carryOut(@Nullable Path from, boolean mustFetch) throws IOException {
         if (config.members().count() == 1) {
             throw new IOException(
                     "this cell has one member, so no other has its log: start it with a backup as its data-dir");
@@ -40,11 +41,12 @@ final class Replacement {
         try (DataDirectory data = new DataDirectory(config.dataDir());
                 DataExchange exchange = new DataExchange(config.dataDir())) {
             progress.accept("asking the other members …");
-            final int leaderId = others.awaitWell(patience).id();
-            progress.accept("they have all that was committed; member " + leaderId + " leads");
-            final Path source = from == null ? besideThis(leaderId) : from;
-            progress.accept("copying and checking " + source + " …");
-            final Recording log = copy(source, exchange.next());
+            final OtherMembers.Status first = others.awaitWell(patience);
+            progress.accept("they have all that was committed; member " + first.id() + " leads");
+            final Path directory = from == null && !mustFetch ? besideThis(first.id()) : from;
+            final String source = directory == null ? "the copy over the network" : directory.toString();
+            progress.accept((directory == null ? "taking" : "copying") + " and checking " + source + " …");
+            final Recording log = copy(source, directory, exchange.next(), first);
             final OtherMembers.Status leader = others.awaitWell(patience); // a long log takes minutes
             mustFit(source, LogSample.nearEnd(log), leader);
             noSecondVote(exchange.next(), leader.term());
@@ -53,18 +55,20 @@ final class Replacement {
         }
     }
 
-    private Path besideThis(int id) throws IOException {
+    private @Nullable Path besideThis(int id) {
         final Path beside = config.dataDir().resolveSibling("node-" + id);
-        if (!Files.isDirectory(beside)) {
-            throw new IOException("the leader's data is not in " + beside
-                    + ": copy it on its machine (./lockstep backup), bring the copy here, and name it with --from");
-        }
-        return beside;
+        return Files.isDirectory(beside) ? beside : null;
     }
 
-    private static Recording copy(Path source, Path to) throws IOException {
+    /** @param directory null is the network */
+    private Recording copy(String source, @Nullable Path directory, Path to, OtherMembers.Status leader)
+            throws IOException {
         try {
-            MemberCopy.make(source, to);
+            if (directory == null) {
+                FetchedCopy.make(config, to, leader, patience, progress);
+            } else {
+                MemberCopy.make(directory, to);
+            }
             return WholeCopy.check(to);
         } catch (IOException e) {
             throw new IOException(source + " cannot be used: " + FileErrors.text(e), e);
@@ -73,7 +77,7 @@ final class Replacement {
         }
     }
 
-    private void mustFit(Path source, LogSample ofCopy, OtherMembers.Status leader) throws IOException {
+    private void mustFit(String source, LogSample ofCopy, OtherMembers.Status leader) throws IOException {
         if (ofCopy.position() < leader.logBegin()) {
             throw new IOException(source + " is too old, or of another cell: it ends before position "
                     + leader.logBegin() + ", where the leader's log begins. Take a new copy");

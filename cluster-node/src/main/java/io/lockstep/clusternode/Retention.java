@@ -1,8 +1,6 @@
 package io.lockstep.clusternode;
 
 import io.aeron.archive.client.AeronArchive;
-import io.lockstep.process.log.ClusterAddress;
-import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a member's disk from filling: old files of the log go to a cold copy, and snapshots that nobody will start from are removed.
- * What a member may still need stays: the log behind its last snapshot, and behind those of the others, to whom it may have to send it.
+ * What a member may still need stays: the log behind its last snapshot, and what others need ({@link NeededLog}).
  */
 final class Retention {
     private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
@@ -29,23 +26,38 @@ final class Retention {
     /** So many files of the log go at once, which takes seconds. */
     static final int AT_ONCE = 8;
 
-    private static final long WARN_EVERY_NS = TimeUnit.HOURS.toNanos(1);
-
     private final NodeConfig config;
     private final DataDirectory data;
     private final Supplier<AeronArchive> archive;
+    private final String owner;
+    private final LongSupplier neededByOthers;
 
     /** The last file that the archive was told to remove, which it does in its own time. */
     private @Nullable Path leaving;
 
     private volatile long logBegin;
-    private long warnedNs = System.nanoTime() - WARN_EVERY_NS;
 
     /** @param archive connects to the member's own, where there is something to remove */
     Retention(NodeConfig config, DataDirectory data, Supplier<AeronArchive> archive) {
+        this(config, data, archive, "node-" + config.id(), new NeededLog(config));
+    }
+
+    private Retention(
+            NodeConfig config,
+            DataDirectory data,
+            Supplier<AeronArchive> archive,
+            String owner,
+            LongSupplier neededByOthers) {
         this.config = config;
         this.data = data;
         this.archive = archive;
+        this.owner = owner;
+        this.neededByOthers = neededByOthers;
+    }
+
+    /** A backup sends its log to nobody. */
+    static Retention ofBackup(NodeConfig config, DataDirectory data, Supplier<AeronArchive> archive) {
+        return new Retention(config, data, archive, "backup", () -> Long.MAX_VALUE);
     }
 
     /**
@@ -73,7 +85,7 @@ final class Retention {
         }
         if (!cold.isEmpty()) {
             final ColdCopy copy =
-                    new ColdCopy(config.dataDir(), Path.of(config.upkeep().coldDir()), config.id());
+                    new ColdCopy(config.dataDir(), Path.of(config.upkeep().coldDir()), owner);
             for (Map.Entry<Long, Path> segment : cold) {
                 copy.add(segment.getValue());
             }
@@ -113,42 +125,12 @@ final class Retention {
                 break;
             }
             if (cold.isEmpty()) {
-                needed = Math.min(floor, neededByOthers());
+                needed = Math.min(floor, neededByOthers.getAsLong());
             }
             if (end <= needed) {
                 cold.add(segment);
             }
         }
         return cold;
-    }
-
-    /** 0 where one of them does not answer: it may be down for long, and needs what it missed. */
-    private long neededByOthers() {
-        final ClusterAddress cluster = config.members().seenFrom(config.id());
-        final Map<Integer, String> pages = StatusPages.ask(cluster);
-        final List<String> silent = new ArrayList<>();
-        long needed = Long.MAX_VALUE;
-        for (int id = 0; id < config.members().count(); id++) {
-            if (id != config.id()) {
-                final OptionalLong snapshot = StatusPages.number(pages.getOrDefault(id, ""), "snapshotPosition");
-                needed = Math.min(needed, snapshot.orElse(0));
-                if (snapshot.isEmpty()) {
-                    silent.add(id + " (http://" + cluster.status(id) + "/status)");
-                }
-            }
-        }
-        warn(silent);
-        return needed;
-    }
-
-    private void warn(List<String> silent) {
-        if (!silent.isEmpty() && System.nanoTime() - warnedNs >= WARN_EVERY_NS) {
-            warnedNs = System.nanoTime();
-            LOG.warn(
-                    "old files of the log stay on this disk: these members do not tell whether they need them: {}."
-                            + " Start those that do not run, and see that their page can be read from here (their setting"
-                            + " http-host)",
-                    String.join(", ", silent));
-        }
     }
 }

@@ -36,8 +36,8 @@ final class TornTail {
     private static final int ALIGNMENT = 32;
     private static final Checksum CHECKSUM = Checksums.crc32c();
 
-    /** A segment's length, and where its whole frames and its last written byte end. */
-    private record Content(long length, long wholeEnd, long writtenEnd) {}
+    /** A segment's length, where its whole frames and its last written byte end, and where the last whole one with data begins. */
+    private record Content(long length, long wholeEnd, long writtenEnd, int lastDataFrame) {}
 
     private TornTail() {}
 
@@ -90,6 +90,11 @@ final class TornTail {
         return end;
     }
 
+    /** Offset of the last whole frame of a segment that is no padding; -1 where it has none. */
+    static int lastDataFrame(Path segment) throws IOException {
+        return look(segment).lastDataFrame;
+    }
+
     private static void mustBeTorn(Map.Entry<Long, Path> segment, Content content, long sure) throws IOException {
         if (segment.getKey() + content.wholeEnd < sure) {
             throw new IOException(segment.getValue() + " is damaged at " + content.wholeEnd + ", and everything up to"
@@ -128,22 +133,21 @@ final class TornTail {
     private static Content look(Path segment) throws IOException {
         final long length = Files.size(segment);
         if (length == 0) {
-            return new Content(0, 0, 0);
+            return new Content(0, 0, 0, -1);
         }
         try (FileChannel channel = FileChannel.open(segment)) {
             final MappedByteBuffer mapped = channel.map(FileChannel.MapMode.READ_ONLY, 0, length);
             try {
-                final UnsafeBuffer buffer = new UnsafeBuffer(mapped);
-                final int wholeEnd = wholeEnd(buffer);
-                return new Content(length, wholeEnd, writtenEnd(buffer, wholeEnd));
+                return look(new UnsafeBuffer(mapped));
             } finally {
                 BufferUtil.free(mapped);
             }
         }
     }
 
-    /** Behind the last frame of those, from the front, that are as they were written. */
-    private static int wholeEnd(UnsafeBuffer buffer) {
+    /** Goes through the frames, from the front, for as long as they are as they were written. */
+    private static Content look(UnsafeBuffer buffer) {
+        int lastDataFrame = -1;
         int offset = 0;
         while (offset + HEADER <= buffer.capacity()) {
             final int frameLength = buffer.getInt(offset, ByteOrder.LITTLE_ENDIAN);
@@ -154,15 +158,20 @@ final class TornTail {
             if (!isWhole(buffer, offset, alignedLength)) {
                 break;
             }
+            lastDataFrame = isPadding(buffer, offset) ? lastDataFrame : offset;
             offset += alignedLength;
         }
-        return offset;
+        return new Content(buffer.capacity(), offset, writtenEnd(buffer, offset), lastDataFrame);
+    }
+
+    private static boolean isPadding(UnsafeBuffer buffer, int offset) {
+        final int type = buffer.getShort(offset + HeaderFlyweight.TYPE_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
+        return type == HeaderFlyweight.HDR_TYPE_PAD;
     }
 
     /** The checksum stands where the session id was, and covers what is behind the header; padding has none. */
     private static boolean isWhole(UnsafeBuffer buffer, int offset, int alignedLength) {
-        final int type = buffer.getShort(offset + HeaderFlyweight.TYPE_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
-        return type == HeaderFlyweight.HDR_TYPE_PAD
+        return isPadding(buffer, offset)
                 || CHECKSUM.compute(buffer.addressOffset(), offset + HEADER, alignedLength - HEADER)
                         == buffer.getInt(offset + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }

@@ -34,7 +34,7 @@ final class ColdCopyTest {
     }
 
     private ColdCopy open(String member) throws IOException {
-        return new ColdCopy(Files.createDirectories(directory.resolve(member)), directory.resolve("store"), 0);
+        return new ColdCopy(Files.createDirectories(directory.resolve(member)), directory.resolve("store"), "node-0");
     }
 
     @Test
@@ -62,7 +62,7 @@ final class ColdCopyTest {
         final ColdCopy first = open("old");
         final Path twin = Files.createDirectories(directory.resolve("twin"));
         Files.copy(directory.resolve("old/cold"), twin.resolve("cold"));
-        final ColdCopy second = new ColdCopy(twin, directory.resolve("store"), 1);
+        final ColdCopy second = new ColdCopy(twin, directory.resolve("store"), "node-1");
         final CompletableFuture<Void> end = CompletableFuture.runAsync(() -> bring(first, "old", 0));
         bring(second, "twin", 1);
         end.join();

@@ -43,6 +43,23 @@ final class DataDirectoryTest {
         }
     }
 
+    @Test
+    void shouldSayWhereItsLinkLeadsNowhere() throws IOException {
+        final Path link = Files.createSymbolicLink(path.resolve("node-0"), path.resolve("disk/node-0"));
+        assertThatThrownBy(() -> new DataDirectory(link).close())
+                .hasMessageContaining("is a link to " + path.resolve("disk/node-0") + ", which is not there");
+        assertThat(path.resolve("disk")).doesNotExist();
+    }
+
+    @Test
+    void shouldBeOfNoUseAsABackupThatIsNotWholeYet() throws IOException {
+        Files.createFile(DataDirectory.unfinished(path));
+        try (DataDirectory directory = new DataDirectory(path)) {
+            assertThatThrownBy(directory::checkWhole).hasMessageContaining("not whole yet");
+        }
+        assertThatThrownBy(() -> MemberCopy.make(path, path.resolve("copy"))).hasMessageContaining("not whole yet");
+    }
+
     /** As {@code archive verify} holds it, to see whether the member runs. */
     @Test
     void shouldNotMindSomebodyWhoLooksAtTheLock() throws IOException {

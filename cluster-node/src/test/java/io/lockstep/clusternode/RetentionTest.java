@@ -47,12 +47,12 @@ final class RetentionTest {
     @BeforeEach
     void listen() {
         said.start();
-        ((Logger) LoggerFactory.getLogger(Retention.class)).addAppender(said);
+        ((Logger) LoggerFactory.getLogger(NeededLog.class)).addAppender(said);
     }
 
     @AfterEach
     void stop() {
-        ((Logger) LoggerFactory.getLogger(Retention.class)).detachAppender(said);
+        ((Logger) LoggerFactory.getLogger(NeededLog.class)).detachAppender(said);
         members.forEach(member -> member.stop(0));
     }
 
@@ -72,12 +72,17 @@ final class RetentionTest {
     }
 
     private NodeConfig config(Path coldDir, String... addresses) {
+        return config("", coldDir, addresses);
+    }
+
+    private NodeConfig config(String backup, Path coldDir, String... addresses) {
         return NodeConfig.load(
                 null,
                 List.of(
                         "data-dir=" + directory,
                         "members=[\"" + String.join("\",\"", addresses) + "\"]",
                         "retain.cold-dir=" + coldDir,
+                        "backup=" + backup,
                         "retain.days=1",
                         "retain.snapshots=1"));
     }
@@ -132,6 +137,16 @@ final class RetentionTest {
                         .hasSize(Retention.AT_ONCE)
                         .contains("0-0.rec");
             }
+        });
+    }
+
+    @Test
+    void shouldKeepWhatTheBackupStillNeeds(@TempDir Path cold) throws IOException {
+        final String backup = member("{\"snapshotPosition\":" + (2 * LENGTH + 1) + "}");
+        with(config(backup, cold, member("")), (retention, snapshots) -> {
+            assertThatThrownBy(() -> retention.tidy(snapshots.old(1))).hasMessage("something is to be removed");
+            assertThat(cold.resolve("node-0").toFile().list())
+                    .containsExactlyInAnyOrder("SHA256SUMS", "0-0.rec", "0-" + LENGTH + ".rec");
         });
     }
 

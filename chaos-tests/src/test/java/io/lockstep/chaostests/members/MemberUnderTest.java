@@ -72,14 +72,20 @@ final class MemberUnderTest implements Surroundings, AutoCloseable {
     /** How a command has ended, and all that it printed. */
     record Answer(int exitCode, String text) {}
 
+    /** Those that {@code replace} and {@code backup} need as well. */
+    List<String> settings() {
+        return List.of(
+                "members="
+                        + config.members().addresses().stream()
+                                .map(address -> "\"" + address + '"')
+                                .toList(),
+                "principals=" + config.principals());
+    }
+
     /** {@code ./lockstep replace}, with its settings. */
     Answer replace(String... options) {
-        final String members = config.members().addresses().stream()
-                .map(address -> '"' + address.host() + ":" + address.basePort() + '"')
-                .toList()
-                .toString();
-        final List<String> all =
-                new ArrayList<>(List.of("--id=" + id(), "--data-dir=" + directory(), "--set=members=" + members));
+        final List<String> all = new ArrayList<>(List.of("--id=" + id(), "--data-dir=" + directory()));
+        settings().forEach(setting -> all.add("--set=" + setting));
         all.addAll(List.of(options));
         final StringWriter text = new StringWriter();
         final int exitCode = new CommandLine(new ReplaceMain())
@@ -157,6 +163,11 @@ final class MemberUnderTest implements Surroundings, AutoCloseable {
 
     long commitPosition() {
         return running().counter(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID);
+    }
+
+    /** Position of the first file of its log that is still on its disk. */
+    long logBegin() {
+        return running().logBegin();
     }
 
     /** How much of its log is on its disk. While it takes no snapshot this is all that it records. */

@@ -35,7 +35,7 @@ final class TidyTest {
 
     /** An AeronCluster and an AeronArchive are given a client that has its clock. */
     private static final Pattern AERON_CONTEXT = Pattern.compile(
-            "new (?:Aeron|MediaDriver|Archive|ConsensusModule|ClusteredServiceContainer)\\.Context\\(\\)");
+            "new (?:Aeron|MediaDriver|Archive|ConsensusModule|ClusterBackup|ClusteredServiceContainer)\\.Context\\(\\)");
 
     private static final Pattern CLOCK = Pattern.compile("\\.epochClock\\(ProcessClock::epochMs\\)");
 

@@ -9,8 +9,6 @@ import io.aeron.cluster.codecs.EventCode;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
-import io.aeron.security.CredentialsSupplier;
-import io.lockstep.codecs.Handshake;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.ProcessClock;
 import java.util.concurrent.TimeUnit;
@@ -222,17 +220,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
                 .messageTimeoutNs(MESSAGE_TIMEOUT_NS)
                 .newLeaderTimeoutNs(NEW_LEADER_TIMEOUT_NS)
                 .egressListener(new Egress())
-                .credentialsSupplier(new CredentialsSupplier() {
-                    @Override
-                    public byte[] encodedCredentials() {
-                        return Handshake.hello(principal.name());
-                    }
-
-                    @Override
-                    public byte[] onChallenge(byte[] challenge) {
-                        return Handshake.answer(principal.name(), principal.secret(), challenge);
-                    }
-                });
+                .credentialsSupplier(new Login(principal));
     }
 
     private final class Egress implements EgressListener {

@@ -1,0 +1,173 @@
+package io.lockstep.chaostests.members;
+
+import static io.lockstep.chaostests.members.MemberCluster.SOME_ORDERS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lockstep.archivetools.verify.Verification;
+import io.lockstep.clusternode.Backup;
+import io.lockstep.clusternode.BackupMain;
+import io.lockstep.clusternode.NodeConfig;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Copies over the network, of clusters that take orders meanwhile: {@code backup --follow} and {@code replace --fetch}. */
+final class BackupTest {
+    @TempDir
+    private Path directory;
+
+    @TempDir
+    private Path elsewhere;
+
+    private String address = "";
+
+    @BeforeEach
+    void findPorts() throws IOException {
+        address = "backup=127.0.0.1:" + Ports.find().base(0);
+    }
+
+    private Backup follow(MemberCluster cluster, String name) throws IOException {
+        final List<String> settings = new ArrayList<>(cluster.member(0).settings());
+        settings.addAll(List.of(address, "data-dir=" + elsewhere.resolve(name)));
+        return new Backup(NodeConfig.load(null, settings));
+    }
+
+    private static void await(MemberCluster cluster, Backup backup, String what, BooleanSupplier condition) {
+        cluster.await(what, () -> {
+            try {
+                backup.attend();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return condition.getAsBoolean();
+        });
+    }
+
+    /** Until it has all that is committed now. */
+    private static void catchUp(MemberCluster cluster, Backup backup) {
+        final long position = cluster.awaitLeader().commitPosition();
+        await(cluster, backup, "the backup at " + position, () -> backup.isWell() && backup.position() >= position);
+    }
+
+    private void refuses(MemberCluster cluster, String name, String why) {
+        assertThatThrownBy(() -> {
+                    try (Backup backup = follow(cluster, name)) {
+                        await(cluster, backup, "its end", () -> false);
+                    }
+                })
+                .hasMessageContaining(why);
+    }
+
+    @Test
+    void shouldFollowThroughElectionsAndBringBackAllMembers() throws IOException {
+        try (MemberCluster cluster = new MemberCluster(directory, 1)) {
+            cluster.client().load(true);
+            try (Backup backup = follow(cluster, "backup")) {
+                catchUp(cluster, backup);
+                DiskScenarios.snapshot(cluster);
+                await(cluster, backup, "its snapshot", () -> backup.snapshotPosition() > 0);
+                for (MemberUnderTest member : cluster.members()) { // so its source, and a leader
+                    member.kill();
+                    cluster.awaitOrders(SOME_ORDERS);
+                    catchUp(cluster, backup);
+                    member.start();
+                    cluster.await("it to take part", () -> !member.isInElection());
+                }
+            }
+            cluster.awaitOrders(SOME_ORDERS);
+            try (Backup backup = follow(cluster, "backup")) {
+                cluster.converge();
+                cluster.client().close();
+                catchUp(cluster, backup);
+            }
+            final long orders = cluster.awaitLeader().state().openOrders();
+            cluster.members().forEach(MemberUnderTest::stop);
+            for (MemberUnderTest member : cluster.members()) {
+                IoUtil.delete(member.directory().toFile(), false);
+                assertThat(new CommandLine(new BackupMain())
+                                .execute("--from=" + elsewhere.resolve("backup"), "--to=" + member.directory()))
+                        .isZero();
+            }
+            cluster.startAll();
+            cluster.awaitLeader();
+            cluster.await(
+                    "all " + orders + " orders",
+                    () -> cluster.members().stream()
+                            .allMatch(member ->
+                                    !member.isInElection() && member.state().openOrders() == orders));
+            assertThat(orders).isEqualTo(cluster.client().acknowledged());
+        }
+        assertThat(Verification.of(directory).findings()).isEmpty();
+    }
+
+    @Test
+    void shouldAddNothingOfAnotherCell() throws IOException {
+        try (MemberCluster other = new MemberCluster(Files.createDirectory(elsewhere.resolve("other")), 2);
+                Backup backup = follow(other, "backup")) {
+            catchUp(other, backup);
+        }
+        final Path log = elsewhere.resolve("backup/archive/0-0.rec");
+        final byte[] before = Files.readAllBytes(log);
+        try (MemberCluster cluster = new MemberCluster(directory, 3)) {
+            cluster.client().load(true);
+            refuses(cluster, "backup", "is of another cell");
+            assertThat(log).hasBinaryContent(before);
+
+            refuses(cluster, "other", "is neither empty nor a backup");
+            assertThat(elsewhere.resolve("other/principals")).exists();
+
+            Files.createFile(elsewhere.resolve("backup/backup-unfinished")); // such a one begins anew
+            try (Backup backup = follow(cluster, "backup")) {
+                catchUp(cluster, backup);
+            }
+            assertThat(log).hasSize(MemberCluster.TERM_LENGTH); // as the cell's, not as the settings say
+            cluster.client().close();
+            cluster.members().forEach(MemberUnderTest::stop);
+            refuses(cluster, "new", "needs a cell that runs");
+        }
+    }
+
+    @Test
+    void shouldReplaceMembersWhereOldLogHasGone() throws IOException {
+        final String[] retain = {
+            "retain.cold-dir=" + elsewhere.resolve("cold"), "retain.days=0", "retain.snapshots=1", "snapshots.every=3s"
+        };
+        try (MemberCluster cluster = new MemberCluster(directory, 4, retain)) {
+            final long end;
+            try (Backup old = follow(cluster, "old")) {
+                catchUp(cluster, old);
+                end = old.position();
+            }
+            cluster.client().load(true);
+            for (MemberUnderTest member : cluster.members()) {
+                cluster.await("old log to go", () -> member.logBegin() > end + MemberCluster.TERM_LENGTH);
+            }
+            refuses(cluster, "old", "is too old");
+
+            final List<MemberUnderTest> followers = cluster.followersOf(cluster.awaitLeader());
+            try (Backup backup = follow(cluster, "new")) {
+                catchUp(cluster, backup);
+                DiskScenarios.replace(cluster, followers.getFirst(), "--from=" + elsewhere.resolve("new"));
+            }
+            DiskScenarios.replace(cluster, followers.getLast(), "--fetch");
+            final MemberUnderTest last = cluster.awaitLeader();
+            cluster.await("both to take part", () -> followers.stream().noneMatch(MemberUnderTest::isInElection));
+            DiskScenarios.replace(cluster, last, "--fetch"); // now copies lead, and are copied
+            cluster.converge();
+            assertThat(cluster.witness().contradictions()).isEmpty();
+        }
+        final Verification verification = Verification.of(directory); // from the beginning, through the cold copies
+        assertThat(verification.findings()).isEmpty();
+        assertThat(verification.members()).hasSize(MemberCluster.MEMBERS);
+    }
+}

@@ -1,0 +1,183 @@
+package io.lockstep.clusternode;
+
+import io.aeron.archive.status.RecordingPos;
+import io.aeron.cluster.ClusterBackupEventsListener;
+import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.exceptions.TimeoutException;
+import io.lockstep.process.FreeSpace;
+import io.lockstep.statemachine.engine.risk.DiskSpace;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.status.CountersReader;
+import org.jspecify.annotations.Nullable;
+
+/** Steers a {@link LiveCopy}, on its thread, and tells others how far it is. */
+final class CopyWatch implements ClusterBackupEventsListener {
+    /** The log of a cell with a leader grows ten times a second at least. */
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final String NOBODY =
+            "no follower answers: see whether the cell runs, and whether UDP passes both ways";
+
+    /** Ends a try, and says why; the next one follows by itself. */
+    private static final class NotNow extends RuntimeException {
+        private NotNow(String why) {
+            super(why);
+        }
+    }
+
+    private final CopySource source;
+    private final DiskWatch disk;
+    private long recordingId = RecordingPos.NULL_RECORDING_ID;
+    private int recordingCounter;
+    private volatile @Nullable CountersReader counters;
+    private volatile long position;
+    private volatile long grownNs = System.nanoTime();
+    private volatile long snapshotPosition;
+    private volatile boolean isWhole;
+    private volatile boolean isClosed;
+    private volatile String trouble = NOBODY;
+    private volatile CopySource.@Nullable Misfit misfit;
+    private volatile boolean hasEnded;
+
+    /** @param isWhole whether a member could start from the copy as it is */
+    CopyWatch(NodeConfig config, DataDirectory copy, boolean isWhole) {
+        source = new CopySource(config, copy);
+        disk = new DiskWatch(new FreeSpace(copy.path(), config.upkeep().warnBelow()), config.upkeep());
+        this.isWhole = isWhole;
+        if (isWhole) {
+            try (RecordingLog log = new RecordingLog(copy.cluster(), false)) {
+                snapshotPosition = AfterPowerCut.snapshotPosition(log);
+            }
+        }
+    }
+
+    CopySource source() {
+        return source;
+    }
+
+    /** @param newCounters of the copy's media driver */
+    void watch(CountersReader newCounters) {
+        counters = newCounters;
+    }
+
+    @Override
+    public void onBackupQuery() {}
+
+    /**
+     * Aeron takes those snapshots that are left in the list. One that is ahead of the log waits for it: nobody could start from it. So a
+     * new copy records the log first, which has the number that it has at a member, and its files have the same names in a cold copy.
+     */
+    @Override
+    public void onBackupResponse(ClusterMember[] all, ClusterMember member, List<RecordingLog.Snapshot> snapshots) {
+        if (disk.look() == DiskSpace.HARDLY_ANY) {
+            throw new NotNow("there is hardly any room on the disk");
+        }
+        try {
+            if (!isRecording()) {
+                position = 0;
+                source.check(member.id());
+            }
+            if (!isWhole) {
+                source.noteColdPlace(member.id());
+            }
+        } catch (CopySource.Misfit e) {
+            misfit = e;
+            throw new AgentTerminationException(e);
+        } catch (IOException e) {
+            throw new NotNow(String.valueOf(e.getMessage()));
+        }
+        if (snapshots.isEmpty() && position > 0 && source.hasBeginning()) {
+            isWhole = true;
+        }
+        snapshots.removeIf(snapshot -> snapshot.logPosition() > position || snapshot.logPosition() <= snapshotPosition);
+    }
+
+    private boolean isRecording() {
+        final CountersReader reader = counters;
+        return reader != null
+                && recordingId != RecordingPos.NULL_RECORDING_ID
+                && RecordingPos.isActive(reader, recordingCounter, recordingId);
+    }
+
+    @Override
+    public void onUpdatedRecordingLog(RecordingLog log, List<RecordingLog.Snapshot> snapshots) {
+        if (!snapshots.isEmpty()) {
+            snapshotPosition = snapshots.getFirst().logPosition();
+            isWhole = true;
+        }
+    }
+
+    @Override
+    public void onLiveLogProgress(long newRecordingId, long counterId, long newPosition) {
+        recordingId = newRecordingId;
+        recordingCounter = (int) counterId;
+        position = newPosition;
+        grownNs = System.nanoTime();
+        trouble = NOBODY;
+    }
+
+    @Override
+    public void onPossibleFailure(Exception error) {
+        onError(error);
+    }
+
+    /** Of any part of the copy. All but an {@link Error} and the end of a thread are tried again. */
+    void onError(Throwable error) {
+        if (isClosed || hasEnded || error instanceof TimeoutException) {
+            return;
+        }
+        trouble = error instanceof NotNow ? String.valueOf(error.getMessage()) : error.toString();
+        if (error instanceof Error || error instanceof AgentTerminationException) {
+            onEnd();
+        }
+    }
+
+    void onEnd() {
+        hasEnded = true;
+    }
+
+    /** What goes wrong from now on is of no interest. */
+    void onClose() {
+        isClosed = true;
+    }
+
+    /** @throws IOException with why, where the copy has ended by itself */
+    void mustGoOn() throws IOException {
+        final CopySource.Misfit found = misfit;
+        if (found != null) {
+            throw found;
+        }
+        if (hasEnded) {
+            throw new IOException("the copy has ended: " + trouble);
+        }
+    }
+
+    /** Up to where the copy has the log; 0 until it records. */
+    long position() {
+        return position;
+    }
+
+    /** Of the copy's last snapshot; 0 where it has none. */
+    long snapshotPosition() {
+        return snapshotPosition;
+    }
+
+    /** Whether a member could start from it. */
+    boolean isWhole() {
+        return isWhole;
+    }
+
+    /** Whether no log has come for seconds. */
+    boolean isStuck() {
+        return System.nanoTime() - grownNs > SILENCE_NS;
+    }
+
+    /** Why, where it is stuck. */
+    String trouble() {
+        return trouble;
+    }
+}

@@ -1,0 +1,61 @@
+package io.lockstep.clusternode;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** A {@link LiveCopy} that ends when it has caught up: for a stopped member, on its own ports. */
+final class FetchedCopy {
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long TELL_EVERY_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private FetchedCopy() {}
+
+    /**
+     * Makes one.
+     *
+     * @param to does not exist yet
+     * @param leader the copy has at least what this had committed
+     * @param patience while nothing comes
+     * @throws IOException with why not; the caller removes what is left
+     */
+    static void make(
+            NodeConfig config, Path to, OtherMembers.Status leader, Duration patience, Consumer<String> progress)
+            throws IOException {
+        try (DataDirectory data = new DataDirectory(to)) {
+            final CopyWatch watch = new CopyWatch(config, data, false);
+            try (LiveCopy _ = new LiveCopy(config, config.members().get(config.id()), data, watch)) {
+                await(watch, leader, patience, progress);
+            }
+        }
+    }
+
+    private static void await(CopyWatch watch, OtherMembers.Status leader, Duration patience, Consumer<String> progress)
+            throws IOException {
+        long position = 0;
+        long grownNs = System.nanoTime();
+        long toldNs = grownNs;
+        while (!watch.isWhole() || watch.position() < leader.commitPosition()) {
+            watch.mustGoOn();
+            final long nowNs = System.nanoTime();
+            if (position < leader.commitPosition() && watch.position() > position) {
+                position = watch.position();
+                grownNs = nowNs;
+            }
+            if (nowNs - grownNs > patience.toNanos()) {
+                throw new IOException(
+                        position < leader.commitPosition()
+                                ? watch.trouble()
+                                : "no snapshot comes: try again with a longer --wait");
+            }
+            if (nowNs - toldNs > TELL_EVERY_NS && position > 0) {
+                toldNs = nowNs;
+                progress.accept((Math.max(0, leader.commitPosition() - position) >> 20) + " MB of the log to go …");
+            }
+            LockSupport.parkNanos(LOOK_NS);
+        }
+    }
+}
