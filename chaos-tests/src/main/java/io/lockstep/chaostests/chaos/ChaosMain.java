@@ -58,7 +58,8 @@ public final class ChaosMain implements Callable<Integer> {
             names = "--attack",
             paramLabel = "DURATION",
             defaultValue = "40s",
-            description = "How long faults are applied in each run (default: ${DEFAULT-VALUE}).")
+            description =
+                    "How long faults are applied in each run, or until each has struck once (default: ${DEFAULT-VALUE}).")
     @SuppressWarnings("NullAway.Init")
     private Duration attack;
 

@@ -11,6 +11,7 @@ import io.lockstep.chaostests.history.Edn;
 import io.lockstep.chaostests.history.History;
 import io.lockstep.chaostests.history.RunReport;
 import io.lockstep.chaostests.history.Verdict;
+import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,6 @@ import java.util.function.Consumer;
 /** One cell and one scenario: it trades, things go wrong, all is healed, everything must come to its end and be right. */
 final class ChaosRun {
     private static final int MIN_HOLD_MILLIS = 500;
-    private static final int MIN_CLOCK_HOLD_MILLIS = 2_000;
     private static final int MAX_HOLD_MILLIS = 6_000;
     private static final int MIN_CALM_MILLIS = 500;
     private static final int MAX_CALM_MILLIS = 4_000;
@@ -53,6 +53,7 @@ final class ChaosRun {
     private int next;
     private boolean hasDisks;
     private boolean hasClocks;
+    private boolean isOfRelease;
 
     /**
      * Describes it.
@@ -140,7 +141,7 @@ final class ChaosRun {
     private void attack(ContainerCell cell) throws IOException {
         final long untilNs = System.nanoTime() + duration.toNanos();
         Set<String> mayEnd = Set.of();
-        while (System.nanoTime() < untilNs) {
+        while (System.nanoTime() < untilNs || isAnyFaultLeft()) {
             cell.hold(calm());
             noteExits(cell, mayEnd); // to end takes a while, which the fault need not last
             final FaultKind kind = nextKind();
@@ -162,6 +163,12 @@ final class ChaosRun {
         noteExits(cell, mayEnd);
     }
 
+    /** Each of a scenario's faults strikes once, however long the others take. */
+    private boolean isAnyFaultLeft() {
+        return !scenario.isByLot()
+                && scenario.faults().stream().anyMatch(kind -> isPossible(kind) && !faults.containsKey(kind));
+    }
+
     /** A member takes seconds to start and to find what its disk has lost; a calm may be shorter, but not a calm and a hold. */
     static Set<String> inReach(Set<String> ofTheFaultBefore, Set<String> ofThis) {
         final Set<String> both = new TreeSet<>(ofTheFaultBefore);
@@ -169,10 +176,8 @@ final class ChaosRun {
         return both;
     }
 
-    /** A process whose clock is set sees it up to a second later ({@code FAKETIME_CACHE_DURATION}), and must see it. */
     static Duration hold(FaultKind kind, SplittableRandom random) {
-        final int least = kind.needs() == Needs.CLOCKS ? MIN_CLOCK_HOLD_MILLIS : 0;
-        return Duration.ofMillis(Math.max(least, random.nextInt(MIN_HOLD_MILLIS, MAX_HOLD_MILLIS)));
+        return Duration.ofMillis(Math.max(kind.least().toMillis(), random.nextInt(MIN_HOLD_MILLIS, MAX_HOLD_MILLIS)));
     }
 
     private Duration calm() {
@@ -182,11 +187,16 @@ final class ChaosRun {
     }
 
     /** What a cell of this scenario must have; for one by lot that is drawn too. */
-    private ContainerCell.Settings settings() {
+    private ContainerCell.Settings settings() throws IOException {
         final boolean byLot = !scenario.isByLot() || random.nextBoolean();
         hasDisks = scenario.needs(Needs.DISKS) && byLot && LoopDisk.arePossible();
         hasClocks = scenario.needs(Needs.CLOCKS) && (!scenario.isByLot() || random.nextBoolean());
-        return new ContainerCell.Settings(image, seed, hasDisks ? "forced" : "replicated", hasDisks, hasClocks);
+        isOfRelease = scenario.needs(Needs.RELEASE) && !scenario.isByLot();
+        final ReleasedBuild released = isOfRelease
+                ? ReleasedBuild.of(Path.of(System.getProperty("lockstep.home", ".")), ReleasedBuild.FIRST)
+                : null;
+        return new ContainerCell.Settings(
+                image, seed, hasDisks ? "forced" : "replicated", hasDisks, hasClocks, scenario.ages(), released);
     }
 
     private boolean isPossible(FaultKind kind) {
@@ -194,6 +204,7 @@ final class ChaosRun {
             case NOTHING -> true;
             case CLOCKS -> hasClocks;
             case DISKS -> hasDisks;
+            case RELEASE -> isOfRelease;
         };
     }
 
@@ -204,7 +215,9 @@ final class ChaosRun {
             throw new IOException(
                     scenario.word() + " needs disks of its own: root, a loop device, e2fsprogs and xfsprogs");
         }
-        return kinds.get(scenario.isByLot() ? random.nextInt(kinds.size()) : next++ % kinds.size());
+        final FaultKind kind = kinds.get(scenario.isByLot() ? random.nextInt(kinds.size()) : next++ % kinds.size());
+        isOfRelease &= kind.needs() != Needs.RELEASE;
+        return kind;
     }
 
     private void noteExits(ContainerCell cell, Set<String> mayEnd) {

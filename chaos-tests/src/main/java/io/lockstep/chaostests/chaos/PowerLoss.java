@@ -83,7 +83,7 @@ public final class PowerLoss {
             Consumer<String> people)
             throws IOException {
         final History history = new History();
-        final var settings = new ContainerCell.Settings(image, seed, durability, true, false);
+        final var settings = new ContainerCell.Settings(image, seed, durability, true, false, false, null);
         try (ContainerCell cell = new ContainerCell(directory, settings, people);
                 ChaosClients clients = new ChaosClients(cell.cell(), history, seed)) {
             cell.hold(trades);

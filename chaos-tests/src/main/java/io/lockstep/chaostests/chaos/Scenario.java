@@ -1,6 +1,12 @@
 package io.lockstep.chaostests.chaos;
 
 import static io.lockstep.chaostests.chaos.faults.FaultKind.*;
+import static io.lockstep.chaostests.chaos.faults.FaultKind.ALL_DISKS_FULL;
+import static io.lockstep.chaostests.chaos.faults.FaultKind.MEMBER_REPLACED;
+import static io.lockstep.chaostests.chaos.faults.FaultKind.ROLLING_UPGRADE;
+import static io.lockstep.chaostests.chaos.faults.FaultKind.STANDSTILL_OF_ALL;
+import static io.lockstep.chaostests.chaos.faults.FaultKind.STANDSTILL_OF_LEADER;
+import static io.lockstep.chaostests.chaos.faults.FaultKind.STANDSTILL_OF_ONE;
 
 import io.lockstep.chaostests.chaos.faults.FaultKind;
 import java.util.Arrays;
@@ -47,7 +53,24 @@ enum Scenario {
             POWER_LOSS_OF_ALL),
     DISK("disks are full, slow, fail and lie", DISK_FULL, DISK_SLOW, DISK_FAILS, DISK_LIES),
     FILES("a member's files are cut, flipped, rolled back", LOG_TRUNCATED, LOG_FLIPPED, DISK_ROLLED_BACK),
-    REPLACEMENT("a member's disk is lost, and it takes all from the others", DISK_LOST),
+    REPLACEMENT("a member's disk is lost: it is replaced, or takes all from the others", MEMBER_REPLACED, DISK_LOST),
+    STANDSTILL(
+            "all processes, or one, stand still for 15 s and more",
+            STANDSTILL_OF_ALL,
+            STANDSTILL_OF_LEADER,
+            STANDSTILL_OF_ONE),
+    OLD_AGE(
+            "snapshots and purges every few seconds, while power is lost, all disks fill and members are replaced",
+            POWER_LOSS_OF_ALL,
+            ALL_DISKS_FULL,
+            MEMBER_REPLACED,
+            POWER_LOSS_OF_LEADER,
+            KILL_MAJORITY),
+    UPGRADE(
+            "a cell of release 0.1.0 becomes one of this build; then members are killed",
+            ROLLING_UPGRADE,
+            KILL_ALL_MEMBERS,
+            KILL_LEADER),
     STORM("anything, by lot", FaultKind.values());
 
     private final String what;
@@ -79,6 +102,10 @@ enum Scenario {
 
     boolean needs(FaultKind.Needs needs) {
         return faults.stream().anyMatch(fault -> fault.needs() == needs);
+    }
+
+    boolean ages() {
+        return this == OLD_AGE;
     }
 
     boolean isByLot() {

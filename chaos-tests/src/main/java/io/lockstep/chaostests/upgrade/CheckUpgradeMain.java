@@ -27,7 +27,7 @@ public final class CheckUpgradeMain implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "COMMIT",
-            defaultValue = "a7f802b",
+            defaultValue = ReleasedBuild.FIRST,
             description = "The released build (default: ${DEFAULT-VALUE}, which is 0.1.0).")
     @SuppressWarnings("NullAway.Init")
     private String from;

@@ -1,8 +1,10 @@
 package io.lockstep.chaostests.upgrade;
 
 import io.lockstep.cell.Cell;
+import io.lockstep.cell.CellObserver;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.PausableProcess;
+import io.lockstep.cell.TradingCell;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,11 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
 /** An earlier build of the project, made from its commit; its processes are started as users start them. */
 public final class ReleasedBuild {
+    /** The commit of release 0.1.0. */
+    public static final String FIRST = "a7f802b";
+
     private static final long PATIENCE_MIN = 15;
 
     /** Commands of the launcher, by main class: those that earlier builds have too. */
@@ -66,8 +73,45 @@ public final class ReleasedBuild {
         }
     }
 
-    /** Its operator brings a cell's configuration into the log. */
-    void apply(Cell cell) throws IOException {
+    public Path home() {
+        return home;
+    }
+
+    /** Whether its members have a setting: one of the first level, as {@code backup}. */
+    public boolean hasMemberSetting(String name) throws IOException {
+        return Files.readString(home.resolve("ops/config/node.conf")).contains("\n  " + name + " = ");
+    }
+
+    /** Whether processes of this class are upgraded: a paper venue and ZooKeeper are not. */
+    public static boolean isUpgraded(String mainClass) {
+        return COMMANDS.containsKey(mainClass);
+    }
+
+    /** Of its processes, where it is the {@link #FIRST}. */
+    public String classPath() throws IOException {
+        final Path target = home.resolve("chaos-tests/target");
+        try (Stream<Path> jars = Files.list(target.resolve("lib"))) {
+            return Stream.concat(Stream.of(target.resolve("classes")), jars.sorted())
+                    .map(Path::toString)
+                    .collect(Collectors.joining(File.pathSeparator));
+        }
+    }
+
+    /** Its own operator brings a cell's configuration into the log. */
+    public TradingCell.Watcher operator(Cell cell) {
+        return new TradingCell.Watcher() {
+            @Override
+            public void onObserver(CellObserver observer, String aeronDirectory) {}
+
+            @Override
+            public boolean configures() throws IOException {
+                apply(cell);
+                return true;
+            }
+        };
+    }
+
+    private void apply(Cell cell) throws IOException {
         run(
                 home,
                 "./lockstep",
@@ -78,6 +122,8 @@ public final class ReleasedBuild {
                 "members=[\"" + String.join("\",\"", cell.address().members()) + "\"]",
                 "--set",
                 "principals=" + cell.principals(),
+                "--set",
+                "egress-host=" + cell.address().egressHost(),
                 "apply");
     }
 

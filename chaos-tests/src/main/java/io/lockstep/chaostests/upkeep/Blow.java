@@ -6,6 +6,7 @@ import java.util.Locale;
 enum Blow {
     KILL("a member killed"),
     LOSE("a member lost with its data, and replaced"),
+    RESTORE("the same from the backup, or the network"),
     PAUSE("a process paused for 15 s"),
     STALL("all processes paused for 15 s"),
     FILL("all members' disks filled"),

@@ -2,12 +2,10 @@ package io.lockstep.chaostests.upkeep;
 
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
-import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.PausableProcess;
 import io.lockstep.cell.TradingCell;
-import io.lockstep.chaostests.chaos.containers.Shell;
+import io.lockstep.chaostests.chaos.containers.ReplaceCommand;
 import io.lockstep.chaostests.upgrade.UpgradedProcess;
-import io.lockstep.clusternode.ReplaceMain;
 import io.lockstep.process.log.StatusPages;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.IOException;
@@ -15,11 +13,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Deals each {@link Blow} to a trading cell, does what an operator does then, and waits until it trades as before. */
 final class Blows {
@@ -41,13 +41,22 @@ final class Blows {
 
     private final TradingCell trading;
     private final MemberDisks disks;
+    private final @Nullable CellBackup backup;
     private final SplittableRandom random;
     private final Consumer<String> events;
     private final List<CellProcess> unpaused = new ArrayList<>();
+    private int restored;
 
-    Blows(TradingCell trading, MemberDisks disks, SplittableRandom random, Consumer<String> events) {
+    /** @param backup null where none follows the cell */
+    Blows(
+            TradingCell trading,
+            MemberDisks disks,
+            @Nullable CellBackup backup,
+            SplittableRandom random,
+            Consumer<String> events) {
         this.trading = trading;
         this.disks = disks;
+        this.backup = backup;
         this.random = random;
         this.events = events;
     }
@@ -61,7 +70,8 @@ final class Blows {
     long deal(Blow blow) throws IOException {
         switch (blow) {
             case KILL -> kill();
-            case LOSE -> lose();
+            case LOSE -> lose("with the leader's data", List.of());
+            case RESTORE -> restore(Objects.requireNonNull(backup));
             case PAUSE -> pause(List.of(next()));
             case STALL -> pause(processes());
             case FILL -> fill();
@@ -96,21 +106,27 @@ final class Blows {
     }
 
     /** As ops/runbooks/damaged-log.md says. */
-    private void lose() throws IOException {
+    private void lose(String how, List<String> options) throws IOException {
         final CellProcess member = strike();
         final int lost = trading.cell().members().indexOf(member);
         disks.lose(lost);
         events.accept(member.name() + " has lost its data");
-        final List<String> options = List.of(
-                "--id=" + lost,
-                "--data-dir=" + trading.cell().directory().resolve(member.name()),
-                "--set=members=[\""
-                        + String.join("\",\"", trading.cell().address().members()) + "\"]",
-                "--wait=60");
-        Shell.run(ChildProcess.command("-Xmx256m", ReplaceMain.class.getName(), options)
-                .toArray(String[]::new));
+        ReplaceCommand.run(trading.cell(), lost, options);
         member.start();
-        events.accept(member.name() + " is replaced, and started");
+        events.accept(member.name() + " is replaced " + how + ", and started");
+    }
+
+    /** In turns over the network, and from a backup that has been killed a moment ago. */
+    private void restore(CellBackup from) throws IOException {
+        if (restored++ % 2 == 1) {
+            lose("over the network", List.of("--fetch"));
+            return;
+        }
+        from.process().kill();
+        from.process().start();
+        events.accept("the backup killed, and started again");
+        awaitWell();
+        lose("from the backup", List.of("--from=" + from.directory()));
     }
 
     /** One after another: each once before one is taken again. */
@@ -150,6 +166,9 @@ final class Blows {
         all.addAll(cell.feeds());
         all.addAll(cell.gateways());
         all.add(cell.venue());
+        if (backup != null) {
+            all.add(backup.process());
+        }
         return all;
     }
 
@@ -191,7 +210,7 @@ final class Blows {
                 .toList();
     }
 
-    /** All members take part, and orders come to the venue. */
+    /** All members take part, orders come to the venue, and the backup follows. */
     private void awaitWell() throws IOException {
         trading.await("all members to take part", () -> {
             mustLive();
@@ -199,6 +218,8 @@ final class Blows {
         });
         final long orders = trading.ledger().orders();
         trading.await("orders at the venue", () -> trading.ledger().orders() > orders);
+        final long position = trading.observer().position();
+        trading.await("the backup to follow", () -> backup == null || backup.has(position));
     }
 
     /** Nobody ends by himself. */

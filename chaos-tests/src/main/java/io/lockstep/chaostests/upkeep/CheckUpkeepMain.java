@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Lets a cell trade on this machine with small files, a snapshot every two seconds and a cold copy of the old log, so"
                         + " that the upkeep of years happens in minutes. In turns, as the seed says, a member is killed; a member loses its data"
-                        + " and is replaced; a process stands still for 15 s; all do; the disks of all members are filled;"
+                        + " and is replaced with the leader's, from a backup that follows the cell, or over the network; a process stands still for 15 s; all do; the disks of all members are filled;"
                         + " a process is upgraded, or set back. In the end the venue's ledger is compared with the members' logs, what the members keep on their disks must not have grown, and the"
                         + " first order must still be explained.%n",
         footer = {
@@ -116,6 +116,9 @@ public final class CheckUpkeepMain implements Callable<Integer> {
         try {
             final ReleasedBuild released =
                     from == null ? null : ReleasedBuild.of(Path.of(System.getProperty("lockstep.home", ".")), from);
+            if (released != null && !released.hasMemberSetting("backup") && blows.remove(Blow.RESTORE)) {
+                events.accept(from + " knows no backup that follows the cell: the rest is done without");
+            }
             final Path directory =
                     dataDir == null ? Files.createTempDirectory("lockstep-check-upkeep-") : directory(dataDir);
             return run(

@@ -86,15 +86,16 @@ final class MemberDisks implements AutoCloseable {
         return copies;
     }
 
-    /** Nothing of a member is left; the disk under it is good. */
-    void lose(int id) {
+    /** Nothing of a member is left but its empty directory; the disk under it is good. */
+    void lose(int id) throws IOException {
         IoUtil.delete(data(id).toFile(), false);
+        Files.createDirectory(data(id));
     }
 
     /** Leaves so many thousandths of each disk free. */
     void fill(int permille) throws IOException {
-        for (int id = 0; id < disks.size(); id++) {
-            disks.get(id).fill(disk(id).toFile().getTotalSpace() / 1_000 * permille);
+        for (LoopDisk disk : disks) {
+            disk.fillButFor(permille);
         }
     }
 

@@ -4,6 +4,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellReport;
+import io.lockstep.cell.Place;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
@@ -80,26 +81,27 @@ final class UpkeepCheck {
         return directory.resolve("cold");
     }
 
-    private Cell cell() throws IOException {
-        final ReleasedBuild released = plan.released();
-        if (released == null) {
-            return new Cell(directory, cellPlan());
-        }
-        final Path logs = Files.createDirectories(Cell.logs(directory));
-        return new Cell(
-                directory, cellPlan(), new UpgradingPlace(ThisMachine.withFreePorts(logs), logs, released), null);
+    private boolean hasBackup() {
+        return plan.blows().contains(Blow.RESTORE);
     }
 
-    private Cell.Plan cellPlan() {
+    private Cell cell(Place here) throws IOException {
+        final ReleasedBuild released = plan.released();
+        final Cell.Market market = new Cell.Market("synthetic", Integer.toString(plan.speed()), plan.seed());
+        return new Cell(
+                directory,
+                new Cell.Plan(market, null, 1, 1, List.of(), memberSettings(here)),
+                released == null ? here : new UpgradingPlace(here, Cell.logs(directory), released),
+                null);
+    }
+
+    private List<String> memberSettings(Place here) {
         final List<String> settings = new ArrayList<>(YEARS_IN_MINUTES);
         settings.add("retain.cold-dir=" + coldCopies());
-        return new Cell.Plan(
-                new Cell.Market("synthetic", Integer.toString(plan.speed()), plan.seed()),
-                null,
-                1,
-                1,
-                List.of(),
-                settings);
+        if (hasBackup()) {
+            settings.add("backup=" + CellBackup.address(here));
+        }
+        return settings;
     }
 
     UpkeepResult run() throws IOException {
@@ -120,16 +122,24 @@ final class UpkeepCheck {
 
     private UpkeepResult run(MemberDisks disks) throws IOException {
         final RiskWatch risk = new RiskWatch();
-        final Cell cell = cell();
+        final Place here = ThisMachine.withFreePorts(Files.createDirectories(Cell.logs(directory)));
+        final Cell cell = cell(here);
         final List<DiskUse> uses = new ArrayList<>();
         final long startNs = System.nanoTime();
-        try (TradingCell trading = new TradingCell(cell, events, true, risk, (observer, aeronDirectory) -> {})) {
+        try (TradingCell trading = new TradingCell(cell, events, true, risk, (observer, aeronDirectory) -> {});
+                CellBackup backup = hasBackup() ? new CellBackup(cell, here, memberSettings(here)) : null) {
             hasTraded = true;
+            if (backup != null) {
+                backup.process().start();
+            }
             for (int id = 0; id < Cell.MEMBERS; id++) {
                 uses.add(new DiskUse(disks.data(id)));
             }
             final OldestOrder oldest = new OldestOrder(cell);
-            final Map<Blow, List<Long>> dealt = live(trading, disks, uses, oldest);
+            final Map<Blow, List<Long>> dealt = live(trading, disks, backup, uses, oldest);
+            if (backup != null) {
+                backup.process().stop();
+            }
             uses.forEach(DiskUse::close);
             final long logBytes = trading.observer().position();
             final CellReport report = trading.finish();
@@ -154,10 +164,11 @@ final class UpkeepCheck {
     }
 
     /** @return how long it took until all was well after each blow, in nanoseconds */
-    private Map<Blow, List<Long>> live(TradingCell trading, MemberDisks disks, List<DiskUse> uses, OldestOrder oldest)
+    private Map<Blow, List<Long>> live(
+            TradingCell trading, MemberDisks disks, @Nullable CellBackup backup, List<DiskUse> uses, OldestOrder oldest)
             throws IOException {
         final SplittableRandom random = new SplittableRandom(plan.seed());
-        final Blows hand = new Blows(trading, disks, random, events);
+        final Blows hand = new Blows(trading, disks, backup, random, events);
         final Map<Blow, List<Long>> dealt = new EnumMap<>(Blow.class);
         final List<Blow> turn = new ArrayList<>();
         final long startNs = System.nanoTime();

@@ -25,6 +25,12 @@ final class ChaosRunTest {
     }
 
     @Test
+    void aStandstillOutlastsAeronsOwnPatience() {
+        assertThat(ChaosRun.hold(FaultKind.STANDSTILL_OF_ALL, new SplittableRandom(1)))
+                .isEqualTo(Duration.ofSeconds(15));
+    }
+
+    @Test
     void onlyWhatWasStruckHasAReasonToEnd() {
         final List<Exit> exits = List.of(exit("node-1"), exit("node-2"), exit("gateway-1"), exit("venue"));
         assertThat(ChaosRun.withoutReason(exits, Set.of("node-1")))

@@ -15,7 +15,7 @@ final class CellPorts {
     private static final int MAX_FEEDS = 2;
 
     static final int[] USED = Stream.of(
-                    IntStream.range(0, Cell.MEMBERS * MEMBER_PORTS),
+                    IntStream.range(0, (Cell.MEMBERS + 1) * MEMBER_PORTS), // and a backup
                     IntStream.of(VENUE, VENUE_STATUS, ZOOKEEPER),
                     IntStream.rangeClosed(GATEWAY + 1, GATEWAY + MAX_GATEWAYS),
                     IntStream.rangeClosed(FEED + 1, FEED + MAX_FEEDS))

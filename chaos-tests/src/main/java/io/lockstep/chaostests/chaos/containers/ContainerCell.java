@@ -4,6 +4,8 @@ import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.TradingCell;
+import io.lockstep.chaostests.upgrade.ReleasedBuild;
+import io.lockstep.chaostests.upgrade.RollingUpgrade;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /** A cell in containers that trades, and the hands that may be laid on it. Used by one thread. */
 public final class ContainerCell implements AutoCloseable {
@@ -34,6 +37,10 @@ public final class ContainerCell implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(150);
     private static final int ORDERS_AFTERWARDS = 10;
 
+    /** A snapshot counts as a sign of life of every session: dead ones must have time to end between two. */
+    private static final List<String> AGING = List.of(
+            "log-term-length=64K", "segment-length=64K", "snapshots.every=4s", "retain.days=0", "retain.snapshots=2");
+
     /**
      * What kind of cell.
      *
@@ -42,14 +49,24 @@ public final class ContainerCell implements AutoCloseable {
      * @param durability of its members: {@code replicated} or {@code forced}
      * @param hasDisks whether each member has a disk of its own
      * @param hasClocks whether its processes' clocks can be set
+     * @param ages whether its members take a snapshot, and let old log go, every few seconds
+     * @param released whose processes it begins with; null is this build alone
      */
-    public record Settings(String image, long seed, String durability, boolean hasDisks, boolean hasClocks) {}
+    public record Settings(
+            String image,
+            long seed,
+            String durability,
+            boolean hasDisks,
+            boolean hasClocks,
+            boolean ages,
+            @Nullable ReleasedBuild released) {}
 
     private final ContainerPlace place;
     private final Cell cell;
     private final TradingCell trading;
-    private final Thread poller = new Thread(this::keepSession, "keep-session");
-    private volatile boolean isPolled = true;
+    private final Consumer<String> events;
+    private @Nullable Thread poller;
+    private volatile boolean isPolled;
     private final Thread hook = new Thread(this::unmount, "unmount");
     private final Map<String, LoopDisk> disks = new LinkedHashMap<>();
     private volatile boolean areDisksKept;
@@ -62,7 +79,9 @@ public final class ContainerCell implements AutoCloseable {
      * @param events is told what happens, for people
      */
     public ContainerCell(Path directory, Settings settings, Consumer<String> events) throws IOException {
-        place = new ContainerPlace(directory, settings.image(), settings.hasClocks());
+        this.events = events;
+        final ReleasedBuild released = settings.released();
+        place = new ContainerPlace(directory, settings.image(), settings.hasClocks(), released);
         try {
             if (settings.hasDisks()) {
                 Runtime.getRuntime().addShutdownHook(hook);
@@ -76,16 +95,27 @@ public final class ContainerCell implements AutoCloseable {
                             FEEDS,
                             GATEWAYS,
                             List.of(),
-                            List.of("durability=" + settings.durability(), "idle=sleep")),
+                            memberSettings(settings)),
                     place,
                     null);
-            trading = new TradingCell(cell, events);
-            poller.start();
+            trading = released == null
+                    ? new TradingCell(cell, events)
+                    : new TradingCell(cell, events, true, null, released.operator(cell));
+            takeSession();
         } catch (IOException | RuntimeException e) {
             place.close();
             removeDisks();
             throw e;
         }
+    }
+
+    private List<String> memberSettings(Settings settings) {
+        final List<String> all = new ArrayList<>(List.of("durability=" + settings.durability(), "idle=sleep"));
+        if (settings.ages()) {
+            all.addAll(AGING);
+            all.add("retain.cold-dir=" + place.coldCopies());
+        }
+        return all;
     }
 
     private void makeDisks(Path directory) throws IOException {
@@ -119,6 +149,11 @@ public final class ContainerCell implements AutoCloseable {
     }
 
     /** What is done to containers takes its time, and the operator's session must be kept alive meanwhile. */
+    private void takeSession() {
+        isPolled = true;
+        poller = Thread.ofPlatform().name("keep-session").start(this::keepSession);
+    }
+
     private void keepSession() {
         try {
             while (isPolled) {
@@ -133,9 +168,19 @@ public final class ContainerCell implements AutoCloseable {
     private void leaveSession() {
         isPolled = false;
         try {
-            poller.join();
+            Objects.requireNonNull(poller).join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** From the released build to this one, while it trades. */
+    public void upgrade() throws IOException {
+        leaveSession();
+        try {
+            new RollingUpgrade(trading, place::changeBuild, ORDERS_AFTERWARDS, events).run();
+        } finally {
+            takeSession();
         }
     }
 

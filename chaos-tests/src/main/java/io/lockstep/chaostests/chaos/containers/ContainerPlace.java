@@ -8,6 +8,7 @@ import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.Place;
+import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
@@ -32,6 +34,7 @@ public final class ContainerPlace implements Place, AutoCloseable {
     private final Path directory;
     private final String image;
     private final boolean hasClocks;
+    private final @Nullable Builds builds;
     private final Map<String, String> labels = Leftovers.labels();
     private final ContainerNetwork network;
     private final Map<String, ContainerProcess> processes = new LinkedHashMap<>();
@@ -41,11 +44,14 @@ public final class ContainerPlace implements Place, AutoCloseable {
      *
      * @param directory of the cell
      * @param hasClocks whether each container has a clock that can be set, as {@link #clock} says
+     * @param released whose members, feeds and gateways the cell begins with; null is this build alone
      */
-    public ContainerPlace(Path directory, String image, boolean hasClocks) throws IOException {
+    public ContainerPlace(Path directory, String image, boolean hasClocks, @Nullable ReleasedBuild released)
+            throws IOException {
         this.directory = directory.toAbsolutePath().normalize();
         this.image = image;
         this.hasClocks = hasClocks;
+        builds = released == null ? null : new Builds(this.directory, released);
         Leftovers.remove();
         network = ContainerNetwork.create(labels);
     }
@@ -85,7 +91,9 @@ public final class ContainerPlace implements Place, AutoCloseable {
         final List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >>\"$0\" 2>&1", log.toString()));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ChildProcess.jvmArguments(heap));
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dlockstep.log=INFO", "-cp", ClassPath.text(), mainClass));
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dlockstep.log=INFO"));
+        command.addAll(classPath(name, mainClass));
+        command.add(mainClass);
         command.addAll(arguments);
         final GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image))
                 .withImagePullPolicy(wanted -> false)
@@ -104,6 +112,28 @@ public final class ContainerPlace implements Place, AutoCloseable {
         return process;
     }
 
+    private List<String> classPath(String name, String mainClass) {
+        try {
+            return builds != null && ReleasedBuild.isUpgraded(mainClass)
+                    ? List.of(builds.begin(name))
+                    : List.of("-cp", ClassPath.text());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Stops a process, and starts it as one of the other build. */
+    void changeBuild(CellProcess process) throws IOException {
+        process.stop();
+        Objects.requireNonNull(builds, "a cell of this build alone").change(process.name());
+        process.start();
+    }
+
+    /** Where members may bring their old log. */
+    Path coldCopies() {
+        return directory.resolve("cold");
+    }
+
     private List<Bind> binds(String name) {
         final List<Bind> binds = new ArrayList<>();
         ClassPath.folders(directory).forEach(folder -> binds.add(bind(folder, AccessMode.ro)));
@@ -112,6 +142,12 @@ public final class ContainerPlace implements Place, AutoCloseable {
             binds.add(bind(Cell.logs(directory), AccessMode.rw));
             for (String shared : List.of("principals", "cell.conf", "keys")) {
                 binds.add(bind(directory.resolve(shared), AccessMode.ro));
+            }
+            if (name.startsWith("node-")) {
+                binds.add(bind(Files.createDirectories(coldCopies()), AccessMode.rw));
+            }
+            if (builds != null) {
+                builds.folders().forEach(folder -> binds.add(bind(folder, AccessMode.ro)));
             }
             if (hasClock(name)) {
                 binds.add(bind(Files.createDirectories(clocks(name)), AccessMode.ro));

@@ -119,6 +119,11 @@ public final class LoopDisk implements AutoCloseable {
         fill(0);
     }
 
+    /** Leaves so many thousandths of it free. */
+    public void fillButFor(int permille) throws IOException {
+        fill(directory.toFile().getTotalSpace() / 1_000 * permille);
+    }
+
     /**
      * Takes what is free but for some bytes, half by half: its owner goes on writing meanwhile, and the file system needs some itself
      * to keep account of what is taken. May be called again, to leave less.

@@ -19,6 +19,11 @@ public final class Shell {
      * @throws IOException where it fails, or is not over in five minutes, with what it said
      */
     public static String run(String... command) throws IOException {
+        return runAs(String.join(" ", command), List.of(command));
+    }
+
+    /** @param name what errors call it, where its words are too many */
+    static String runAs(String name, List<String> command) throws IOException {
         final Process process =
                 new ProcessBuilder(command).redirectErrorStream(true).start();
         final Future<Process> limit = process.onExit()
@@ -28,14 +33,14 @@ public final class Shell {
             process.getOutputStream().close();
             final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (limit.get().waitFor() != 0) {
-                throw new IOException(String.join(" ", command) + " ended with " + process.exitValue() + ": " + output);
+                throw new IOException(name + " ended with " + process.exitValue() + ": " + output);
             }
             return output;
         } catch (ExecutionException e) {
-            throw new IOException(String.join(" ", command), e);
+            throw new IOException(name, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException(List.of(command) + " was interrupted", e);
+            throw new IOException(name + " was interrupted", e);
         } finally {
             process.destroyForcibly();
         }

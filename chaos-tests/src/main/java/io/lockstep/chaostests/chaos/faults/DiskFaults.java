@@ -3,6 +3,8 @@ package io.lockstep.chaostests.chaos.faults;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.ContainerProcess;
 import io.lockstep.chaostests.chaos.faults.Fault.Struck;
+import io.lockstep.process.log.StatusPages;
+import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -12,6 +14,9 @@ final class DiskFaults {
     private static final int MIN_DELAY_MILLIS = 20;
     private static final int MAX_DELAY_MILLIS = 400;
     private static final int MAX_FAILING_CALL = 20;
+
+    /** Below the last mark of a small disk, which is a twentieth. */
+    private static final int HARDLY_ANY_PERMILLE = 40;
 
     private DiskFaults() {}
 
@@ -38,6 +43,23 @@ final class DiskFaults {
                         member.name() + "'s disk is full",
                         () -> cell.disk(member).free())
                 .mayEnd(member);
+    }
+
+    /** Equal disks fill at the same moment. The cell learns of it through its log, and nobody has a reason to end. */
+    static Struck allFull(ContainerCell cell, SplittableRandom random) throws IOException {
+        cell.awaitWell();
+        for (ContainerProcess member : cell.members()) {
+            cell.disk(member).fillButFor(HARDLY_ANY_PERMILLE);
+        }
+        cell.await(
+                "the cell to know that its disks are full",
+                () -> StatusPages.ask(cell.cell().address()).values().stream()
+                        .anyMatch(page -> StatusPages.word(page, "disksOfCell").equals(DiskSpace.HARDLY_ANY.name())));
+        return new Struck("the disks of all members are nearly full", () -> {
+            for (ContainerProcess member : cell.members()) {
+                cell.disk(member).free();
+            }
+        });
     }
 
     /** Each force takes long. */

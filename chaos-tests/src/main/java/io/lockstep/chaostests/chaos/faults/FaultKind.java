@@ -13,6 +13,7 @@ import static io.lockstep.chaostests.chaos.faults.ProcessFaults.named;
 import static io.lockstep.chaostests.chaos.faults.ProcessFaults.pause;
 import static io.lockstep.chaostests.chaos.faults.ProcessFaults.stop;
 
+import java.time.Duration;
 import java.util.Locale;
 
 /** The classes of faults; campaigns count by them. */
@@ -34,9 +35,13 @@ public enum FaultKind {
     PAUSE_FEED(pause(FEED)),
     PAUSE_VENUE(pause(named("venue"))),
     PAUSE_ZOOKEEPER(pause(named("zookeeper"))),
+    STANDSTILL_OF_ONE(pause(ProcessFaults.ANY)),
+    STANDSTILL_OF_LEADER(pause(LEADER)),
+    STANDSTILL_OF_ALL(pause(ProcessFaults.EVERYTHING)),
     STOP_LEADER(stop(LEADER)),
     STOP_GATEWAY(stop(GATEWAY)),
     ROLLING_RESTART(ProcessFaults::rollingRestart),
+    ROLLING_UPGRADE(Needs.RELEASE, ProcessFaults::rollingUpgrade),
     ISOLATE_LEADER(NetworkFaults.isolate(LEADER)),
     ISOLATE_FOLLOWER(NetworkFaults.isolate(FOLLOWER)),
     CUT_OFF_LEADER(NetworkFaults.cutOff(LEADER)),
@@ -60,19 +65,23 @@ public enum FaultKind {
     POWER_LOSS_OF_MAJORITY(Needs.DISKS, DiskFaults.powerLoss(TWO_MEMBERS)),
     POWER_LOSS_OF_ALL(Needs.DISKS, DiskFaults.powerLoss(ALL_MEMBERS)),
     DISK_FULL(Needs.DISKS, DiskFaults::full),
+    ALL_DISKS_FULL(Needs.DISKS, DiskFaults::allFull),
     DISK_SLOW(Needs.DISKS, DiskFaults::slow),
     DISK_FAILS(Needs.DISKS, DiskFaults::failing),
     DISK_LIES(Needs.DISKS, DiskFaults::lying),
     LOG_TRUNCATED(FileFaults.truncated()),
     LOG_FLIPPED(FileFaults.flipped()),
     DISK_ROLLED_BACK(FileFaults::rolledBack),
-    DISK_LOST(FileFaults::lost);
+    DISK_LOST(FileFaults::lost),
+    MEMBER_REPLACED(FileFaults::replaced);
 
     /** What a cell must have so that it can be struck. */
     public enum Needs {
         NOTHING,
         CLOCKS,
-        DISKS
+        DISKS,
+        /** To begin as the released build; so it strikes once. */
+        RELEASE
     }
 
     private final Needs needs;
@@ -91,6 +100,17 @@ public enum FaultKind {
 
     public Needs needs() {
         return needs;
+    }
+
+    /** How long it lasts at least. */
+    public Duration least() {
+        return switch (this) {
+            // longer than Aeron waits for a client by itself, and than any session or lease lasts
+            case STANDSTILL_OF_ONE, STANDSTILL_OF_LEADER, STANDSTILL_OF_ALL -> Duration.ofSeconds(15);
+            // a process sees its clock up to a second later (FAKETIME_CACHE_DURATION), and must see it
+            case CLOCK_JUMP, CLOCK_DRIFT, CLOCK_WRONG_AT_START -> Duration.ofSeconds(2);
+            default -> Duration.ZERO;
+        };
     }
 
     public Fault fault() {

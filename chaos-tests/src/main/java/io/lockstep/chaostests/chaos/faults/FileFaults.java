@@ -3,6 +3,7 @@ package io.lockstep.chaostests.chaos.faults;
 import io.lockstep.archivetools.verify.Verification;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.ContainerProcess;
+import io.lockstep.chaostests.chaos.containers.ReplaceCommand;
 import io.lockstep.chaostests.chaos.containers.Shell;
 import io.lockstep.chaostests.chaos.faults.Fault.Struck;
 import java.io.IOException;
@@ -88,6 +89,13 @@ final class FileFaults {
         });
     }
 
+    /** All of it, and the runbook is followed. */
+    static Struck replaced(ContainerCell cell, SplittableRandom random) throws IOException {
+        final ContainerProcess member = killAny(cell, random);
+        empty(cell.cell().directory().resolve(member.name()));
+        return new Struck(member.name() + ": its disk is lost, and it is replaced", () -> replace(cell, member));
+    }
+
     /** The disk is as it was some seconds ago: somebody has restored a copy. */
     static Struck rolledBack(ContainerCell cell, SplittableRandom random) throws IOException {
         final ContainerProcess member = killAny(cell, random);
@@ -105,15 +113,28 @@ final class FileFaults {
                 .mayEnd(member);
     }
 
-    /** Starts it; where that is in vain, or its log is damaged, it takes everything from the others. */
+    /** Starts it; where that is in vain, or its log is damaged, it is replaced. */
     private static void bringBack(ContainerCell cell, ContainerProcess member) throws IOException {
         member.start();
         cell.hold(TO_START);
         if (cell.takeExitsOf(member) > 0 || isDamaged(cell, member)) {
             member.kill();
-            empty(cell.cell().directory().resolve(member.name()));
-            cell.awaitWell(); // starts it
+            replace(cell, member);
         }
+    }
+
+    /** What the command keeps of the old data goes: the disks are small. */
+    private static void replace(ContainerCell cell, ContainerProcess member) throws IOException {
+        ReplaceCommand.run(cell.cell(), cell.members().indexOf(member), List.of());
+        Shell.run(
+                "rm",
+                "-rf",
+                cell.cell()
+                        .directory()
+                        .resolve(member.name())
+                        .resolve("replaced-1")
+                        .toString());
+        cell.awaitWell(); // starts it
     }
 
     private static boolean isDamaged(ContainerCell cell, ContainerProcess member) throws IOException {

@@ -24,6 +24,8 @@ final class ProcessFaults {
     static final Choice GATEWAY = (cell, random) -> List.of(cell.gateway());
     static final Choice BOTH_GATEWAYS = (cell, random) -> cell.gateways();
     static final Choice LEADER_AND_GATEWAY = (cell, random) -> List.of(cell.leader(), cell.gateway());
+    static final Choice EVERYTHING = (cell, random) -> List.copyOf(cell.processes());
+    static final Choice ANY = (cell, random) -> List.of(Draw.one(List.copyOf(cell.processes()), random));
 
     private ProcessFaults() {}
 
@@ -66,6 +68,11 @@ final class ProcessFaults {
             cell.awaitWell();
         }
         return new Struck("all members, one after the other", () -> {});
+    }
+
+    static Struck rollingUpgrade(ContainerCell cell, SplittableRandom random) throws IOException {
+        cell.upgrade();
+        return new Struck("all processes, from the released build to this one", () -> {});
     }
 
     static void startAll(List<ContainerProcess> processes) throws IOException {
