@@ -119,7 +119,7 @@ public final class Backup implements AutoCloseable {
 
     /** Whether it follows the cell, and a member could start from it. */
     public boolean isWell() {
-        return position() > 0 && !watch.isStuck() && Files.notExists(unfinished);
+        return watch.isOfUse() && !watch.isStuck() && Files.notExists(unfinished);
     }
 
     /** Up to where it has the log; 0 until it follows. */

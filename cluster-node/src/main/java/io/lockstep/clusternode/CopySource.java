@@ -1,5 +1,6 @@
 package io.lockstep.clusternode;
 
+import io.aeron.cluster.RecordingLog;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
@@ -91,6 +92,13 @@ final class CopySource {
             if (!place.isEmpty()) {
                 ColdCopy.notePlace(copy.path(), place);
             }
+        }
+    }
+
+    /** @param terms of the copy */
+    void addMissingTerms(RecordingLog terms, int member) throws IOException {
+        if (LogTerms.areMissing(terms)) {
+            LogTerms.addMissing(terms, page(member, LogTerms.ROUTE));
         }
     }
 

@@ -33,6 +33,11 @@ final class CopyWatch implements ClusterBackupEventsListener {
     private final DiskWatch disk;
     private long recordingId = RecordingPos.NULL_RECORDING_ID;
     private int recordingCounter;
+
+    /** The copy's list of terms, from when Aeron has added to it until it was looked at. */
+    private @Nullable RecordingLog updated;
+
+    private volatile long termPosition;
     private volatile @Nullable CountersReader counters;
     private volatile long position;
     private volatile long grownNs = System.nanoTime();
@@ -43,7 +48,7 @@ final class CopyWatch implements ClusterBackupEventsListener {
     private volatile CopySource.@Nullable Misfit misfit;
     private volatile boolean hasEnded;
 
-    /** @param isWhole whether a member could start from the copy as it is */
+    /** @param isWhole whether the copy has the beginning of the log, or a snapshot */
     CopyWatch(NodeConfig config, DataDirectory copy, boolean isWhole) {
         source = new CopySource(config, copy);
         disk = new DiskWatch(new FreeSpace(copy.path(), config.upkeep().warnBelow()), config.upkeep());
@@ -51,6 +56,7 @@ final class CopyWatch implements ClusterBackupEventsListener {
         if (isWhole) {
             try (RecordingLog log = new RecordingLog(copy.cluster(), false)) {
                 snapshotPosition = AfterPowerCut.snapshotPosition(log);
+                termPosition = log.findLastTerm().termBaseLogPosition;
             }
         }
     }
@@ -81,6 +87,10 @@ final class CopyWatch implements ClusterBackupEventsListener {
                 position = 0;
                 source.check(member.id());
             }
+            if (updated != null) {
+                source.addMissingTerms(updated, member.id());
+                updated = null;
+            }
             if (!isWhole) {
                 source.noteColdPlace(member.id());
             }
@@ -105,6 +115,8 @@ final class CopyWatch implements ClusterBackupEventsListener {
 
     @Override
     public void onUpdatedRecordingLog(RecordingLog log, List<RecordingLog.Snapshot> snapshots) {
+        updated = log;
+        termPosition = log.findLastTerm().termBaseLogPosition;
         if (!snapshots.isEmpty()) {
             snapshotPosition = snapshots.getFirst().logPosition();
             isWhole = true;
@@ -166,9 +178,14 @@ final class CopyWatch implements ClusterBackupEventsListener {
         return snapshotPosition;
     }
 
-    /** Whether a member could start from it. */
+    /** Whether it has the beginning of the log, or a snapshot. */
     boolean isWhole() {
         return isWhole;
+    }
+
+    /** Whether a member could start from it: Aeron writes the newest term down at once, long before the log may have come to it. */
+    boolean isOfUse() {
+        return isWhole && position > termPosition;
     }
 
     /** Whether no log has come for seconds. */

@@ -29,6 +29,8 @@ final class FetchedCopy {
             final CopyWatch watch = new CopyWatch(config, data, false);
             try (LiveCopy _ = new LiveCopy(config, config.members().get(config.id()), data, watch)) {
                 await(watch, leader, patience, progress);
+            } catch (RuntimeException e) {
+                throw new IOException("it cannot be begun: " + e, e);
             }
         }
     }
@@ -38,7 +40,7 @@ final class FetchedCopy {
         long position = 0;
         long grownNs = System.nanoTime();
         long toldNs = grownNs;
-        while (!watch.isWhole() || watch.position() < leader.commitPosition()) {
+        while (!watch.isOfUse() || watch.position() < leader.commitPosition()) {
             watch.mustGoOn();
             final long nowNs = System.nanoTime();
             if (position < leader.commitPosition() && watch.position() > position) {

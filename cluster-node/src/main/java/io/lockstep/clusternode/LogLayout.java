@@ -25,7 +25,7 @@ record LogLayout(long segmentLength, String coldPlace) {
     /** @throws IOException where that is no member's answer */
     static LogLayout parse(String text) throws IOException {
         final List<String> lines = text.lines().toList();
-        if (lines.size() != 2 || !lines.getFirst().matches("[0-9]{1,10}")) {
+        if (lines.size() != 2 || !lines.getFirst().matches("[01]?[0-9]{1,9}")) {
             throw new IOException("what answers at " + ROUTE + " is no member");
         }
         return new LogLayout(Long.parseLong(lines.getFirst()), lines.getLast());

@@ -70,6 +70,7 @@ public final class Member implements AutoCloseable {
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogSample.ROUTE, position -> LogSample.answer(position, node.data()));
         statusServer.show(LogLayout.ROUTE, _ -> LogLayout.of(node.data()).text());
+        statusServer.show(LogTerms.ROUTE, _ -> LogTerms.text(node.clusterDirectory()));
         LOG.info("member {} runs, status at http://{}:{}/status", config.id(), config.httpHost(), statusServer.port());
     }
 

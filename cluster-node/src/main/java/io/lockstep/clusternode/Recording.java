@@ -38,6 +38,11 @@ record Recording(long id, NavigableMap<Long, Path> segments) {
         return recordings;
     }
 
+    /** The same without all files before the last one. */
+    Recording fromLastFile() {
+        return new Recording(id, segments.tailMap(segments.lastKey(), true));
+    }
+
     /** Where the last but so many segments begin, or the first where there are fewer. */
     long lastBut(int segmentsBehind) {
         return segments.descendingKeySet().stream()

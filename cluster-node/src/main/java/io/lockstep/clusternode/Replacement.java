@@ -9,8 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a member other data: a copy of another member's, of a backup, or one over the network. It then remembers neither what it had confirmed nor its
- * votes, which is safe only while all others work together without it. Its own data is not touched until that, and the copy, are checked.
+ * Gives a member other data: a copy of another member's, of a backup, or one over the network. It then remembers neither what it had
+ * confirmed nor its votes, which is safe only while all others work together without it. Its own data is not touched until that, and the
+ * copy, are checked.
  */
 final class Replacement {
     private final NodeConfig config;

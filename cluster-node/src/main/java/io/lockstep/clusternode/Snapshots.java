@@ -2,6 +2,7 @@ package io.lockstep.clusternode;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.process.ProcessClock;
 import java.io.File;
 import java.util.Comparator;
 import java.util.List;
@@ -58,7 +59,8 @@ final class Snapshots implements AutoCloseable {
         if (snapshot != null) {
             latest = new Taken(snapshot.logPosition, snapshot.timestamp);
         } else if (!log.entries().isEmpty()) {
-            latest = new Taken(0, log.entries().getFirst().timestamp);
+            final long begunNs = log.entries().getFirst().timestamp; // a copy over the network has no time there
+            latest = new Taken(0, begunNs > 0 ? begunNs : ProcessClock.epochNs());
         }
         return true;
     }

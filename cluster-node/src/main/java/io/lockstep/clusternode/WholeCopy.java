@@ -31,7 +31,12 @@ final class WholeCopy {
                     snapshotPosition = snapshot.logPosition;
                 }
             }
-            return check("log", archive, raft.findLastTermRecordingId(), snapshotPosition);
+            final Recording log = check("log", archive, raft.findLastTermRecordingId(), snapshotPosition);
+            if (TornTail.wholeEnd(log.fromLastFile()) < raft.findLastTerm().termBaseLogPosition) {
+                throw new IOException(
+                        "its log ends before its last term begins: it is a backup that has not caught up yet");
+            }
+            return log;
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.process.ProcessClock;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,18 @@ final class SnapshotsTest {
             assertThat(snapshots.isDue(laterNs + TimeUnit.MINUTES.toNanos(1), 2_999))
                     .as("it has failed")
                     .isTrue();
+        }
+    }
+
+    @Test
+    void shouldBeDueByTimeInACopyOverTheNetwork() {
+        try (RecordingLog log = new RecordingLog(cluster.toFile(), true);
+                Snapshots snapshots =
+                        new Snapshots(cluster.toFile(), new UpkeepConfig(HOUR_NS, 0, 0, 0, 0, "", 0, 1))) {
+            log.appendTerm(0, 0, 0, -1);
+            snapshots.look(0);
+            assertThat(snapshots.isDue(ProcessClock.epochNs(), 999)).isFalse();
+            assertThat(snapshots.isDue(ProcessClock.epochNs() + HOUR_NS, 999)).isTrue();
         }
     }
 }

@@ -4,6 +4,7 @@ import static io.lockstep.chaostests.members.MemberCluster.SOME_ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aeron.cluster.RecordingLog;
 import io.lockstep.archivetools.verify.Verification;
 import io.lockstep.clusternode.Backup;
 import io.lockstep.clusternode.BackupMain;
@@ -59,6 +60,16 @@ final class BackupTest {
         await(cluster, backup, "the backup at " + position, () -> backup.isWell() && backup.position() >= position);
     }
 
+    /** Where each began. */
+    private static List<Long> terms(Path data) {
+        try (RecordingLog log = new RecordingLog(data.resolve("cluster").toFile(), false)) {
+            return log.entries().stream()
+                    .filter(entry -> entry.type == RecordingLog.ENTRY_TYPE_TERM)
+                    .map(term -> term.termBaseLogPosition)
+                    .toList();
+        }
+    }
+
     private void refuses(MemberCluster cluster, String name, String why) {
         assertThatThrownBy(() -> {
                     try (Backup backup = follow(cluster, name)) {
@@ -84,7 +95,12 @@ final class BackupTest {
                     cluster.await("it to take part", () -> !member.isInElection());
                 }
             }
-            cluster.awaitOrders(SOME_ORDERS);
+            try (Backup late = follow(cluster, "late")) {
+                catchUp(cluster, late);
+            }
+            assertThat(terms(elsewhere.resolve("late")))
+                    .hasSizeGreaterThan(1)
+                    .isEqualTo(terms(cluster.awaitLeader().directory()));
             try (Backup backup = follow(cluster, "backup")) {
                 cluster.converge();
                 cluster.client().close();

@@ -4,6 +4,7 @@ import static io.lockstep.chaostests.members.MemberCluster.SOME_ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aeron.cluster.RecordingLog;
 import io.lockstep.archivetools.log.SegmentFiles;
 import io.lockstep.archivetools.verify.Verification;
 import io.lockstep.clusternode.BackupMain;
@@ -109,6 +110,12 @@ final class ReplacementTest {
         final Path gap = backup(good, "gap");
         Files.delete(SegmentFiles.find(gap.resolve("archive")).get(1).file());
         refuses(member, "from position " + MemberCluster.TERM_LENGTH + " on", "--from=" + gap);
+
+        final Path behind = backup(good, "behind");
+        try (RecordingLog terms = new RecordingLog(behind.resolve("cluster").toFile(), false)) {
+            terms.appendTerm(0, terms.findLastTerm().leadershipTermId + 1, 1L << 30, -1);
+        }
+        refuses(member, "has not caught up yet", "--from=" + behind);
 
         final Path spoiled = backup(good, "spoiled");
         DiskScenarios.flip(
