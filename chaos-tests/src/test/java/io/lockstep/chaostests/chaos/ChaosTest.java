@@ -21,7 +21,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class ChaosTest {
     private static final Path ROOT = Path.of(System.getProperty("lockstep.root", ".."));
-    private static final Duration ATTACK = Duration.ofSeconds(40);
+
+    /** Each fault strikes once all the same. */
+    private static final Duration ATTACK = Duration.ZERO;
+
     private static final long SEED = 1;
 
     /** What a run leaves that was not good must be looked at. */
@@ -44,7 +47,7 @@ final class ChaosTest {
         final ChaosOutcome outcome = new ChaosRun(scenario, SEED, ATTACK, cell, Images.build(ROOT), line -> {}).run();
 
         assertEquals(List.of(), outcome.violations(), outcome::line);
-        assertTrue(outcome.faultsInAll() > 0, outcome::line);
+        assertEquals(scenario.faults().size(), outcome.faultsInAll(), outcome::line);
         assertTrue(outcome.orders() > 0, outcome::line);
         IoUtil.delete(cell.toFile(), true);
     }

@@ -179,23 +179,35 @@ final class ThreeMembersTest {
         finish();
     }
 
-    /** Each command of each is carried out once: what one has said is not taken for what the other has. */
+    /** Nothing dies in these, so one cell does for all. */
     @Test
-    void twoDesksCommandAsOneSource() throws IOException {
+    void operatorsCommand() throws IOException {
+        commandsMeanWhatTheyNameInThisCell();
+        final int accepted = twoDesksCommandAsOneSource();
+        leaveAnOrderThatWouldWaitForEver();
+
+        finish();
+        assertEquals(accepted, ordersOfDesks());
+    }
+
+    /**
+     * Each command of each is carried out once: what one has said is not taken for what the other has.
+     *
+     * @return how many orders were accepted
+     */
+    private int twoDesksCommandAsOneSource() throws IOException {
         try (OperatorDesk one = desk();
                 OperatorDesk other = desk()) {
             final CompletableFuture<Integer> accepted = CompletableFuture.supplyAsync(() -> submitSome(one));
             final int inAll = submitSome(other) + accepted.join();
             assertTrue(inAll > ORDERS_OF_A_DESK, "only " + inAll + " orders of two desks were accepted");
             trading.await("their orders at the venue", () -> ordersOfDesks() >= inAll);
-            finish();
-            assertEquals(inAll, ordersOfDesks());
+            return inAll;
         }
     }
 
     /** Names and units are the cell's, whatever file is at hand; one that is another cell's changes nothing. */
-    @Test
-    void commandsMeanWhatTheyNameInThisCell() throws IOException {
+    private void commandsMeanWhatTheyNameInThisCell() throws IOException {
         final Commands commands = trading.commands();
         assertEquals(
                 "maker-btc-spot: quantityLots 0.01 BTC → 0.02 BTC",
@@ -229,7 +241,6 @@ final class ThreeMembersTest {
         assertEquals(
                 "maker-btc-spot: quantityLots 0.02 BTC → 0.01 BTC",
                 commands.set("maker-btc-spot", "quantityLots", "0.01"));
-        finish();
     }
 
     /** With a shard that has account and instrument of its first one. */
@@ -240,16 +251,14 @@ final class ThreeMembersTest {
         return new CellConfig(cell.instruments(), shards, cell.strategies());
     }
 
-    /** A stop order far from the market would wait for ever. */
-    @Test
-    void ordersOfAnOperatorDoNotKeepTheCellRunning() throws IOException {
+    /** A stop order far from the market, which must not keep the cell from its end. */
+    private void leaveAnOrderThatWouldWaitForEver() throws IOException {
         try (OperatorDesk desk = desk()) {
             final SubmitOrdersEncoder message = desk.begin(new SubmitOrdersEncoder());
             PlainOrder.encode(message, 0, Side.SELL, OrderType.STOP_MARKET, TimeInForce.GTC, 0, ODD_LOTS)
                     .triggerTicks(1_000_000);
             assertEquals(RejectReason.NONE, desk.carryOut(message));
         }
-        finish();
     }
 
     private OperatorDesk desk() throws IOException {
