@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes a member's directory whole before anything starts there. Its log is looked at from its last snapshot on, from where it will
- * be replayed, and loses an end that is there in parts. A snapshot that is, is given up for the one before. An empty
- * file of votes begins anew.
+ * be replayed, and loses an end that is there in parts. A snapshot that is, is given up for the one before; terms
+ * behind its end are forgotten. An empty file of votes begins anew.
  */
 final class AfterPowerCut {
     private static final Logger LOG = LoggerFactory.getLogger(AfterPowerCut.class);
@@ -62,8 +62,10 @@ final class AfterPowerCut {
                 cutLog(log, data.forcedLog().position(logId), snapshotPosition(raft), isForcing);
                 final Recording left =
                         Objects.requireNonNull(Recording.all(data.archive()).get(logId));
-                giveUpBehind(raft, TornTail.writtenEnd(left));
+                final long end = TornTail.writtenEnd(left);
+                giveUpBehind(raft, end);
                 mustReach(log, snapshotPosition(raft));
+                forgetTermsBehind(raft, data.cluster(), end);
             }
         }
     }
@@ -128,6 +130,19 @@ final class AfterPowerCut {
                     end,
                     snapshotPosition(raft));
             raft.invalidateLatestSnapshot();
+        }
+    }
+
+    /** It votes in none of them again. */
+    private static void forgetTermsBehind(RecordingLog raft, File cluster, long end) throws IOException {
+        final RecordingLog.Entry last = raft.findLastTerm();
+        if (LostTerms.isLost(last, end)) {
+            LOG.warn(
+                    "the log ends at {}, before term {} began: that comes again from the leader",
+                    end,
+                    last.leadershipTermId);
+            knowOf(last.leadershipTermId, cluster);
+            LostTerms.forget(cluster, raft.entries(), end);
         }
     }
 

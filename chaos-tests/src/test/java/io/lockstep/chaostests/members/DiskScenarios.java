@@ -34,6 +34,7 @@ final class DiskScenarios {
                 NamedScenario.of("a follower loses its disk", DiskScenarios::lostDisk),
                 NamedScenario.of("a follower's lost disk is replaced by a copy", DiskScenarios::replacedByCopy),
                 NamedScenario.of("a follower's log is cut off", DiskScenarios::cutOff),
+                NamedScenario.of("a follower's log ends before its last term", DiskScenarios::cutBeforeTerm),
                 NamedScenario.of("a follower's log is torn within an entry", DiskScenarios::torn),
                 NamedScenario.of("a follower's log is spoiled", DiskScenarios::spoiledLog),
                 NamedScenario.of("a follower's snapshot is spoiled", DiskScenarios::spoiledSnapshot));
@@ -139,6 +140,24 @@ final class DiskScenarios {
         cut(follower, entryNearTheEnd(follower));
         follower.start();
         cluster.awaitOrders(SOME_ORDERS);
+    }
+
+    /** Its list of terms came to the disk, and the log around the last election did not. That term goes on meanwhile. */
+    private static void cutBeforeTerm(MemberCluster cluster) throws IOException {
+        final MemberUnderTest former = cluster.awaitLeader();
+        final long before = former.state().position();
+        cluster.awaitOrders(SOME_ORDERS);
+        former.stop();
+        final MemberUnderTest leader = cluster.awaitLeaderOtherThan(List.of(former));
+        former.start();
+        cluster.await("all to take part", () -> cluster.members().stream().noneMatch(MemberUnderTest::isInElection));
+        cluster.awaitOrders(SOME_ORDERS);
+        final MemberUnderTest follower = cluster.followersOf(leader).getFirst();
+        follower.kill();
+        cut(follower, before);
+        Files.writeString(follower.directory().resolve("forced"), "0 0");
+        follower.start();
+        cluster.await("it to take part", () -> !follower.isInElection());
     }
 
     /** The last that was written came to the disk by half: it is cut off, and comes again from the leader. */

@@ -1,0 +1,62 @@
+package io.lockstep.clusternode;
+
+import io.aeron.cluster.RecordingLog;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import org.agrona.IoUtil;
+
+/**
+ * Terms that a member has written down, and that begin behind the end of its log: a power cut has left it the one file, and not the other.
+ * It would say that its log is of the last of them, and might be elected for it; a leader of that term does not let it join.
+ */
+final class LostTerms {
+    private LostTerms() {}
+
+    /** Whether it is one. */
+    static boolean isLost(RecordingLog.Entry entry, long logEnd) {
+        return entry.type == RecordingLog.ENTRY_TYPE_TERM && entry.termBaseLogPosition > logEnd;
+    }
+
+    /**
+     * Writes the list of terms and snapshots anew without them, since Aeron removes nothing from it. They come again with the log.
+     *
+     * @param entries of that list; no valid snapshot is behind the log's end
+     */
+    static void forget(File cluster, List<RecordingLog.Entry> entries, long logEnd) throws IOException {
+        final Path next = cluster.toPath().resolve("terms.new");
+        IoUtil.delete(next.toFile(), true);
+        try (RecordingLog log = new RecordingLog(Files.createDirectory(next).toFile(), true)) {
+            for (RecordingLog.Entry entry : entries) {
+                if (entry.isValid && !isLost(entry, logEnd)) {
+                    append(entry, log);
+                }
+            }
+        }
+        final Path written = next.resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
+        ForcedLog.force(written);
+        Files.move(
+                written,
+                cluster.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
+                StandardCopyOption.ATOMIC_MOVE);
+        ForcedLog.force(cluster.toPath());
+        IoUtil.delete(next.toFile(), true);
+    }
+
+    private static void append(RecordingLog.Entry entry, RecordingLog log) {
+        if (entry.type == RecordingLog.ENTRY_TYPE_TERM) {
+            log.appendTerm(entry.recordingId, entry.leadershipTermId, entry.termBaseLogPosition, entry.timestamp);
+        } else {
+            log.appendSnapshot(
+                    entry.recordingId,
+                    entry.leadershipTermId,
+                    entry.termBaseLogPosition,
+                    entry.logPosition,
+                    entry.timestamp,
+                    entry.serviceId);
+        }
+    }
+}
