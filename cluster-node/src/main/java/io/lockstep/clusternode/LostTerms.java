@@ -10,13 +10,13 @@ import java.util.List;
 import org.agrona.IoUtil;
 
 /**
- * Terms that a member has written down, and that begin behind the end of its log: a power cut has left it the one file, and not the other.
- * It would say that its log is of the last of them, and might be elected for it; a leader of that term does not let it join.
+ * Terms that begin after the end of a member's log: its list of terms survived a power cut, and the end of its log did not. With them
+ * the member would claim a newer log than it has. It might win an election by that, and the leader of such a term never lets it join.
  */
 final class LostTerms {
     private LostTerms() {}
 
-    /** Whether it is one. */
+    /** Whether an entry is such a term. */
     static boolean isLost(RecordingLog.Entry entry, long logEnd) {
         return entry.type == RecordingLog.ENTRY_TYPE_TERM && entry.termBaseLogPosition > logEnd;
     }
