@@ -21,33 +21,58 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A market that is recorded while connections are cut is still the exchange's when it is played. */
 final class RecordingTest {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    /** About two seconds of the market. */
+    private static final int LEAST_FRAMES = 500;
+
     @TempDir
     private Path directory;
 
-    private long record(StandIn exchange, Path to, int seconds, MarketData market) throws IOException {
+    private RecordProcess open(StandIn exchange, String folder, String duration, MarketData market) throws IOException {
         final RecordConfig config = RecordConfig.load(
                 null,
                 List.of(
                         "source=binance:" + exchange.url(),
                         "symbols=[BTCUSDT, \"spot:ETHUSDT\"]",
-                        "to=" + to,
-                        "for=" + seconds + "s",
+                        "to=" + directory.resolve(folder),
+                        "for=" + duration,
                         "live.certificates=" + exchange.certificate(),
                         "live.bans=" + directory.resolve("bans")));
-        final RecordProcess recording = new RecordProcess(config, market);
+        return new RecordProcess(config, market);
+    }
+
+    /** The time counts from the first frame: on a busy machine it takes seconds to connect. */
+    private long record(StandIn exchange, int seconds, MarketData market) throws IOException {
+        final RecordProcess recording = open(exchange, "recording", "1h", market);
         try (recording) {
-            while (!recording.isFinished()) {
-                if (recording.poll() == 0) {
-                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-                }
-            }
+            pollUntil(recording, "a frame", () -> recording.frames() > 0);
+            final long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+            pollUntil(
+                    recording,
+                    "enough frames",
+                    () -> System.nanoTime() > untilNs && recording.frames() >= LEAST_FRAMES);
+            assertThat(recording.isFinished()).isFalse();
         }
         return recording.frames();
+    }
+
+    private static void pollUntil(RecordProcess recording, String what, BooleanSupplier condition) {
+        final long untilNs = System.nanoTime() + LIMIT.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() > untilNs) {
+                throw new AssertionError("not in time: " + what + "; " + recording.frames() + " frames");
+            }
+            if (recording.poll() == 0) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            }
+        }
     }
 
     @Test
@@ -55,7 +80,7 @@ final class RecordingTest {
         final Faults faults = Faults.every(Duration.ofSeconds(4), Duration.ofSeconds(3), Duration.ZERO);
         final SyntheticMarket market = new SyntheticMarket(1, ProcessClock.epochNs(), SyntheticMarket.STANDARD_RATE);
         try (StandIn exchange = new StandIn(directory, 0, market, faults)) {
-            final long recorded = record(exchange, directory.resolve("recording"), 9, inputs(new ArrayList<>()));
+            final long recorded = record(exchange, 9, inputs(new ArrayList<>()));
 
             final HeardBooks books = new HeardBooks(exchange).of(instruments());
             final BinanceProtocol protocol = play(books, recorded);
@@ -71,10 +96,19 @@ final class RecordingTest {
         final SyntheticMarket market = new SyntheticMarket(2, ProcessClock.epochNs(), SyntheticMarket.STANDARD_RATE);
         try (StandIn exchange = new StandIn(directory, 0, market, Faults.NONE)) {
             final List<String> live = new ArrayList<>();
-            final long recorded = record(exchange, directory.resolve("recording"), 4, inputs(live));
+            final long recorded = record(exchange, 4, inputs(live));
             final List<String> played = new ArrayList<>();
             play(inputs(played), recorded);
             assertThat(played).isEqualTo(live).hasSizeGreaterThan(500);
+        }
+    }
+
+    @Test
+    void shouldEndWhenItsTimeIsOver() throws IOException {
+        final SyntheticMarket market = new SyntheticMarket(3, ProcessClock.epochNs(), SyntheticMarket.STANDARD_RATE);
+        try (StandIn exchange = new StandIn(directory, 0, market, Faults.NONE);
+                RecordProcess recording = open(exchange, "short", "1s", inputs(new ArrayList<>()))) {
+            pollUntil(recording, "its end", recording::isFinished);
         }
     }
 
