@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +30,16 @@ record CheckerTable(List<Row> rows) {
         }
     }
 
-    /** @param seedsMax so many worlds for each defect */
-    static CheckerTable seek(long firstSeed, int seedsMax, int threads, Consumer<String> progress) {
+    /**
+     * @param firstSeed where the search begins
+     * @param seedsMax so many worlds for each defect
+     */
+    static CheckerTable seek(ToLongFunction<Checker> firstSeed, int seedsMax, int threads, Consumer<String> progress) {
         final ExecutorService workers = Executors.newFixedThreadPool(threads);
         try {
             final List<Future<Row>> seeking = Stream.of(Checker.values())
                     .map(checker -> workers.submit(() -> {
-                        final Row row = seek(checker, firstSeed, seedsMax);
+                        final Row row = seek(checker, firstSeed.applyAsLong(checker), seedsMax);
                         progress.accept(line(row));
                         return row;
                     }))
@@ -56,7 +60,7 @@ record CheckerTable(List<Row> rows) {
     }
 
     /** Among the defects that this checker must catch: one that in some world nobody else does. */
-    static Row seek(Checker checker, long firstSeed, int seedsMax) {
+    private static Row seek(Checker checker, long firstSeed, int seedsMax) {
         final EnumSet<Checker> alone = EnumSet.of(checker);
         final EnumSet<Checker> others = EnumSet.complementOf(alone);
         for (final Mutant mutant : Mutant.values()) {

@@ -46,5 +46,15 @@ enum FaultKind {
     /** The operator halts all trading, and lets it go on when the time is over. */
     TRADING_HALTED,
     /** Most members' disks are nearly full. */
-    DISKS_FULL
+    DISKS_FULL,
+    /** A leader is cut off, and comes back with what reached nobody while the new one has no other follower. */
+    OLD_TAIL,
+    /** All members and gateways stand still. */
+    ALL_ASLEEP,
+    /** A member ends, and begins with the new build when the time is over. */
+    MEMBER_UPGRADED,
+    /** The same with the old build, as long as there is a way back. */
+    MEMBER_SET_BACK,
+    /** The operator asks for a higher behaviour level. */
+    LEVEL_RAISED
 }

@@ -3,6 +3,7 @@ package io.lockstep.simulation;
 import io.lockstep.simulation.world.ClusterSettings;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.WorldSettings;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.venue.faults.Fault;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,9 +40,15 @@ record Knobs(
 
     private static final long SHORTEST_MS = 20;
 
+    // Last digits of the seeds that have these faults.
+    private static final int OLD_TAILS = 5;
+    private static final int STANDSTILLS = 6;
+    private static final int UPGRADE = 7;
+
     static Knobs of(long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
-        final WorldSettings world = world(random.split());
+        final int digit = (int) Math.abs(seed % 10);
+        final WorldSettings world = world(random.split(), digit == UPGRADE);
         final long attackMs = 10_000 + random.nextLong(20_000);
         final Knobs knobs = new Knobs(
                 world,
@@ -50,22 +57,37 @@ record Knobs(
                 venueFaults(random.split()),
                 faults(random.split(), attackMs),
                 broken(random, world));
-        return random.nextInt(4) == 0 ? knobs.withFullDisks(random) : knobs;
+        return switch (digit) {
+            case OLD_TAILS -> knobs.withMore(random, 5_000, 12_000, FaultKind.OLD_TAIL);
+            case STANDSTILLS -> knobs.withMore(random, 10_000, 20_000, FaultKind.ALL_ASLEEP);
+            case UPGRADE ->
+                knobs.withMore(random, 1_500, 1_000, FaultKind.MEMBER_UPGRADED)
+                        .withMore(random, 8_000, 1_000, FaultKind.MEMBER_SET_BACK)
+                        .withMore(random, 1_500, 1, FaultKind.LEVEL_RAISED);
+            default -> random.nextInt(4) == 0 ? knobs.withFullDisks(random) : knobs;
+        };
     }
 
-    /** Drawn last, so that the worlds of seeds that found something stay what they were, where the disks stay empty. */
     private Knobs withFullDisks(SplittableRandom random) {
-        final List<FaultEvent> more = new ArrayList<>(faults);
         final long meanMs = oneOf(random, 1_500, 5_000);
+        return withMore(random, meanMs, 2 * meanMs, FaultKind.DISKS_FULL);
+    }
+
+    /**
+     * Drawn last, so that the worlds of seeds that found something stay what they were.
+     *
+     * @param meanMs between two
+     */
+    private Knobs withMore(SplittableRandom random, long meanMs, long longestMs, FaultKind kind) {
+        final List<FaultEvent> more = new ArrayList<>(faults);
         for (long atMs = random.nextLong(meanMs); atMs < attackMs; atMs += 1 + random.nextLong(2 * meanMs)) {
-            more.add(new FaultEvent(
-                    atMs, FaultKind.DISKS_FULL, random.nextInt(6), SHORTEST_MS + random.nextLong(2 * meanMs)));
+            more.add(new FaultEvent(atMs, kind, random.nextInt(6), SHORTEST_MS + random.nextLong(longestMs)));
         }
         more.sort(Comparator.comparingLong(FaultEvent::atMs));
         return withFaults(more);
     }
 
-    private static WorldSettings world(SplittableRandom random) {
+    private static WorldSettings world(SplittableRandom random, boolean isOld) {
         final ClusterSettings cluster = new ClusterSettings(
                 oneOf(random, 300, 1_000, 2_000) * VirtualTime.MS,
                 oneOf(random, 2, 5, 10) * VirtualTime.SECOND,
@@ -82,7 +104,8 @@ record Knobs(
                 (int) oneOf(random, 1, 4, 12),
                 oneOf(random, 20, 50, 200) * VirtualTime.MS,
                 (int) oneOf(random, 1_200, 6_000, 60_000),
-                (int) oneOf(random, 20, 100, 1_000));
+                (int) oneOf(random, 20, 100, 1_000),
+                isOld ? random.nextInt(Levels.FIRST, Levels.NEWEST) : Levels.NEWEST);
     }
 
     private static long oneOf(SplittableRandom random, long... values) {
@@ -103,7 +126,7 @@ record Knobs(
     private static List<FaultEvent> faults(SplittableRandom random, long attackMs) {
         final List<FaultKind> kinds = new ArrayList<>();
         final int inHundred = (int) oneOf(random, 10, 40, 100);
-        for (final FaultKind kind : EnumSet.complementOf(EnumSet.of(FaultKind.DISKS_FULL))) {
+        for (final FaultKind kind : EnumSet.range(FaultKind.MEMBER_KILLED, FaultKind.TRADING_HALTED)) {
             if (random.nextInt(100) < inHundred) {
                 kinds.add(kind);
             }

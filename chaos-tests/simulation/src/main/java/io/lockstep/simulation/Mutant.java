@@ -197,7 +197,19 @@ enum Mutant {
     COMMITS_ALONE(
             "a leader commits without a majority",
             Checker.SETTLED,
-            world("ModelledMember", "majority", new Change.LeavesOut("sort")));
+            world("ModelledMember", "majority", new Change.LeavesOut("sort"))),
+    OLD_TAIL_IS_COUNTED(
+            "a leader counts a member by the length of its log, as Aeron does without the members' guard",
+            Checker.AGREEMENT,
+            world("Agreement", "hasOldTail", new Change.DoesNothing())),
+    RAISED_TOO_EARLY(
+            "the behaviour level is raised although a member's build does not know it",
+            Checker.THROWN,
+            engine("Levels", "isKnownToAll", new Change.SaysYes())),
+    BUILDS_NOT_IN_SNAPSHOT(
+            "snapshots lack which levels the members' builds know",
+            Checker.AGREEMENT,
+            engine("Levels", "restoreMember", new Change.DoesNothing()));
 
     private final String what;
     private final Checker checker;

@@ -3,6 +3,7 @@ package io.lockstep.simulation;
 import io.lockstep.simulation.world.MemberFaults;
 import io.lockstep.simulation.world.Network;
 import io.lockstep.simulation.world.Node;
+import io.lockstep.simulation.world.Upgrade;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
@@ -13,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
 
 /** Makes go wrong what is to go wrong, when it is to, and heals it when its time is over. */
 final class Nemesis {
-    private static final int MEMBERS = 3;
+    private static final int MEMBERS = Node.MEMBERS;
     private static final long FOR_EVER_NS = 1_000_000 * VirtualTime.SECOND;
     private static final long CLOCK_OFF_BY_NS = 2 * VirtualTime.SECOND;
 
@@ -30,6 +33,7 @@ final class Nemesis {
     private final List<FaultEvent> faults;
     private final Map<FaultKind, Long> struck = new EnumMap<>(FaultKind.class);
     private final List<Healing> healings = new ArrayList<>();
+    private final List<OldTail> oldTails = new ArrayList<>();
     private long startNs;
     private int next;
 
@@ -64,6 +68,7 @@ final class Nemesis {
                 healings.remove(i).act.run();
             }
         }
+        oldTails.forEach(OldTail::poll);
         while (next < faults.size() && startNs + faults.get(next).atMs() * VirtualTime.MS <= nowNs) {
             final FaultEvent fault = faults.get(next);
             next++;
@@ -83,11 +88,7 @@ final class Nemesis {
             case MEMBER_ASLEEP -> members.sleep(member, ns);
             case LEADER_ASLEEP -> members.sleep(members.leaderOrAny(), ns);
             case MEMBER_WITHOUT_POWER -> cutPower(member, untilNs);
-            case ALL_MEMBERS_WITHOUT_POWER -> {
-                for (int each = 0; each < MEMBERS; each++) {
-                    cutPower(each, untilNs);
-                }
-            }
+            case ALL_MEMBERS_WITHOUT_POWER -> IntStream.range(0, MEMBERS).forEach(each -> cutPower(each, untilNs));
             case MEMBER_REPLACED -> {
                 members.loseDisk(member);
                 heal(untilNs, () -> members.start(member));
@@ -103,11 +104,7 @@ final class Nemesis {
             case MEMBERS_BRIDGED -> cutBetween(Node.member(member), Node.member((member + 1) % MEMBERS), untilNs);
             case MEMBER_CLOCK_STEPS -> world.cluster().setClock(member, clockError());
             case GATEWAY_KILLED -> world.killGateway(gateway);
-            case ALL_GATEWAYS_KILLED -> {
-                for (int each = 0; each < world.gateways(); each++) {
-                    world.killGateway(each);
-                }
-            }
+            case ALL_GATEWAYS_KILLED -> killGateways();
             case GATEWAY_DIES_AT_POINT -> world.points().arm(fault.target() * 7 + (int) fault.forMs());
             case GATEWAY_ASLEEP -> world.putToSleep(gateway, ns);
             case GATEWAY_CUT_FROM_CLUSTER -> cutFromMembers(gateway(gateway), untilNs);
@@ -131,7 +128,38 @@ final class Nemesis {
                 heal(untilNs, () -> world.operator().setTrading(true));
             }
             case DISKS_FULL -> fillDisks(fault.target() % 2 == 0 ? DiskSpace.LITTLE : DiskSpace.HARDLY_ANY, untilNs);
+            case OLD_TAIL -> leaveOldTail(untilNs);
+            case ALL_ASLEEP -> putAllToSleep(ns);
+            case MEMBER_UPGRADED -> changeBuild(member, Upgrade::renew, untilNs);
+            case MEMBER_SET_BACK -> changeBuild(member, Upgrade::setBack, untilNs);
+            case LEVEL_RAISED -> world.upgrade().ifPresent(upgrade -> upgrade.raise(fault.target() % 2 == 0));
         }
+    }
+
+    private void killGateways() throws IOException {
+        for (int gateway = 0; gateway < world.gateways(); gateway++) {
+            world.killGateway(gateway);
+        }
+    }
+
+    private void leaveOldTail(long untilNs) {
+        final OldTail tail = new OldTail(network, members);
+        oldTails.add(tail);
+        heal(untilNs, tail::end);
+    }
+
+    private void putAllToSleep(long ns) {
+        for (int member = 0; member < MEMBERS; member++) {
+            members.sleep(member, ns);
+        }
+        for (int gateway = 0; gateway < world.gateways(); gateway++) {
+            world.putToSleep(gateway, ns);
+        }
+    }
+
+    private void changeBuild(int member, ObjIntConsumer<Upgrade> change, long untilNs) {
+        kill(member, untilNs);
+        world.upgrade().ifPresent(upgrade -> change.accept(upgrade, member));
     }
 
     private long clockError() {
@@ -199,13 +227,12 @@ final class Nemesis {
         next = faults.size();
         healings.forEach(healing -> healing.act.run());
         healings.clear();
+        putAllToSleep(0);
         for (int member = 0; member < MEMBERS; member++) {
-            members.sleep(member, 0);
             members.start(member);
             world.cluster().setClock(member, 0);
         }
         for (int gateway = 0; gateway < world.gateways(); gateway++) {
-            world.putToSleep(gateway, 0);
             world.setGatewayClock(gateway, 0);
         }
         world.points().disarm();

@@ -74,7 +74,8 @@ final class Simulation implements ClusterObserver {
         this.directory = directory;
         this.checkers = checkers;
         this.story = story;
-        modelWatch = checkers.contains(Checker.MODEL) ? new ModelWatch(this) : null;
+        final boolean isModelled = !knobs.world().isUpgradable(); // the model knows the newest behaviour only
+        modelWatch = isModelled && checkers.contains(Checker.MODEL) ? new ModelWatch(this) : null;
         final SplittableRandom random = new SplittableRandom(~seed);
         world = new World(knobs.world(), seed, directory, this);
         nemesis = new Nemesis(

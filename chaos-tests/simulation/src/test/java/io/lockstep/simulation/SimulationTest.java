@@ -22,16 +22,20 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A small campaign of {@code ./lockstep simulate}, and what the command itself must be able to do. */
 final class SimulationTest {
     private static final Path FOUND = Path.of("src/test/resources/simulate/seeds.txt");
+    private static final Path PLANTED = Path.of("../../ops/docs/planted-defects.md");
 
     /**
      * All that a JVM may do otherwise: nothing is compiled, another collector, every object has the same identity hash, and
@@ -181,12 +185,31 @@ final class SimulationTest {
                         .containsExactly(Checker.MODEL));
     }
 
+    /** The worlds that have old tails, or an upgrade, must make them hurt: otherwise it means nothing that they are clean. */
+    @ParameterizedTest
+    @CsvSource({"OLD_TAIL_IS_COUNTED, 5", "RAISED_TOO_EARLY, 7", "BUILDS_NOT_IN_SNAPSHOT, 17"})
+    @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    void shouldCatchWhatOnlyRareFaultsShow(Mutant mutant, long seed) {
+        assertThat(new MutantRun(mutant).caughtBy(seed, EnumSet.of(mutant.checker())))
+                .containsExactly(mutant.checker());
+    }
+
     /** Without any of them something is let through. */
     @Test
     @Timeout(value = 600, unit = TimeUnit.SECONDS)
-    void shouldNeedEachChecker() {
-        assertThat(CheckerTable.seek(1, CHECKER_SEEDS, 2, line -> {}).needless())
+    void shouldNeedEachChecker() throws IOException {
+        final String manual = Files.readString(PLANTED);
+        assertThat(CheckerTable.seek(checker -> seedIn(manual, checker), CHECKER_SEEDS, 2, line -> {})
+                        .needless())
                 .isEmpty();
+    }
+
+    /** Where a search from seed 1 has ended: the worlds before it need not be run in each build. */
+    private static long seedIn(String manual, Checker checker) {
+        final Matcher row = Pattern.compile("(?m)^\\| " + checker + " \\| \\w+ \\| (\\d+) \\|$")
+                .matcher(manual);
+        assertThat(row.find()).as("%s has a row for %s", PLANTED, checker).isTrue();
+        return Long.parseLong(row.group(1));
     }
 
     private static Outcome outcome(Checker checker) {

@@ -17,6 +17,7 @@ import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
 import io.lockstep.simulation.world.WorldSettings;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.venue.exchange.VenueLedger;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,7 +43,8 @@ final class OrdersCheck implements ClusterObserver {
             60,
             10 * VirtualTime.MS,
             600_000,
-            100_000);
+            100_000,
+            Levels.NEWEST);
 
     /** A run that commits nothing for so long goes on no more. */
     private static final long STUCK_NS = 600 * VirtualTime.SECOND;

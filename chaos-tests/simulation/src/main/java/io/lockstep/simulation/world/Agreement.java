@@ -126,6 +126,9 @@ final class Agreement {
         final Node from = Node.member(leader.id());
         final Node to = Node.member(follower.id());
         if (network.isCut(from, to)) {
+            if (!network.isCut(to, from)) {
+                onSearch(leader, follower);
+            }
             return;
         }
         final MemberDisk disk = follower.disk();
@@ -166,6 +169,26 @@ final class Agreement {
         }
     }
 
+    /**
+     * A member that has not heard of the leader says how long its log is. Aeron's leader counts that, whatever the end of it is; the
+     * members' guard cuts it to where the next term began, as {@code OldTails} does.
+     */
+    private void onSearch(ModelledMember leader, ModelledMember member) {
+        final MemberDisk disk = member.disk();
+        if (member.isLeader() || disk.term() >= leader.disk().term()) {
+            return;
+        }
+        final int end = leader.disk().endOf(disk.lastTerm());
+        leader.matched(member.id(), hasOldTail(disk, end) ? end : disk.forced(), time.nowNs());
+        if (disk.forced() > leader.termStart()) {
+            observer.onMark(Mark.OLD_TAIL_HEARD);
+        }
+    }
+
+    private static boolean hasOldTail(MemberDisk disk, int endOfItsTerm) {
+        return disk.forced() > endOfItsTerm;
+    }
+
     private void waitForLeader(ModelledMember member) {
         member.awaitLeader(time.nowNs() + settings.electionNs() + random.nextLong(settings.electionNs()));
     }
@@ -193,7 +216,7 @@ final class Agreement {
             return;
         }
         candidate.lead(time.nowNs());
-        append(candidate, Kind.NEW_TERM, 0, NOTHING);
+        append(candidate, Kind.NEW_TERM, 0, LogEntry.newTerm(members.getFirst().newestLevel()));
         if (candidate.id() != latestLeader) {
             leaderChanges++;
             observer.onMark(Mark.LEADER_CHANGED);

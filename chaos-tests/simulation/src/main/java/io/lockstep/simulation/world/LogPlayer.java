@@ -1,6 +1,5 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
@@ -46,7 +45,7 @@ public final class LogPlayer {
 
     private void play(LogEntry entry) {
         switch (entry.kind()) {
-            case NEW_TERM -> host.onNewTerm(0, Levels.NEWEST);
+            case NEW_TERM -> host.onNewTerm(0, entry.newestLevel());
             case SNAPSHOT -> {}
             case TIMER -> host.onTimer(entry.position(), entry.timeNs());
             case SESSION_OPENED -> {

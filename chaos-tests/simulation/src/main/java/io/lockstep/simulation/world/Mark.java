@@ -51,5 +51,13 @@ public enum Mark {
     /** Trading was stopped by the kill switch, and went on after it was lifted. */
     KILLED_AND_REVIVED,
     /** The log knew that the disks were nearly full. */
-    DISKS_FULL
+    DISKS_FULL,
+    /** A leader heard of a member whose log was longer than the place where its own term began, with an end of an older term. */
+    OLD_TAIL_HEARD,
+    /** A member of the new build was given the old one again. */
+    MEMBER_SET_BACK,
+    /** A higher behaviour level was asked for while a member had the old build. */
+    RAISE_ASKED_TOO_EARLY,
+    /** The behaviour level was raised while orders were open. */
+    RAISED_WITH_OPEN_ORDERS
 }

@@ -37,6 +37,15 @@ final class MemberDisk {
         return log.isEmpty() ? 0 : log.getLast().term();
     }
 
+    /** How many entries are of this term or an earlier one. */
+    int endOf(long ofTerm) {
+        int end = log.size();
+        while (end > 0 && log.get(end - 1).term() > ofTerm) {
+            end--;
+        }
+        return end;
+    }
+
     long lastPosition() {
         return log.isEmpty() ? 0 : log.getLast().position();
     }

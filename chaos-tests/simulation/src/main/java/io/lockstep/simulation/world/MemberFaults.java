@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 
 /** What may befall a member. */
@@ -16,10 +17,15 @@ public final class MemberFaults {
         this.random = random;
     }
 
+    /** The member that leads. */
+    public OptionalInt leader() {
+        final ModelledMember leader = cluster.leader();
+        return leader == null ? OptionalInt.empty() : OptionalInt.of(leader.id());
+    }
+
     /** The member that leads; any where none does. */
     public int leaderOrAny() {
-        final ModelledMember leader = cluster.leader();
-        return leader == null ? random.nextInt(Node.MEMBERS) : leader.id();
+        return leader().orElseGet(() -> random.nextInt(Node.MEMBERS));
     }
 
     private ModelledMember member(int id) {

@@ -64,6 +64,7 @@ final class ModelledMember implements OutputSink {
     private @Nullable Memory process;
     private @Nullable LogEntry applying;
     private long asleepUntilNs;
+    private int newestLevel = Levels.NEWEST;
 
     /** When it stands for election, if it hears of no leader. */
     private long electionNs;
@@ -129,6 +130,16 @@ final class ModelledMember implements OutputSink {
     }
 
     // Start and end
+
+    /** The newest behaviour level that its build knows. */
+    int newestLevel() {
+        return newestLevel;
+    }
+
+    /** It gets another build. */
+    void install(int newNewestLevel) {
+        newestLevel = newNewestLevel;
+    }
 
     private EngineHost newHost() {
         return new EngineHost(Strategies::create, this, new HashGuard(-1), (position, timeNs, hash) -> {});
@@ -261,13 +272,16 @@ final class ModelledMember implements OutputSink {
             applying = entry;
             apply(of, entry);
             applying = null;
+            if (of.host.state().levels().current() > newestLevel) {
+                throw new IllegalStateException("the build of member " + id + " does not know the level of the log");
+            }
             listener.onApplied(this, entry, of.host.hash());
         }
     }
 
     private void apply(Memory of, LogEntry entry) {
         switch (entry.kind()) {
-            case NEW_TERM -> of.host.onNewTerm(0, Levels.NEWEST);
+            case NEW_TERM -> of.host.onNewTerm(0, entry.newestLevel());
             case SESSION_OPENED -> {
                 final String principal = entry.bytes()
                         .getStringWithoutLengthAscii(0, entry.bytes().capacity());

@@ -12,7 +12,7 @@ public enum Node {
     VENUE,
     ZOOKEEPER;
 
-    static final int MEMBERS = 3;
+    public static final int MEMBERS = 3;
 
     /** A member of the cluster, from 0. */
     public static Node member(int id) {

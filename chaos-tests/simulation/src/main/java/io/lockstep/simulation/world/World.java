@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ public final class World implements AutoCloseable {
     private static final int FEED_SOURCE = 1;
     private static final int OPERATOR_SOURCE = 2;
     private static final int SECOND_SOURCE = 3;
+    private static final int UPGRADE_SOURCE = 4;
     private static final long STARTED_WITHIN_NS = 120 * VirtualTime.SECOND;
 
     private record Twin(ModelledClient desk, RandomOperator operator) {}
@@ -39,6 +41,7 @@ public final class World implements AutoCloseable {
     private final RandomOperator operator;
     private final List<ModelledProcess> gateways = new ArrayList<>();
     private final SplittableRandom twinRandom;
+    private final @Nullable Upgrade upgrade;
     private @Nullable Twin twin;
     private @Nullable DiskReporter disks;
     private long desks;
@@ -70,6 +73,12 @@ public final class World implements AutoCloseable {
         for (int id = 1; id <= settings.gateways(); id++) {
             gateways.add(new ModelledProcess(id, around, cluster, zooKeeper, random.split(), directory));
         }
+        upgrade = settings.isUpgradable() ? newUpgrade() : null;
+    }
+
+    private Upgrade newUpgrade() {
+        final ModelledSession session = cluster.newSession(Node.OPERATOR, "OPERATOR:operator");
+        return new Upgrade(cluster, time, ModelledClient.desk(time, UPGRADE_SOURCE, 1, session), settings.firstLevel());
     }
 
     private ModelledClient newDesk() {
@@ -95,7 +104,7 @@ public final class World implements AutoCloseable {
         awaitTaken(desk, untilNs);
         isMarketOpen = true;
         market.open();
-        while (!isCalm()) {
+        while (!isCalm() || (upgrade != null && !upgrade.isReady())) {
             tickBefore(untilNs);
         }
     }
@@ -132,6 +141,9 @@ public final class World implements AutoCloseable {
         }
         if (disks != null) {
             disks.poll();
+        }
+        if (upgrade != null) {
+            upgrade.poll();
         }
         for (final ModelledProcess gateway : gateways) {
             gateway.poll();
@@ -182,6 +194,11 @@ public final class World implements AutoCloseable {
 
     public ModelledVenue venue() {
         return venue;
+    }
+
+    /** Empty where the members have the newest build from the beginning. */
+    public Optional<Upgrade> upgrade() {
+        return Optional.ofNullable(upgrade);
     }
 
     public RandomOperator operator() {

@@ -1,5 +1,7 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.statemachine.engine.Levels;
+
 /**
  * What a world is like, apart from what goes wrong in it.
  *
@@ -8,6 +10,7 @@ package io.lockstep.simulation.world;
  * @param actsPerSecond what the operator does
  * @param quoteNs between two best quotes
  * @param weightPerMinute, ordersPerTenSeconds the venue's limits
+ * @param firstLevel the newest behaviour level that the members' build knows in the beginning
  */
 public record WorldSettings(
         ClusterSettings cluster,
@@ -16,4 +19,10 @@ public record WorldSettings(
         int actsPerSecond,
         long quoteNs,
         int weightPerMinute,
-        int ordersPerTenSeconds) {}
+        int ordersPerTenSeconds,
+        int firstLevel) {
+    /** Whether there is a newer build than the one it begins with. */
+    public boolean isUpgradable() {
+        return firstLevel < Levels.NEWEST;
+    }
+}

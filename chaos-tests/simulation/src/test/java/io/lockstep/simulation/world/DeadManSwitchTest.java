@@ -9,6 +9,7 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import java.io.IOException;
@@ -35,7 +36,8 @@ final class DeadManSwitchTest implements ClusterObserver {
             60,
             10 * VirtualTime.MS,
             600_000,
-            100_000);
+            100_000,
+            Levels.NEWEST);
 
     @TempDir
     private Path directory;
