@@ -11,14 +11,15 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Measures a whole cell, engine, cluster, replay, feed, paper venue and order gateway, how long no orders"
-                    + " are sent when the leader dies, and what a power cut loses. Measure on a machine that does nothing"
+            "Measures a whole cell, engine, cluster, snapshots, replay, feed, paper venue and order gateway, how long no"
+                    + " orders are sent when the leader dies, and what a power cut loses. Measure on a machine that does nothing"
                     + " else. Results so far are in ops/docs/performance.md"
         },
         subcommands = {
             EngineCommand.class,
             CellCommand.class,
             ClusterCommand.class,
+            SnapshotCommand.class,
             ReplayCommand.class,
             VenueCommand.class,
             GatewayCommand.class,

@@ -75,6 +75,11 @@ final class ClusterLog implements InputLog, AutoCloseable {
         await(() -> sessions.values().stream().allMatch(ClusterSession::isSettled));
     }
 
+    /** The operator asks for one. */
+    void requestSnapshot(long correlationId) throws IOException {
+        await(() -> session(Role.OPERATOR).link().requestSnapshot(correlationId));
+    }
+
     private void await(BooleanSupplier condition) throws IOException {
         final long untilNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean()) {

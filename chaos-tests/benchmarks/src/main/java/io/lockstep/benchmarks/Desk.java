@@ -1,19 +1,24 @@
 package io.lockstep.benchmarks;
 
 import io.lockstep.codecs.PlainInstrument;
+import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.LimitSetEncoder;
+import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.PositionSide;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
 import io.lockstep.codecs.log.ShardDefinedEncoder;
+import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.StrategyCommandEncoder;
 import io.lockstep.codecs.log.StrategyDefinedEncoder;
 import io.lockstep.codecs.log.StrategyParameterSetEncoder;
+import io.lockstep.codecs.log.SubmitOrdersEncoder;
+import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.session.Role;
 import java.io.IOException;
@@ -86,13 +91,30 @@ final class Desk {
                         .placeWithinNs(10 * SECOND_NS));
     }
 
-    /** Raises a capacity. */
-    void raise(Limit limit, long value) {
-        log.send(
-                Role.OPERATOR,
-                log.begin(Role.OPERATOR, new LimitSetEncoder())
-                        .limitId((short) limit.ordinal())
-                        .value(value));
+    /** Raises the engine's capacity, where that is needed. */
+    void allowOpenOrders(int orders) {
+        if (orders > Limit.OPEN_ORDERS.standard()) {
+            log.send(
+                    Role.OPERATOR,
+                    log.begin(Role.OPERATOR, new LimitSetEncoder())
+                            .limitId((short) Limit.OPEN_ORDERS.ordinal())
+                            .value(orders));
+        }
+    }
+
+    /** One that is far from the market; its number decides side and size. */
+    void restingOrder(int shard, int number) {
+        final boolean isBuy = number % 2 == 0;
+        final SubmitOrdersEncoder order = log.begin(Role.OPERATOR, new SubmitOrdersEncoder());
+        PlainOrder.encode(
+                order,
+                shard,
+                isBuy ? Side.BUY : Side.SELL,
+                OrderType.LIMIT,
+                TimeInForce.GTC,
+                MID_TICKS + (isBuy ? -1_000 : 1_000),
+                1 + number % 1_000);
+        log.send(Role.OPERATOR, order);
     }
 
     private void lease() {

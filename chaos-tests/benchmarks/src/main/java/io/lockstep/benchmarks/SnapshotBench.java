@@ -1,12 +1,5 @@
 package io.lockstep.benchmarks;
 
-import io.lockstep.codecs.PlainOrder;
-import io.lockstep.codecs.log.OrderType;
-import io.lockstep.codecs.log.Side;
-import io.lockstep.codecs.log.SubmitOrdersEncoder;
-import io.lockstep.codecs.log.TimeInForce;
-import io.lockstep.statemachine.engine.Limit;
-import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
@@ -38,15 +31,13 @@ final class SnapshotBench {
         final MarketRing quotes = MarketRing.ofQuotes(instruments);
         final MarketRing depth = MarketRing.ofDepth(instruments);
         desk.open(instruments);
-        if (orders > Limit.OPEN_ORDERS.standard()) {
-            desk.raise(Limit.OPEN_ORDERS, orders);
-        }
+        desk.allowOpenOrders(orders);
         for (int i = 0; i < 8 * instruments; i++) {
             quotes.put(log);
             depth.put(log);
         }
         for (int i = 0; i < orders; i++) {
-            submit(log, i % instruments, i);
+            desk.restingOrder(i % instruments, i);
             if (i % UNANSWERED == 0) {
                 venue.ignoreAll();
             } else {
@@ -59,20 +50,6 @@ final class SnapshotBench {
 
     private static EngineHost newHost(AcceptingVenue venue) {
         return new EngineHost(Strategies::create, venue, new HashGuard(-1), (position, timeNs, hash) -> {});
-    }
-
-    private static void submit(EngineLog log, int shard, int i) {
-        final boolean isBuy = i % 2 == 0;
-        final SubmitOrdersEncoder order = log.begin(Role.OPERATOR, new SubmitOrdersEncoder());
-        PlainOrder.encode(
-                order,
-                shard,
-                isBuy ? Side.BUY : Side.SELL,
-                OrderType.LIMIT,
-                TimeInForce.GTC,
-                Desk.MID_TICKS + (isBuy ? -1_000 : 1_000),
-                1 + i % 1_000);
-        log.send(Role.OPERATOR, order);
     }
 
     private double write() {

@@ -42,6 +42,15 @@ final class BenchSmokeTest {
         assertThat(figures.get("replay.rawRatio")).isBetween(0.0, 2.0);
     }
 
+    /** The exit code is part of it: all orders were open, and the snapshot was taken. */
+    @Test
+    @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    void shouldMeasureTheSnapshotPause() {
+        assertThat(run("snapshot", "--quick", "--json"))
+                .containsKeys("snapshot.firstPauseMillis", "snapshot.pauseMillis", "snapshot.longestWaitWithoutMillis")
+                .allSatisfy((name, figure) -> assertThat(figure).isPositive());
+    }
+
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
     void shouldMeasureTheVenue() {
