@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
@@ -43,6 +44,7 @@ public final class VenueProcess implements WorkLoop.Worker {
     private static final long STATUS_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long HARDLY_ANY_ROOM = 32L << 20;
 
+    private final LongSupplier epochNs;
     private final PaperVenue venue;
     private final Bell bell = new Bell();
     private final Mailbox mailbox = new Mailbox(MAILBOX, bell::ring);
@@ -58,11 +60,15 @@ public final class VenueProcess implements WorkLoop.Worker {
 
     /** @throws IOException where the source, the ledger or an address cannot be had; it says what is wrong */
     public VenueProcess(VenueConfig config) throws IOException {
-        this(config, FreeSpace.of(Files.createDirectories(config.dataDir())));
+        this(config, FreeSpace.of(Files.createDirectories(config.dataDir())), ProcessClock::epochNs);
     }
 
-    /** @param free on the disk of its ledger */
-    public VenueProcess(VenueConfig config, FreeSpace free) throws IOException {
+    /**
+     * @param free on the disk of its ledger
+     * @param epochNs the venue's clock, by which it stamps what happens and counts what is asked
+     */
+    public VenueProcess(VenueConfig config, FreeSpace free, LongSupplier epochNs) throws IOException {
+        this.epochNs = epochNs;
         hardlyAnyRoom = new DiskMark(free, HARDLY_ANY_ROOM, 5);
         if (hardlyAnyRoom.look()) {
             throw new NotThereYetException("no room for its ledger in " + config.dataDir(), null);
@@ -70,7 +76,7 @@ public final class VenueProcess implements WorkLoop.Worker {
         final LivePlayer live = new LivePlayer();
         final boolean isLive = LiveFeeds.isLive(config.source());
         final AtomicReference<PaperVenue> opened = new AtomicReference<>();
-        final FeedFactory.Opened feed = isLive ? openFeed(config, live, opened, bell) : null;
+        final FeedFactory.Opened feed = isLive ? openFeed(config, live, opened) : null;
         venue = feed == null
                 ? open(config, FeedFactory.rules(config.source(), FeedFactory.instruments(config.source())))
                 : opened.get();
@@ -110,8 +116,7 @@ public final class VenueProcess implements WorkLoop.Worker {
     }
 
     /** The exchange decides which instruments there are, and then the venue can be opened. */
-    private static FeedFactory.Opened openFeed(
-            VenueConfig config, LiveListener listener, AtomicReference<PaperVenue> opened, Bell bell)
+    private FeedFactory.Opened openFeed(VenueConfig config, LiveListener listener, AtomicReference<PaperVenue> opened)
             throws IOException {
         return LiveFeeds.open(new LiveFeeds.Plan(
                 config.source(),
@@ -127,10 +132,10 @@ public final class VenueProcess implements WorkLoop.Worker {
                 bell));
     }
 
-    private static PaperVenue open(VenueConfig config, List<FeedInstrument> instruments) throws IOException {
+    private PaperVenue open(VenueConfig config, List<FeedInstrument> instruments) throws IOException {
         final PaperVenue venue = PaperVenue.open(
                 System.nanoTime(),
-                ProcessClock.epochNs(),
+                epochNs.getAsLong(),
                 new Listings(instruments),
                 config.fees(),
                 new Latency(config.latency(), config.seed()),
@@ -172,7 +177,7 @@ public final class VenueProcess implements WorkLoop.Worker {
         if (hardlyAnyRoom.isBelow()) {
             return 0; // nothing may happen that is not written down; its market stands still, too
         }
-        venue.advance(nowNs, ProcessClock.epochNs());
+        venue.advance(nowNs, epochNs.getAsLong());
         return mailbox.drain(REQUESTS_PER_ROUND) + player.poll(nowNs);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.NotThereYetException;
+import io.lockstep.process.ProcessClock;
 import io.lockstep.venue.VenueConfig;
 import io.lockstep.venue.VenueProcess;
 import java.net.http.HttpRequest;
@@ -43,7 +44,7 @@ final class FullDiskTest {
     @Test
     void shouldWaitWithItsStart() {
         final VenueConfig config = VenueConfig.load(null, List.of("port=0", "http-port=0", "data-dir=" + directory));
-        assertThatThrownBy(() -> new VenueProcess(config, new FreeSpace(directory, 0, () -> 0)))
+        assertThatThrownBy(() -> new VenueProcess(config, new FreeSpace(directory, 0, () -> 0), ProcessClock::epochNs))
                 .isInstanceOf(NotThereYetException.class);
         assertThat(directory).isEmptyDirectory();
     }

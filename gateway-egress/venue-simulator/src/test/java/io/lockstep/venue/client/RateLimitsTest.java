@@ -2,40 +2,67 @@ package io.lockstep.venue.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.process.ProcessClock;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever asks too much is told so in time, then refused, then banned. */
+/**
+ * Whoever asks too much is told so in time, then refused, then banned. The counts begin anew with each minute and day, so the venue's
+ * clock moves only when a test moves it.
+ */
 final class RateLimitsTest {
+    private static final String DEPTH = "/fapi/v1/depth?symbol=BTCUSDT&limit=1000";
+    private static final int DEPTH_WEIGHT = 20;
+
+    private final AtomicLong nowMs =
+            new AtomicLong(Instant.parse("2026-03-01T23:59:15Z").toEpochMilli());
+
     @TempDir
     private Path directory;
 
+    private RunningVenue open(String... settings) throws Exception {
+        return new RunningVenue(directory, () -> TimeUnit.MILLISECONDS.toNanos(nowMs.get()), settings);
+    }
+
+    /** Returns when the venue has seen it. */
+    private void pass(RunningVenue venue, Duration time) {
+        final String thenMs = Long.toString(nowMs.addAndGet(time.toMillis()));
+        venue.await("the new time", () -> venue.get("/api/v3/time").body().contains(thenMs));
+    }
+
     @Test
     void shouldRefuseTooMuchWeightAndBanWhoeverGoesOn() throws Exception {
-        try (RunningVenue venue = new RunningVenue(directory)) {
+        try (RunningVenue venue = open("limits.usdm-weight-1m=3000")) {
             final long used = weight(venue.get("/api/v3/ping"));
             assertThat(weight(venue.get("/api/v3/exchangeInfo"))).isEqualTo(used + 20);
+
+            final HttpResponse<String> refused = askWhile(200, venue);
+            assertThat(refused.statusCode()).isEqualTo(429);
+            assertThat(refused.body()).contains("\"code\":-1003");
+            assertThat(refused.headers().firstValue("Retry-After")).contains("46");
+
+            pass(venue, Duration.ofSeconds(45));
+            assertThat(weight(venue.get(DEPTH))).isEqualTo(DEPTH_WEIGHT);
+
+            assertThat(askWhile(200, venue).statusCode()).isEqualTo(429);
+            assertThat(askWhile(429, venue).statusCode()).isEqualTo(418);
         }
-        try (RunningVenue venue = new RunningVenue(directory.resolve("again"), "limits.usdm-weight-1m=3000")) {
-            HttpResponse<String> answer = venue.get("/fapi/v1/depth?symbol=BTCUSDT&limit=1000");
-            for (int i = 0; i < 200 && answer.statusCode() == 200; i++) {
-                answer = venue.get("/fapi/v1/depth?symbol=BTCUSDT&limit=1000");
-            }
-            assertThat(answer.statusCode()).isEqualTo(429);
-            assertThat(answer.body()).contains("\"code\":-1003");
-            assertThat(Integer.parseInt(
-                            answer.headers().firstValue("Retry-After").orElseThrow()))
-                    .isBetween(1, 61);
-            for (int i = 0; i < 30 && answer.statusCode() == 429; i++) {
-                answer = venue.get("/fapi/v1/depth?symbol=BTCUSDT&limit=1000");
-            }
-            assertThat(answer.statusCode()).isEqualTo(418);
+    }
+
+    /** @return the first other answer */
+    private static HttpResponse<String> askWhile(int status, RunningVenue venue) {
+        HttpResponse<String> answer = venue.get(DEPTH);
+        for (int i = 0; i < 200 && answer.statusCode() == status; i++) {
+            answer = venue.get(DEPTH);
         }
+        return answer;
     }
 
     private static long weight(HttpResponse<String> answer) {
@@ -45,7 +72,7 @@ final class RateLimitsTest {
 
     @Test
     void shouldCountOrdersOfAnAccountAndForgetThoseThatFill() throws Exception {
-        try (RunningVenue venue = new RunningVenue(directory, "strangers=true", "limits.spot-orders-1d=2")) {
+        try (RunningVenue venue = open("strangers=true", "limits.spot-orders-1d=2")) {
             final String resting = "&type=LIMIT&timeInForce=GTC&price=1000";
             assertThat(count(place(venue, resting))).isEqualTo(1);
             assertThat(count(place(venue, "&type=MARKET"))).isEqualTo(1);
@@ -63,6 +90,9 @@ final class RateLimitsTest {
                     .singleElement()
                     .asString()
                     .contains("-1015");
+
+            pass(venue, Duration.ofSeconds(45));
+            assertThat(count(place(venue, resting))).as("on the next day").isEqualTo(1);
         }
     }
 
@@ -72,11 +102,10 @@ final class RateLimitsTest {
                 answer.headers().firstValue("X-MBX-ORDER-COUNT-1D").orElseThrow());
     }
 
-    private static HttpResponse<String> place(RunningVenue venue, String terms) {
-        return venue.ask(
-                HttpRequest.newBuilder(URI.create(venue.http() + "/api/v3/order?symbol=BTCUSDT&side=BUY&quantity=0.01"
-                                + terms + "&timestamp=" + ProcessClock.epochNs() / 1_000_000))
-                        .header("X-MBX-APIKEY", "paper")
-                        .POST(HttpRequest.BodyPublishers.noBody()));
+    private HttpResponse<String> place(RunningVenue venue, String terms) {
+        return venue.ask(HttpRequest.newBuilder(URI.create(venue.http()
+                        + "/api/v3/order?symbol=BTCUSDT&side=BUY&quantity=0.01" + terms + "&timestamp=" + nowMs.get()))
+                .header("X-MBX-APIKEY", "paper")
+                .POST(HttpRequest.BodyPublishers.noBody()));
     }
 }

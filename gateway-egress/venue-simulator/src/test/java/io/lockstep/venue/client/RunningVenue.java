@@ -3,6 +3,7 @@ package io.lockstep.venue.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.process.FreeSpace;
+import io.lockstep.process.ProcessClock;
 import io.lockstep.venue.VenueConfig;
 import io.lockstep.venue.VenueProcess;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A paper venue on a thread of its own, with three accounts that sign: HMAC, RSA, Ed25519. Its market plays at once. */
@@ -43,6 +45,12 @@ final class RunningVenue implements AutoCloseable {
     private volatile @Nullable Throwable failure;
 
     RunningVenue(Path directory, String... settings) throws IOException, GeneralSecurityException {
+        this(directory, ProcessClock::epochNs, settings);
+    }
+
+    /** @param epochNs its clock */
+    RunningVenue(Path directory, LongSupplier epochNs, String... settings)
+            throws IOException, GeneralSecurityException {
         this.directory = Files.createDirectories(directory);
         final Path rsa = makeKeys("RSA", "rsa");
         final Path ed25519 = makeKeys("Ed25519", "ed25519");
@@ -57,7 +65,7 @@ final class RunningVenue implements AutoCloseable {
                 "keys=[{api-key=k,secret=s},{api-key=rsa,public-key-file=\"" + rsa
                         + "\"},{api-key=ed25519,public-key-file=\"" + ed25519 + "\"}]"));
         all.addAll(List.of(settings));
-        process = new VenueProcess(VenueConfig.load(null, all), new FreeSpace(directory, 0, () -> room));
+        process = new VenueProcess(VenueConfig.load(null, all), new FreeSpace(directory, 0, () -> room), epochNs);
         thread = new Thread(this::run, "venue");
         thread.start();
         await(
