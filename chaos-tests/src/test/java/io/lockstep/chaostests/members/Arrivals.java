@@ -32,9 +32,9 @@ final class Arrivals {
                 && (kind == FaultyNetwork.Kind.DATA || random.nextInt(THOUSAND) >= lost(sender));
     }
 
-    Fate fate(InetSocketAddress from, int stream) {
+    Fate fate(InetSocketAddress from, int stream, FaultyNetwork.Kind kind) {
         final int sender = network.owner(from.getPort());
-        if (!network.passes(sender, place, stream, FaultyNetwork.Kind.DATA)) {
+        if (!network.passes(sender, place, stream, kind)) {
             return Fate.LOST;
         }
         final FaultyNetwork.Weather weather = network.weather();

@@ -3,8 +3,10 @@ package io.lockstep.chaostests.members;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.PortManager;
 import io.lockstep.process.driver.PacketCheck;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -25,16 +27,18 @@ final class FaultyNetwork {
     enum Kind {
         /** From the sender to the receiver. */
         DATA,
+        /** From a sender that has nothing to send, or may not: how far it is. */
+        HEARTBEAT,
         /** From the receiver back: what it has, and what it misses. */
         CONTROL
     }
 
-    private record Cut(int from, int to, int stream, boolean dataOnly) {
+    private record Cut(int from, int to, int stream, Set<Kind> kinds) {
         private boolean drops(int packetFrom, int packetTo, int packetStream, Kind kind) {
             return from == packetFrom
                     && to == packetTo
                     && (stream == ANY || stream == packetStream)
-                    && (kind == Kind.DATA || !dataOnly);
+                    && kinds.contains(kind);
         }
     }
 
@@ -91,12 +95,17 @@ final class FaultyNetwork {
 
     /** Nothing arrives, in one direction. */
     void cut(int from, int to) {
-        cuts.add(new Cut(from, to, ANY, false));
+        cuts.add(new Cut(from, to, ANY, EnumSet.allOf(Kind.class)));
     }
 
     /** What one sends on a stream does not arrive; what its receivers answer does. */
     void cutStream(int from, int to, int stream) {
-        cuts.add(new Cut(from, to, stream, true));
+        cuts.add(new Cut(from, to, stream, EnumSet.of(Kind.DATA, Kind.HEARTBEAT)));
+    }
+
+    /** Only the heartbeats of a stream do not arrive. */
+    void cutHeartbeats(int from, int to, int stream) {
+        cuts.add(new Cut(from, to, stream, EnumSet.of(Kind.HEARTBEAT)));
     }
 
     /** Hears nobody. */

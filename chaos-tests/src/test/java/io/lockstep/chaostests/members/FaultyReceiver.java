@@ -38,7 +38,9 @@ final class FaultyReceiver extends CheckedReceiver {
         final Held late = held;
         held = null;
         int bytes = 0;
-        switch (arrivals.fate(from, header.streamId())) {
+        final boolean isHeartbeat = DataHeaderFlyweight.isHeartbeat(buffer, length);
+        final FaultyNetwork.Kind kind = isHeartbeat ? FaultyNetwork.Kind.HEARTBEAT : FaultyNetwork.Kind.DATA;
+        switch (arrivals.fate(from, header.streamId(), kind)) {
             case ARRIVES -> bytes = super.onDataPacket(header, buffer, length, from, transport);
             case TWICE -> {
                 bytes = super.onDataPacket(header, buffer, length, from, transport);

@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -153,6 +154,10 @@ final class MemberUnderTest implements Surroundings, AutoCloseable {
         return running().counter(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID) == state.code();
     }
 
+    private List<ElectionState> election() {
+        return Arrays.stream(ElectionState.values()).filter(this::isIn).toList();
+    }
+
     boolean leads() {
         return isUp() && state().role() == Cluster.Role.LEADER && !isInElection();
     }
@@ -207,9 +212,10 @@ final class MemberUnderTest implements Surroundings, AutoCloseable {
 
     @Override
     public String toString() {
-        return isUp()
-                ? "member " + id() + " in term " + term() + " at " + state().position()
-                : "member " + id() + " down";
+        if (!isUp()) {
+            return "member " + id() + " down";
+        }
+        return "member " + id() + " in term " + term() + " at " + state().position() + ", election " + election();
     }
 
     @Override

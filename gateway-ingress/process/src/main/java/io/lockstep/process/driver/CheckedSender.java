@@ -1,8 +1,10 @@
 package io.lockstep.process.driver;
 
+import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.StatusMessageFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -12,6 +14,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 public class CheckedSender extends SendChannelEndpoint {
     private final PacketCheck check;
     private final UnsafeBuffer packet = new UnsafeBuffer(0, 0);
+    private final WaitingSender waiting = new WaitingSender();
 
     public CheckedSender(UdpChannel channel, AtomicCounter status, MediaDriver.Context driver, PacketCheck check) {
         super(channel, status, driver);
@@ -22,6 +25,18 @@ public class CheckedSender extends SendChannelEndpoint {
     public void sendHook(ByteBuffer buffer, InetSocketAddress to) {
         packet.wrap(buffer, buffer.position(), buffer.remaining());
         check.leaves(packet, buffer.remaining());
+        waiting.onSent(packet, buffer.remaining());
         super.sendHook(buffer, to);
+    }
+
+    @Override
+    public void onStatusMessage(
+            StatusMessageFlyweight status,
+            UnsafeBuffer buffer,
+            int length,
+            InetSocketAddress from,
+            DriverConductorProxy conductor) {
+        waiting.onStatus(status);
+        super.onStatusMessage(status, buffer, length, from, conductor);
     }
 }
