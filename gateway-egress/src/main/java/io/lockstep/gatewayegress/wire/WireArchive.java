@@ -7,6 +7,7 @@ import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.lockstep.archivetools.wire.WireReader;
+import io.lockstep.process.ErrorLines;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.wake.Bell;
@@ -58,7 +59,7 @@ final class WireArchive implements AutoCloseable {
                 .segmentFileLength(SEGMENT_LENGTH)
                 .lowStorageSpaceThreshold(0) // whoever opens it has looked
                 .recordChecksum(Checksums.crc32c())
-                .errorHandler(error -> LOG.warn("wire journal: {}", error.toString())));
+                .errorHandler(new ErrorLines(line -> LOG.warn("wire journal: {}", line))));
         Aeron aeron = null;
         try {
             aeron = Aeron.connect(

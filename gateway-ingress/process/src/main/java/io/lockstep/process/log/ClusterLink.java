@@ -10,6 +10,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
 import io.lockstep.codecs.Principals;
+import io.lockstep.process.ErrorLines;
 import io.lockstep.process.ProcessClock;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -91,7 +92,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
                 .clientName(principal.name())
                 .useConductorAgentInvoker(true)
                 .driverAgentInvoker(driver)
-                .errorHandler(error -> LOG.warn("aeron: {}", error.toString())));
+                .errorHandler(new ErrorLines(line -> LOG.warn("aeron: {}", line))));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.lockstep.process.log;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.lockstep.process.ErrorLines;
 import io.lockstep.process.PatientAeron;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.wake.YoungSleeper;
@@ -41,6 +42,6 @@ public final class EmbeddedDriver {
                 .ipcTermBufferLength(TERM_LENGTH)
                 .imageLivenessTimeoutNs(LIVENESS_NS)
                 .termBufferSparseFile(true)
-                .errorHandler(error -> LOG.warn("aeron: {}", error.toString()));
+                .errorHandler(new ErrorLines(line -> LOG.warn("aeron: {}", line)));
     }
 }
