@@ -5,6 +5,7 @@ import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.codecs.VoteDecoder;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
@@ -16,17 +17,23 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** What members say to each other of terms and votes, in the packets that carry it. */
 final class ConsensusMessages implements PacketCheck {
+    /** Makes Aeron ignore a leader's message. It must be below -1, the term of a member that has just started. */
+    static final long NO_TERM = Long.MIN_VALUE;
+
     private static final int CONSENSUS = ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT;
 
     private final OldTails oldTails;
     private final KeptVotes votes;
+    private final OutdatedLeader outdated;
+    private final UninformedLeader uninformed = new UninformedLeader();
     private final Listener arrivals = this::onArrival;
     private final Listener departures = this::onDeparture;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
-    ConsensusMessages(OldTails oldTails, KeptVotes votes) {
+    ConsensusMessages(OldTails oldTails, KeptVotes votes, OutdatedLeader outdated) {
         this.oldTails = oldTails;
         this.votes = votes;
+        this.outdated = outdated;
     }
 
     @FunctionalInterface
@@ -70,15 +77,28 @@ final class ConsensusMessages implements PacketCheck {
         switch (message.templateId()) {
             case CanvassPositionDecoder.TEMPLATE_ID -> oldTails.onSearch(packet, offset, message);
             case VoteDecoder.TEMPLATE_ID -> oldTails.onVote(packet, offset, message);
-            case NewLeadershipTermDecoder.TEMPLATE_ID -> votes.onLeader(packet, offset, message);
-            case CommitPositionDecoder.TEMPLATE_ID -> votes.onCommit(packet, offset, message);
+            case RequestVoteDecoder.TEMPLATE_ID -> outdated.onCandidate(packet, offset, message);
+            case NewLeadershipTermDecoder.TEMPLATE_ID -> {
+                outdated.onLeader(packet, offset, message);
+                votes.onLeader(packet, offset, message);
+                if (message.templateId() == NewLeadershipTermDecoder.TEMPLATE_ID) { // KeptVotes may have replaced it
+                    uninformed.onLeader(packet, offset, message);
+                }
+            }
+            case CommitPositionDecoder.TEMPLATE_ID -> {
+                outdated.onCommit(packet, offset, message);
+                votes.onCommit(packet, offset, message);
+            }
             default -> {} // says nothing of either
         }
     }
 
     private void onDeparture(UnsafeBuffer packet, int offset, MessageHeaderDecoder message) {
-        if (message.templateId() == VoteDecoder.TEMPLATE_ID) {
-            votes.onVote(packet, offset, message);
+        switch (message.templateId()) {
+            case CanvassPositionDecoder.TEMPLATE_ID -> uninformed.onLooking(packet, offset, message);
+            case VoteDecoder.TEMPLATE_ID -> votes.onVote(packet, offset, message);
+            case NewLeadershipTermDecoder.TEMPLATE_ID -> outdated.onLeading(packet, offset, message);
+            default -> {} // needs no check
         }
     }
 }

@@ -82,7 +82,9 @@ final class KeptVotes {
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         committed.wrap(packet, body, header.blockLength(), header.version());
         if (committed.leadershipTermId() < newestTerm) {
-            nobody.wrap(packet, body).leadershipTermId(Aeron.NULL_VALUE).leaderMemberId(Aeron.NULL_VALUE);
+            nobody.wrap(packet, body)
+                    .leadershipTermId(ConsensusMessages.NO_TERM)
+                    .leaderMemberId(Aeron.NULL_VALUE);
         }
     }
 }

@@ -95,13 +95,15 @@ public final class Node implements AutoCloseable {
         final KeptVotes votes = prepare();
         runtime = new RuntimeDirectory("node-" + config.id());
         final OldTails oldTails = new OldTails(data.cluster());
-        final PacketCheck check = new ConsensusMessages(oldTails, votes);
+        final OutdatedLeader outdated = new OutdatedLeader();
+        final PacketCheck check = new ConsensusMessages(oldTails, votes, outdated);
         driver = ArchivingDriver.launch(
                 config.threads(), bell, check, surroundings.network(driverContext(), check), archiveContext());
         try {
             consensusModule = ConsensusModule.launch(
                     driver.driveWith(consensusContext(principals, surroundings.clock(), onTermination), engineBell));
             oldTails.watch(consensusModule.context().leadershipTermIdCounter());
+            outdated.watch(consensusModule.context().electionStateCounter());
             container = ClusteredServiceContainer.launch(serviceContext(service, onTermination));
         } catch (RuntimeException e) {
             CloseHelper.quietCloseAll(driver, runtime, data);
@@ -114,7 +116,7 @@ public final class Node implements AutoCloseable {
      * that has no memory left, would be there and do nothing.
      */
     private static void onError(Throwable error, Surroundings surroundings, Runnable onTermination) {
-        surroundings.onError(error);
+        surroundings.onError(OutdatedLeader.explain(error));
         if (error instanceof AgentTerminationException || error instanceof Error) {
             onTermination.run();
         }

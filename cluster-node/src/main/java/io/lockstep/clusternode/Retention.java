@@ -1,18 +1,20 @@
 package io.lockstep.clusternode;
 
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,9 +33,6 @@ final class Retention {
     private final Supplier<AeronArchive> archive;
     private final String owner;
     private final LongSupplier neededByOthers;
-
-    /** The last file that the archive was told to remove, which it does in its own time. */
-    private @Nullable Path leaving;
 
     private volatile long logBegin;
 
@@ -66,17 +65,15 @@ final class Retention {
      * @return whether there is more: whoever calls has other things to do as well
      */
     boolean tidy(Snapshots.Old ofSnapshots) throws IOException {
-        if (leaving != null && Files.exists(leaving)) {
-            return true;
-        }
         final NavigableMap<Long, Recording> recordings = Recording.all(data.archive());
         final Recording log = recordings.get(ofSnapshots.logRecording());
         logBegin = log == null ? 0 : log.segments().firstKey();
         if (config.upkeep().coldDir().isEmpty()) {
             return false;
         }
-        final List<Long> old = ofSnapshots.recordings().stream()
-                .filter(recordings::containsKey)
+        final List<Recording> old = ofSnapshots.recordings().stream()
+                .map(recordings::get)
+                .filter(Objects::nonNull)
                 .toList();
         final List<Map.Entry<Long, Path>> all = log == null ? List.of() : coldSegments(log, ofSnapshots.end());
         final List<Map.Entry<Long, Path>> cold = all.subList(0, Math.min(AT_ONCE, all.size()));
@@ -91,19 +88,45 @@ final class Retention {
             }
         }
         try (AeronArchive local = archive.get()) {
-            old.forEach(local::purgeRecording);
+            for (Recording snapshot : old) {
+                removeSnapshot(local, snapshot);
+            }
             if (log != null && !cold.isEmpty()) {
-                final long begin = log.segments().higherKey(cold.getLast().getKey());
-                local.purgeSegments(log.id(), begin);
-                logBegin = begin;
-                leaving = cold.getLast().getValue();
-                LOG.info(
-                        "the log begins at {} now: what was before is in {}",
-                        begin,
-                        config.upkeep().coldDir());
+                removeLog(local, log, log.segments().higherKey(cold.getLast().getKey()));
             }
         }
         return cold.size() < all.size();
+    }
+
+    /** The archive forgets first and deletes then: after a kill or a power cut there may be files that it does not know. */
+    private static void removeSnapshot(AeronArchive local, Recording snapshot) throws IOException {
+        try {
+            local.purgeRecording(snapshot.id());
+        } catch (ArchiveException e) {
+            if (e.errorCode() != ArchiveException.UNKNOWN_RECORDING) {
+                throw e;
+            }
+            delete(snapshot.segments().values());
+        }
+    }
+
+    /** All files before a position, also those that the archive has forgotten already. */
+    private void removeLog(AeronArchive local, Recording log, long begin) throws IOException {
+        if (begin > local.getStartPosition(log.id())) {
+            local.detachSegments(log.id(), begin);
+        }
+        logBegin = begin;
+        delete(log.segments().headMap(begin).values());
+        LOG.info(
+                "the log begins at {} now: what was before is in {}",
+                begin,
+                config.upkeep().coldDir());
+    }
+
+    private static void delete(Collection<Path> files) throws IOException {
+        for (Path file : files) {
+            Files.deleteIfExists(file);
+        }
     }
 
     /** Of what is on the member's own disk, as it was when it tidied last; on any thread. */

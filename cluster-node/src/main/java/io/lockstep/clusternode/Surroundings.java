@@ -3,6 +3,7 @@ package io.lockstep.clusternode;
 import io.aeron.cluster.service.ClusterClock;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.process.ErrorLines;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.driver.PacketCheck;
 import java.nio.file.Path;
@@ -43,12 +44,13 @@ public interface Surroundings {
 
     /** Told what driver, archive, consensus module and service container report; on any thread. */
     default void onError(Throwable error) {
-        Log.AERON.warn("aeron: {}", error.toString());
+        Log.ERRORS.onError(error);
     }
 
     /** Of the errors. */
     final class Log {
         private static final Logger AERON = LoggerFactory.getLogger(Node.class);
+        private static final ErrorLines ERRORS = new ErrorLines(line -> AERON.warn("aeron: {}", line));
 
         private Log() {}
     }

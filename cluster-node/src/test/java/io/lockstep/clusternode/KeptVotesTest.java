@@ -1,9 +1,11 @@
 package io.lockstep.clusternode;
 
+import static io.lockstep.clusternode.ConsensusPacket.LENGTH;
+import static io.lockstep.clusternode.ConsensusPacket.MESSAGE;
+import static io.lockstep.clusternode.ConsensusPacket.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.Aeron;
-import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.BooleanType;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
@@ -14,8 +16,6 @@ import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.codecs.VoteDecoder;
 import io.aeron.cluster.codecs.VoteEncoder;
-import io.aeron.protocol.DataHeaderFlyweight;
-import io.aeron.protocol.HeaderFlyweight;
 import io.lockstep.process.driver.PacketCheck;
 import java.io.File;
 import java.io.IOException;
@@ -30,11 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A member that has voted for a leader of term 7 hears of others, in the packets that tell of them. */
 final class KeptVotesTest {
-    private static final int FRAME = 192;
-    private static final int MESSAGE = DataHeaderFlyweight.HEADER_LENGTH;
-    private static final int BODY = MESSAGE + MessageHeaderDecoder.ENCODED_LENGTH;
-
-    private final UnsafeBuffer packet = new UnsafeBuffer(new byte[FRAME]);
+    private final UnsafeBuffer packet = new UnsafeBuffer(new byte[LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
 
     @TempDir
@@ -51,47 +47,47 @@ final class KeptVotesTest {
 
     private void startMember() throws IOException {
         final File directory = clusterDir.toFile();
-        messages = new ConsensusMessages(new OldTails(directory), new KeptVotes(new VoteFile(directory)));
+        messages = new ConsensusMessages(
+                new OldTails(directory), new KeptVotes(new VoteFile(directory)), new OutdatedLeader());
     }
 
     private void vote(long term, BooleanType vote) {
         final VoteEncoder message = new VoteEncoder().wrapAndApplyHeader(packet, MESSAGE, header);
-        frame(message.candidateTermId(term)
-                .candidateMemberId(1)
-                .followerMemberId(0)
-                .vote(vote)
-                .encodedLength());
-        messages.leaves(packet, FRAME);
-    }
-
-    private void frame(int blockLength) {
-        packet.putInt(0, BODY + blockLength);
-        packet.putShort(HeaderFlyweight.TYPE_FIELD_OFFSET, (short) HeaderFlyweight.HDR_TYPE_DATA);
-        packet.putInt(
-                DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT);
+        frame(
+                packet,
+                message.candidateTermId(term)
+                        .candidateMemberId(1)
+                        .followerMemberId(0)
+                        .vote(vote)
+                        .encodedLength());
+        messages.leaves(packet, LENGTH);
     }
 
     /** Member 2 leads; the kind of the message that arrives. */
     private int leads(long term) {
-        frame(new NewLeadershipTermEncoder()
-                .wrapAndApplyHeader(packet, MESSAGE, header)
-                .logLeadershipTermId(5)
-                .leadershipTermId(term)
-                .logPosition(4_096)
-                .leaderMemberId(2)
-                .encodedLength());
-        messages.check(packet, FRAME);
+        frame(
+                packet,
+                new NewLeadershipTermEncoder()
+                        .wrapAndApplyHeader(packet, MESSAGE, header)
+                        .logLeadershipTermId(5)
+                        .leadershipTermId(term)
+                        .logPosition(4_096)
+                        .leaderMemberId(2)
+                        .encodedLength());
+        messages.check(packet, LENGTH);
         return new MessageHeaderDecoder().wrap(packet, MESSAGE).templateId();
     }
 
     private CommitPositionDecoder commits(long term) {
-        frame(new CommitPositionEncoder()
-                .wrapAndApplyHeader(packet, MESSAGE, header)
-                .leadershipTermId(term)
-                .logPosition(4_096)
-                .leaderMemberId(2)
-                .encodedLength());
-        messages.check(packet, FRAME);
+        frame(
+                packet,
+                new CommitPositionEncoder()
+                        .wrapAndApplyHeader(packet, MESSAGE, header)
+                        .leadershipTermId(term)
+                        .logPosition(4_096)
+                        .leaderMemberId(2)
+                        .encodedLength());
+        messages.check(packet, LENGTH);
         return new CommitPositionDecoder().wrapAndApplyHeader(packet, MESSAGE, new MessageHeaderDecoder());
     }
 
@@ -118,7 +114,9 @@ final class KeptVotesTest {
     void shouldNotTakeAnOlderLeadersWordForALifeSign() {
         final CommitPositionDecoder heard = commits(6);
         assertThat(heard.leaderMemberId()).isEqualTo(Aeron.NULL_VALUE);
-        assertThat(heard.leadershipTermId()).isEqualTo(Aeron.NULL_VALUE);
+        assertThat(heard.leadershipTermId())
+                .as("older than the term of a member that has just started")
+                .isLessThan(Aeron.NULL_VALUE);
     }
 
     @Test

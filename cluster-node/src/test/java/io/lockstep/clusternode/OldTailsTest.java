@@ -45,7 +45,8 @@ final class OldTailsTest {
         }
         final OldTails oldTails = new OldTails(clusterDir.toFile());
         oldTails.watch(term(7));
-        messages = new ConsensusMessages(oldTails, new KeptVotes(new VoteFile(clusterDir.toFile())));
+        messages =
+                new ConsensusMessages(oldTails, new KeptVotes(new VoteFile(clusterDir.toFile())), new OutdatedLeader());
     }
 
     private static AtomicCounter term(long value) {

@@ -1,0 +1,151 @@
+package io.lockstep.clusternode;
+
+import static io.lockstep.clusternode.ConsensusPacket.LENGTH;
+import static io.lockstep.clusternode.ConsensusPacket.MESSAGE;
+import static io.lockstep.clusternode.ConsensusPacket.frame;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.client.ClusterException;
+import io.aeron.cluster.codecs.CanvassPositionEncoder;
+import io.aeron.cluster.codecs.CommitPositionEncoder;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
+import io.aeron.cluster.codecs.RequestVoteEncoder;
+import io.lockstep.process.driver.PacketCheck;
+import java.io.File;
+import java.io.IOException;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+import org.agrona.concurrent.status.CountersReader;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** {@link OutdatedLeader} and {@link UninformedLeader}, in the packets between members. */
+final class NewLeadersTest {
+    private static final long END = 4_096;
+
+    private final UnsafeBuffer packet = new UnsafeBuffer(new byte[LENGTH]);
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final AtomicCounter election =
+            new AtomicCounter(new UnsafeBuffer(new byte[CountersReader.COUNTER_LENGTH]), 0);
+
+    @TempDir
+    private File clusterDir;
+
+    private PacketCheck messages = PacketCheck.NONE;
+
+    @BeforeEach
+    void start() throws IOException {
+        final OutdatedLeader outdated = new OutdatedLeader();
+        outdated.watch(election);
+        messages = new ConsensusMessages(new OldTails(clusterDir), new KeptVotes(new VoteFile(clusterDir)), outdated);
+    }
+
+    private void leader(long term, long kept, long committed) {
+        frame(
+                packet,
+                new NewLeadershipTermEncoder()
+                        .wrapAndApplyHeader(packet, MESSAGE, header)
+                        .leadershipTermId(term)
+                        .nextTermBaseLogPosition(kept)
+                        .commitPosition(committed)
+                        .leaderMemberId(2)
+                        .encodedLength());
+    }
+
+    private void lead(long term, ElectionState state) {
+        election.set(state.code());
+        leader(term, END, END);
+        messages.leaves(packet, LENGTH);
+    }
+
+    private void look(long logPosition) {
+        final CanvassPositionEncoder message = new CanvassPositionEncoder().wrapAndApplyHeader(packet, MESSAGE, header);
+        frame(packet, message.logPosition(logPosition).encodedLength());
+        messages.leaves(packet, LENGTH);
+    }
+
+    private int arrivingSchema() {
+        messages.check(packet, LENGTH);
+        return new MessageHeaderDecoder().wrap(packet, MESSAGE).schemaId();
+    }
+
+    private boolean givesUpForCandidate(long term) {
+        final RequestVoteEncoder message = new RequestVoteEncoder().wrapAndApplyHeader(packet, MESSAGE, header);
+        frame(packet, message.candidateTermId(term).encodedLength());
+        return arrivingSchema() != MessageHeaderDecoder.SCHEMA_ID;
+    }
+
+    private boolean givesUpForCommit(long term) {
+        final CommitPositionEncoder message = new CommitPositionEncoder().wrapAndApplyHeader(packet, MESSAGE, header);
+        frame(packet, message.leadershipTermId(term).encodedLength());
+        return arrivingSchema() != MessageHeaderDecoder.SCHEMA_ID;
+    }
+
+    private boolean givesUpForLeader(long term) {
+        leader(term, END, END);
+        return arrivingSchema() != MessageHeaderDecoder.SCHEMA_ID;
+    }
+
+    private boolean follows(long kept, long committed) {
+        leader(7, kept, committed);
+        messages.check(packet, LENGTH);
+        return new NewLeadershipTermDecoder()
+                        .wrapAndApplyHeader(packet, MESSAGE, new MessageHeaderDecoder())
+                        .leaderMemberId()
+                == 2;
+    }
+
+    @ParameterizedTest
+    @EnumSource(ElectionState.class)
+    void shouldGiveUpOnlyWhileItWaitsForFollowers(ElectionState state) {
+        final boolean waits = state == ElectionState.LEADER_LOG_REPLICATION || state == ElectionState.LEADER_READY;
+        lead(7, state);
+        assertThat(givesUpForCandidate(8)).isEqualTo(waits);
+        lead(7, state);
+        assertThat(givesUpForCommit(8)).isEqualTo(waits);
+        lead(7, state);
+        assertThat(givesUpForLeader(8)).isEqualTo(waits);
+    }
+
+    @Test
+    void shouldGiveUpOnceAndOnlyForANewerTerm() {
+        lead(7, ElectionState.LEADER_READY);
+        assertThat(givesUpForCandidate(7)).isFalse();
+        assertThat(givesUpForCommit(6)).isFalse();
+        assertThat(givesUpForCommit(8)).isTrue();
+        assertThat(givesUpForCommit(8)).isFalse();
+    }
+
+    @Test
+    void shouldSayWhyItGivesUp() {
+        lead(7, ElectionState.LEADER_READY);
+        leader(8, END, END);
+        assertThat(OutdatedLeader.explain(new ClusterException("expected schemaId=111, actual=" + arrivingSchema())))
+                .hasMessage("WARN - a newer term began while this member waited for its followers");
+        final Throwable other = new ClusterException("expected schemaId=111, actual=3");
+        assertThat(OutdatedLeader.explain(other)).isSameAs(other);
+    }
+
+    @Test
+    void shouldFollowWhenItsLogWasCounted() {
+        assertThat(follows(END, 0)).as("before it has said anything").isFalse();
+        look(END);
+        assertThat(follows(END, 0)).isFalse();
+        assertThat(follows(END, END)).isTrue();
+    }
+
+    @Test
+    void shouldFollowAtOnceWhereNothingOfItsLogCanBeCounted() {
+        look(END);
+        assertThat(follows(0, 0)).isTrue();
+        look(0);
+        assertThat(follows(END, 0)).isTrue();
+    }
+}
