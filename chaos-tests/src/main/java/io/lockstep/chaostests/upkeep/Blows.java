@@ -33,11 +33,13 @@ final class Blows {
     private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long REFILL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Between the marks, on a small disk: below a tenth no new risk is taken, below a twentieth no snapshot. */
     private static final int LITTLE_PERMILLE = 75;
 
     private static final int HARDLY_ANY_PERMILLE = 40;
+    private static final int ALL_PERMILLE = 1_000;
 
     private final TradingCell trading;
     private final MemberDisks disks;
@@ -173,27 +175,37 @@ final class Blows {
     }
 
     private void fill() throws IOException {
-        disks.fill(LITTLE_PERMILLE);
-        awaitDisks(EnumSet.of(DiskSpace.LITTLE, DiskSpace.HARDLY_ANY)); // a log that grows fast takes the rest at once
+        // Either state will do: a log that grows fast takes the remaining room at once.
+        awaitDisks(EnumSet.of(DiskSpace.LITTLE, DiskSpace.HARDLY_ANY), LITTLE_PERMILLE);
         events.accept("there is little room on the members' disks: no new risk");
-        rest(FULL_NS);
-        disks.fill(HARDLY_ANY_PERMILLE);
-        awaitDisks(EnumSet.of(DiskSpace.HARDLY_ANY));
+        keepFilled(FULL_NS, LITTLE_PERMILLE);
+        awaitDisks(EnumSet.of(DiskSpace.HARDLY_ANY), HARDLY_ANY_PERMILLE);
         events.accept("there is hardly any room: no snapshots");
-        rest(SETTLE_NS);
+        keepFilled(SETTLE_NS, HARDLY_ANY_PERMILLE);
         final List<Long> snapshots = snapshots();
-        rest(FULL_NS);
+        keepFilled(FULL_NS, HARDLY_ANY_PERMILLE);
         if (!snapshots().equals(snapshots)) {
             throw new IOException("a snapshot was taken with hardly any room on the disks");
         }
         mustLive();
         disks.free();
-        awaitDisks(EnumSet.of(DiskSpace.ENOUGH));
+        awaitDisks(EnumSet.of(DiskSpace.ENOUGH), ALL_PERMILLE);
         events.accept("there is room again");
     }
 
-    private void awaitDisks(Set<DiskSpace> spaces) throws IOException {
+    /** Fills the disks again and again, since members free room as their old log goes to the cold copy. */
+    private void keepFilled(long ns, int permille) throws IOException {
+        final long untilNs = System.nanoTime() + ns;
+        while (System.nanoTime() < untilNs) {
+            disks.fill(permille);
+            rest(REFILL_NS);
+        }
+    }
+
+    /** @param permille no more of each disk is left free meanwhile */
+    private void awaitDisks(Set<DiskSpace> spaces, int permille) throws IOException {
         trading.await("all members to say that the room on their disks is one of " + spaces, () -> {
+            disks.fill(permille);
             final Collection<String> pages =
                     StatusPages.ask(trading.cell().address()).values();
             return pages.size() == Cell.MEMBERS

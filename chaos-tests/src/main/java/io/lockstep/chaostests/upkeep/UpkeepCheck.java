@@ -1,7 +1,5 @@
 package io.lockstep.chaostests.upkeep;
 
-import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.RecordingLog;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.Place;
@@ -151,7 +149,7 @@ final class UpkeepCheck {
                     plan.seed(),
                     Duration.ofNanos(System.nanoTime() - startNs),
                     dealt,
-                    snapshots(cell),
+                    TakenSnapshots.count(directory),
                     logBytes,
                     ColdFiles.of(coldCopies(), disks.coldCopies()),
                     uses.stream().map(DiskUse::halves).toList(),
@@ -187,30 +185,14 @@ final class UpkeepCheck {
         return dealt;
     }
 
-    private static String line(Duration elapsed, TradingCell trading, List<DiskUse> uses) throws IOException {
+    private String line(Duration elapsed, TradingCell trading, List<DiskUse> uses) throws IOException {
         return String.format(
                 "%02d:%02d  %,d orders, %d snapshots, %d MB of log; the members keep %s MB",
                 elapsed.toMinutes(),
                 elapsed.toSecondsPart(),
                 trading.ledger().orders(),
-                snapshots(trading.cell()),
+                TakenSnapshots.count(directory),
                 trading.observer().position() >> 20,
                 uses.stream().map(use -> Long.toString(use.latest() >> 20)).toList());
-    }
-
-    /** Those that the member with the most of them has taken whole, or was given with its copy. */
-    private static int snapshots(Cell cell) throws IOException {
-        int most = 0;
-        for (int id = 0; id < Cell.MEMBERS; id++) {
-            final Path raft = cell.directory().resolve("node-" + id).resolve("cluster");
-            try (RecordingLog log = new RecordingLog(raft.toFile(), false)) {
-                most = Math.max(most, (int) log.entries().stream()
-                        .filter(entry -> entry.isValid
-                                && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT
-                                && entry.serviceId == ConsensusModule.Configuration.SERVICE_ID)
-                        .count());
-            }
-        }
-        return most;
     }
 }

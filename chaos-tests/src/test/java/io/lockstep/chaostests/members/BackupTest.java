@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.archivetools.verify.Verification;
+import io.lockstep.cell.FreePorts;
 import io.lockstep.clusternode.Backup;
 import io.lockstep.clusternode.BackupMain;
 import io.lockstep.clusternode.NodeConfig;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,9 +34,10 @@ final class BackupTest {
 
     private String address = "";
 
+    /** Not among the {@link Ports} of clusters: one that begins later could choose the same. */
     @BeforeEach
     void findPorts() throws IOException {
-        address = "backup=127.0.0.1:" + Ports.find().base(0);
+        address = "backup=127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray());
     }
 
     private Backup follow(MemberCluster cluster, String name) throws IOException {

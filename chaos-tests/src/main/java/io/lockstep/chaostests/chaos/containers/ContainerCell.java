@@ -6,6 +6,7 @@ import io.lockstep.cell.CellReport;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import io.lockstep.chaostests.upgrade.RollingUpgrade;
+import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -162,6 +163,8 @@ public final class ContainerCell implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (IllegalStateException e) { // a power cut of all members may have taken its inputs
+            events.accept("the operator's session has ended: " + e.getMessage());
         }
     }
 
@@ -223,7 +226,10 @@ public final class ContainerCell implements AutoCloseable {
         final long untilNs = System.nanoTime() + PATIENCE_NS;
         while (!condition.holds()) {
             if (System.nanoTime() > untilNs) {
-                throw new IOException(what + ": waited in vain. The processes' logs are in " + cell.logs());
+                throw new IOException(
+                        what + ": waited in vain with " + MemberStates.of(Cell.MEMBERS, StatusPages.ask(cell.address()))
+                                + (exits.isEmpty() ? "" : "; " + exits.getLast()) + ". The processes' logs are in "
+                                + cell.logs());
             }
             LockSupport.parkNanos(LOOK_NS);
         }

@@ -48,13 +48,13 @@ final class DiskFaults {
     /** Equal disks fill at the same moment. The cell learns of it through its log, and nobody has a reason to end. */
     static Struck allFull(ContainerCell cell, SplittableRandom random) throws IOException {
         cell.awaitWell();
-        for (ContainerProcess member : cell.members()) {
-            cell.disk(member).fillButFor(HARDLY_ANY_PERMILLE);
-        }
-        cell.await(
-                "the cell to know that its disks are full",
-                () -> StatusPages.ask(cell.cell().address()).values().stream()
-                        .anyMatch(page -> StatusPages.word(page, "disksOfCell").equals(DiskSpace.HARDLY_ANY.name())));
+        cell.await("the cell to know that its disks are full", () -> {
+            for (ContainerProcess member : cell.members()) { // again, since members make room as their old log goes
+                cell.disk(member).fillButFor(HARDLY_ANY_PERMILLE);
+            }
+            return StatusPages.ask(cell.cell().address()).values().stream()
+                    .anyMatch(page -> StatusPages.word(page, "disksOfCell").equals(DiskSpace.HARDLY_ANY.name()));
+        });
         return new Struck("the disks of all members are nearly full", () -> {
             for (ContainerProcess member : cell.members()) {
                 cell.disk(member).free();
