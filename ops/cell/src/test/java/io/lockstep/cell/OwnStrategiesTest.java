@@ -48,6 +48,7 @@ final class OwnStrategiesTest {
             awaitOrders(trading);
             killed.start();
             awaitOrders(trading);
+            Fills.awaitOne(trading);
             final CellReport report = trading.finish();
 
             assertThat(report.isGood()).as(report.summary()).isTrue();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.codecs.PlainOrder;
+import io.lockstep.codecs.log.ChangeDecidedEncoder;
 import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.StrategyAction;
@@ -24,9 +25,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +50,14 @@ final class ThreeMembersTest {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int SOME_ORDERS = 40;
     private static final int ORDERS_OF_A_DESK = 25;
+
+    /** Why risk may refuse a good order for a moment: the market's doing, or a busy machine's. */
+    private static final Set<RejectReason> PASSING = EnumSet.of(
+            RejectReason.SELF_TRADE,
+            RejectReason.ORDER_RATE,
+            RejectReason.STALE_BOOK,
+            RejectReason.NO_GATEWAY,
+            RejectReason.SHARD_IN_DOUBT);
 
     /** In 10^-5 of the base asset: strategies want round quantities. */
     private static final long ODD_LOTS = 777;
@@ -183,26 +196,51 @@ final class ThreeMembersTest {
     @Test
     void operatorsCommand() throws IOException {
         commandsMeanWhatTheyNameInThisCell();
-        final int accepted = twoDesksCommandAsOneSource();
+        twoDesksCommandAsOneSource();
         leaveAnOrderThatWouldWaitForEver();
 
         finish();
-        assertEquals(accepted, ordersOfDesks());
+        assertEquals(2 * ORDERS_OF_A_DESK, ordersOfDesks());
     }
 
-    /**
-     * Each command of each is carried out once: what one has said is not taken for what the other has.
-     *
-     * @return how many orders were accepted
-     */
-    private int twoDesksCommandAsOneSource() throws IOException {
+    /** Each command of each is carried out once: what one has said is not taken for what the other has. */
+    private void twoDesksCommandAsOneSource() throws IOException {
+        clearTheShardForDesks();
         try (OperatorDesk one = desk();
                 OperatorDesk other = desk()) {
-            final CompletableFuture<Integer> accepted = CompletableFuture.supplyAsync(() -> submitSome(one));
-            final int inAll = submitSome(other) + accepted.join();
-            assertTrue(inAll > ORDERS_OF_A_DESK, "only " + inAll + " orders of two desks were accepted");
-            trading.await("their orders at the venue", () -> ordersOfDesks() >= inAll);
-            return inAll;
+            final CompletableFuture<Void> first = CompletableFuture.runAsync(() -> submitSome(one));
+            submitSome(other);
+            first.join();
+            trading.await("their orders at the venue", () -> ordersOfDesks() >= 2 * ORDERS_OF_A_DESK);
+        }
+    }
+
+    /** Market orders would meet the maker's quotes, and one that was accepted could be too late for the venue. */
+    private void clearTheShardForDesks() throws IOException {
+        trading.commands().tell("maker-btc-spot", StrategyAction.STOP);
+        final CellConfig here = CellConfig.load(trading.cell().cellFile(), List.of());
+        final CellConfig.Shard shard = here.shard(0);
+        final CellConfig.Limits usual = shard.limits();
+        final CellConfig.Limits patient = new CellConfig.Limits(
+                usual.maxOrder(),
+                usual.maxOrderNotional(),
+                usual.priceCollarPpm(),
+                usual.maxPosition(),
+                usual.maxOrders(),
+                usual.windowNs(),
+                usual.staleAfterNs(),
+                PATIENCE_NS);
+        final List<CellConfig.Shard> shards =
+                List.of(new CellConfig.Shard(0, shard.accountId(), shard.instrumentId(), patient));
+        try (OperatorDesk desk = desk();
+                OperatorDesk second = desk("operator-2", 201)) {
+            final CellApply loosen =
+                    new CellApply(desk, new CellConfig(here.instruments(), shards, List.of()), PATIENCE_NS);
+            assertThrows(IOException.class, loosen::apply, "it must wait for a second person");
+            final ChangeDecidedEncoder consent = second.begin(new ChangeDecidedEncoder());
+            assertEquals(
+                    RejectReason.NONE,
+                    second.carryOut(consent.changeId(desk.pendingChange()).approved((short) 1)));
         }
     }
 
@@ -254,34 +292,49 @@ final class ThreeMembersTest {
     /** A stop order far from the market, which must not keep the cell from its end. */
     private void leaveAnOrderThatWouldWaitForEver() throws IOException {
         try (OperatorDesk desk = desk()) {
-            final SubmitOrdersEncoder message = desk.begin(new SubmitOrdersEncoder());
-            PlainOrder.encode(message, 0, Side.SELL, OrderType.STOP_MARKET, TimeInForce.GTC, 0, ODD_LOTS)
-                    .triggerTicks(1_000_000);
-            assertEquals(RejectReason.NONE, desk.carryOut(message));
+            submit(
+                    desk,
+                    message -> PlainOrder.encode(
+                                    message, 0, Side.SELL, OrderType.STOP_MARKET, TimeInForce.GTC, 0, ODD_LOTS)
+                            .triggerTicks(1_000_000));
         }
     }
 
     private OperatorDesk desk() throws IOException {
-        return new OperatorDesk(new OperatorConfig(
-                trading.cell().address(), trading.cell().principals(), "operator", 200, PATIENCE_NS));
+        return desk("operator", 200);
     }
 
-    /** @return how many were carried out: risk may reject some */
-    private static int submitSome(OperatorDesk desk) {
-        int accepted = 0;
+    private OperatorDesk desk(String principal, int sourceId) throws IOException {
+        return new OperatorDesk(new OperatorConfig(
+                trading.cell().address(), trading.cell().principals(), principal, sourceId, PATIENCE_NS));
+    }
+
+    private static void submitSome(OperatorDesk desk) {
+        for (int i = 0; i < ORDERS_OF_A_DESK; i++) {
+            final Side side = i % 2 == 0 ? Side.BUY : Side.SELL;
+            submit(
+                    desk,
+                    message -> PlainOrder.encode(message, 0, side, OrderType.MARKET, TimeInForce.IOC, 0, ODD_LOTS));
+        }
+    }
+
+    /** Until it is accepted, as long as risk refuses it for a reason that passes. */
+    private static void submit(OperatorDesk desk, Consumer<SubmitOrdersEncoder> order) {
+        final long untilNs = System.nanoTime() + PATIENCE_NS;
         try {
-            for (int i = 0; i < ORDERS_OF_A_DESK; i++) {
+            while (true) {
                 final SubmitOrdersEncoder message = desk.begin(new SubmitOrdersEncoder());
-                PlainOrder.encode(
-                        message, 0, i % 2 == 0 ? Side.BUY : Side.SELL, OrderType.MARKET, TimeInForce.IOC, 0, ODD_LOTS);
-                if (desk.carryOut(message) == RejectReason.NONE) {
-                    accepted++;
+                order.accept(message);
+                final RejectReason reason = desk.carryOut(message);
+                if (reason == RejectReason.NONE) {
+                    return;
                 }
+                assertTrue(PASSING.contains(reason) && System.nanoTime() < untilNs, "an order was refused: " + reason);
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return accepted;
     }
 
     private long ordersOfDesks() throws IOException {
@@ -291,6 +344,7 @@ final class ThreeMembersTest {
     }
 
     private CellReport finish() throws IOException {
+        Fills.awaitOne(trading);
         final CellReport report = trading.finish();
         assertTrue(report.isGood(), report::summary);
         assertTrue(report.fills() > 0, report::summary);

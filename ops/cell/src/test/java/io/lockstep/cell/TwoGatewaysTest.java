@@ -84,6 +84,7 @@ final class TwoGatewaysTest {
         twin.kill();
         awaitOrders();
 
+        Fills.awaitOne(trading);
         final CellReport report = trading.finish();
         assertTrue(report.isGood(), report::summary);
         assertTrue(report.fills() > 0, report::summary);
