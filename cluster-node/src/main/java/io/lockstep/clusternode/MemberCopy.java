@@ -49,21 +49,22 @@ final class MemberCopy {
             throw new IOException("no member's data in " + from);
         }
         final Path target = to.toAbsolutePath();
-        Files.createDirectories(Objects.requireNonNull(target.getParent()));
-        final Path next = Files.createTempDirectory(target.getParent(), "copy-of-member-");
-        try {
-            for (int i = 1; !isCopied(from, next, free.applyAsLong(next)); i++) {
-                if (i == TRIES) {
-                    throw new IOException("files of " + from + " went away while they were copied: try again");
+        final Path parent = Objects.requireNonNull(target.getParent());
+        Files.createDirectories(parent);
+        for (int i = 0; i < TRIES; i++) {
+            final Path next = Files.createTempDirectory(parent, "copy-of-member-");
+            try {
+                if (isCopied(from, next, free.applyAsLong(next))) {
+                    force(next);
+                    Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
+                    ForcedLog.force(parent);
+                    return;
                 }
+            } finally {
                 IoUtil.delete(next.toFile(), true);
             }
-            force(next);
-            Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
-            ForcedLog.force(target.getParent());
-        } finally {
-            IoUtil.delete(next.toFile(), true);
         }
+        throw new IOException("files of " + from + " went away while they were copied: try again");
     }
 
     /** @return false where the member removed something meanwhile */

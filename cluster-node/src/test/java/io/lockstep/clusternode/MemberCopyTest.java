@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.cluster.RecordingLog;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,5 +66,23 @@ final class MemberCopyTest {
         assertThatThrownBy(() -> MemberCopy.make(from, directory.resolve("node-1"), _ -> 2 * SEGMENT - 1))
                 .hasMessageContaining("room");
         MemberCopy.make(from, directory.resolve("node-1"), _ -> 2 * SEGMENT);
+    }
+
+    /** A member that runs removes old files. Of a directory that is not there, Java says that it has no room. */
+    @Test
+    void shouldTryAgainWhereAFileWentAway() throws IOException {
+        final Path from = member();
+        final File catalog = from.resolve("archive/archive.catalog").toFile();
+        final File away = directory.resolve("away").toFile();
+        final Path to = directory.resolve("node-1");
+        MemberCopy.make(
+                from,
+                to,
+                place -> { // before each try: the catalog is away for the first
+                    assertThat(catalog.exists() ? catalog.renameTo(away) : away.renameTo(catalog))
+                            .isTrue();
+                    return place.toFile().getUsableSpace();
+                });
+        assertThat(to.resolve("archive/0-0.rec")).hasSameBinaryContentAs(from.resolve("archive/0-0.rec"));
     }
 }
