@@ -73,16 +73,18 @@ public final class RuntimeDirectory implements AutoCloseable {
         }
     }
 
-    /** In another container a process may have the same number and the same role. */
+    /** This process may have the role twice, and one in another container may have the same number and the same role. */
     private static Path moveToFreeName(Path made, Path wanted) throws IOException {
         for (int i = 1; ; i++) {
             final Path path = i == 1 ? wanted : wanted.resolveSibling(wanted.getFileName() + "." + i);
-            OWN.add(path);
+            if (!OWN.add(path)) {
+                continue;
+            }
             try {
                 return Files.move(made, path, StandardCopyOption.ATOMIC_MOVE);
             } catch (FileSystemException e) {
                 OWN.remove(path);
-                if (i == TRIES) {
+                if (i >= TRIES) {
                     throw e;
                 }
             }

@@ -61,6 +61,16 @@ final class RuntimeDirectoryTest {
         assertThat(memory).isDirectoryContaining(same::equals);
     }
 
+    @Test
+    void shouldKeepTwoOfOneRoleInOneProcess() {
+        try (RuntimeDirectory first = new RuntimeDirectory(memory, "backup");
+                RuntimeDirectory second = new RuntimeDirectory(memory, "backup")) {
+            new RuntimeDirectory(memory, "node-0").close();
+            assertThat(first.path()).isDirectory().isNotEqualTo(second.path());
+            assertThat(second.path()).isDirectory();
+        }
+    }
+
     /** A member's data has a lock, too, which nobody holds while the member does not run. */
     @Test
     void shouldLeaveWhatPeopleKeepThere() throws IOException {
