@@ -1,5 +1,6 @@
 package io.lockstep.clusternode;
 
+import io.aeron.Aeron;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.lockstep.codecs.Handshake;
@@ -7,6 +8,7 @@ import io.lockstep.codecs.Principals;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -17,6 +19,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Lets in who can prove a principal's secret: a name, a challenge that was never used before, and its keyed hash. Runs on
  * the leader, outside the replicated state; what the log has of it is the principal.
+ *
+ * <p>A {@link LiveCopy} asks any member, and Aeron gives all such sessions one number. Nothing tells them apart here, so they are
+ * challenged one after the other, and the answer shows whose it is.
  */
 final class Authentication implements Authenticator {
     private static final Logger LOG = LoggerFactory.getLogger(Authentication.class);
@@ -24,30 +29,38 @@ final class Authentication implements Authenticator {
     /** Longer than a handshake may last: the leader has given it up by then. */
     private static final long FORGET_MS = TimeUnit.MINUTES.toMillis(1);
 
+    private static final long COPIES = Aeron.NULL_VALUE;
     private static final byte[] NOBODY = {};
 
     /** One that is not over. */
     private static final class Begun {
-        private final String name;
+        /** Whose it may be. */
+        private final List<String> names;
+
         private final byte[] challenge;
-        private final long timeMs;
+        private long timeMs;
         private byte @Nullable [] principal;
 
-        private Begun(String name, byte[] challenge, long timeMs) {
-            this.name = name;
+        private Begun(List<String> names, byte[] challenge, long timeMs) {
+            this.names = names;
             this.challenge = challenge;
             this.timeMs = timeMs;
         }
     }
 
     private final Principals principals;
+    private final long sessionTimeoutMs;
     private final Predicate<byte[]> mayEnter;
     private final SecureRandom random = new SecureRandom();
     private final Long2ObjectHashMap<Begun> handshakes = new Long2ObjectHashMap<>();
 
-    /** @param mayEnter whether a principal is let in now; who is not has to come again */
-    Authentication(Principals principals, Predicate<byte[]> mayEnter) {
+    /**
+     * @param sessionTimeoutNs after which Aeron drops a session that says nothing
+     * @param mayEnter whether a principal is let in now; who is not has to come again
+     */
+    Authentication(Principals principals, long sessionTimeoutNs, Predicate<byte[]> mayEnter) {
         this.principals = principals;
+        this.sessionTimeoutMs = TimeUnit.NANOSECONDS.toMillis(sessionTimeoutNs);
         this.mayEnter = mayEnter;
     }
 
@@ -59,28 +72,49 @@ final class Authentication implements Authenticator {
     @Override
     public void onConnectRequest(long sessionId, byte[] encodedCredentials, long nowMs) {
         handshakes.values().removeIf(begun -> begun.timeMs < nowMs - FORGET_MS);
+        if (sessionId != COPIES) {
+            handshakes.put(sessionId, begin(List.of(Handshake.name(encodedCredentials)), nowMs));
+        }
+    }
+
+    private Begun begin(List<String> names, long nowMs) {
         final byte[] challenge = new byte[Handshake.CHALLENGE_LENGTH];
         random.nextBytes(challenge);
-        handshakes.put(sessionId, new Begun(Handshake.name(encodedCredentials), challenge, nowMs));
+        return new Begun(names, challenge, nowMs);
     }
 
     /** A name that does not exist is challenged like one that does. */
     @Override
     public void onConnectedSession(SessionProxy sessionProxy, long nowMs) {
         final Begun begun = handshakes.get(sessionProxy.sessionId());
-        if (begun != null) {
-            sessionProxy.challenge(begun.challenge);
+        if (sessionProxy.sessionId() != COPIES) {
+            if (begun != null) {
+                sessionProxy.challenge(begun.challenge);
+            }
+        } else if (begun == null || begun.timeMs < nowMs - sessionTimeoutMs) {
+            final Begun next = begin(principals.names(), nowMs);
+            if (sessionProxy.challenge(next.challenge)) {
+                handshakes.put(COPIES, next);
+            }
         }
     }
 
     /** A challenge is answered once. */
     @Override
     public void onChallengeResponse(long sessionId, byte[] encodedCredentials, long nowMs) {
-        final Begun begun = handshakes.computeIfAbsent(sessionId, id -> new Begun("", NOBODY, nowMs));
-        final Principals.@Nullable Principal principal = begun.principal == null ? principals.find(begun.name) : null;
-        begun.principal = principal != null && isProof(principal, begun.challenge, encodedCredentials)
-                ? principal.encoded()
-                : NOBODY;
+        final Begun begun = handshakes.computeIfAbsent(sessionId, id -> new Begun(List.of(), NOBODY, nowMs));
+        begun.principal = begun.principal == null ? proven(begun, encodedCredentials) : NOBODY;
+        begun.timeMs = nowMs;
+    }
+
+    private byte[] proven(Begun begun, byte[] answer) {
+        for (String name : begun.names) {
+            final Principals.@Nullable Principal principal = principals.find(name);
+            if (principal != null && isProof(principal, begun.challenge, answer)) {
+                return principal.encoded();
+            }
+        }
+        return NOBODY;
     }
 
     private static boolean isProof(Principals.Principal principal, byte[] challenge, byte[] answer) {

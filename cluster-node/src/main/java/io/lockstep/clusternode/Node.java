@@ -216,7 +216,7 @@ public final class Node implements AutoCloseable {
                 .sessionTimeoutNs(config.sessionTimeoutNs())
                 .maxConcurrentSessions(config.maxSessions())
                 .fileSyncLevel(config.durability().fileSyncLevel())
-                .authenticatorSupplier(() -> new Authentication(principals, this::mayEnter))
+                .authenticatorSupplier(() -> new Authentication(principals, config.sessionTimeoutNs(), this::mayEnter))
                 .authorisationServiceSupplier(() -> this::mayAdminister)
                 .idleStrategySupplier(config.idle()::strategy)
                 .terminationHook(onTermination)

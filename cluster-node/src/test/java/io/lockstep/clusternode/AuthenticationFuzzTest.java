@@ -58,7 +58,7 @@ final class AuthenticationFuzzTest {
     void shouldLetNobodyInWithoutTheSecret(byte[] input) throws IOException {
         final Path file = directory.resolve("principals");
         Principals.create(file, List.of("operator", "gateway-1"));
-        final Authentication authentication = new Authentication(Principals.read(file), principal -> true);
+        final Authentication authentication = new Authentication(Principals.read(file), 0, principal -> true);
         int end = 0;
         while (end < input.length && input[end] != 0) {
             end++;

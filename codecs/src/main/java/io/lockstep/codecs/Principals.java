@@ -120,6 +120,11 @@ public final class Principals {
         throw new IllegalArgumentException("a principal's name begins with its role: " + name);
     }
 
+    /** Of all in the file. */
+    public List<String> names() {
+        return List.copyOf(byName.keySet());
+    }
+
     /** @return null for a name that is not in the file */
     public @Nullable Principal find(String name) {
         return byName.get(name);

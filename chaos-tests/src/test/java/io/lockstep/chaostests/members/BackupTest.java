@@ -177,8 +177,9 @@ final class BackupTest {
             try (Backup backup = follow(cluster, "new")) {
                 catchUp(cluster, backup);
                 DiskScenarios.replace(cluster, followers.getFirst(), "--from=" + elsewhere.resolve("new"));
+                cluster.await("it to take part", () -> !followers.getFirst().isInElection());
+                DiskScenarios.replace(cluster, followers.getLast(), "--fetch"); // both copies ask the one follower
             }
-            DiskScenarios.replace(cluster, followers.getLast(), "--fetch");
             final MemberUnderTest last = cluster.awaitLeader();
             cluster.await("both to take part", () -> followers.stream().noneMatch(MemberUnderTest::isInElection));
             DiskScenarios.replace(cluster, last, "--fetch"); // now copies lead, and are copied
