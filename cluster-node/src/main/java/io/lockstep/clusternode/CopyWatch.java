@@ -74,8 +74,10 @@ final class CopyWatch implements ClusterBackupEventsListener {
     public void onBackupQuery() {}
 
     /**
-     * Aeron takes those snapshots that are left in the list. One that is ahead of the log waits for it: nobody could start from it. So a
-     * new copy records the log first, which has the number that it has at a member, and its files have the same names in a cold copy.
+     * Aeron takes those snapshots that are left in the list. A new copy records the log first, which so has the number that it has at a
+     * member, and its files have the same names in a cold copy. Then it takes the snapshot that is offered, and is whole when its log has
+     * come there: only the newest is ever offered, and may always be ahead. A whole copy takes none that is ahead of its log: nobody could
+     * start from it.
      */
     @Override
     public void onBackupResponse(ClusterMember[] all, ClusterMember member, List<RecordingLog.Snapshot> snapshots) {
@@ -100,10 +102,14 @@ final class CopyWatch implements ClusterBackupEventsListener {
         } catch (IOException e) {
             throw new NotNow(String.valueOf(e.getMessage()));
         }
-        if (snapshots.isEmpty() && position > 0 && source.hasBeginning()) {
+        if (snapshots.isEmpty() && snapshotPosition == 0 && position > 0 && source.hasBeginning()) {
             isWhole = true;
         }
-        snapshots.removeIf(snapshot -> snapshot.logPosition() > position || snapshot.logPosition() <= snapshotPosition);
+        final boolean needsFirst = !isWhole && snapshotPosition == 0 && recordingId != RecordingPos.NULL_RECORDING_ID;
+        if (!needsFirst) {
+            snapshots.removeIf(
+                    snapshot -> snapshot.logPosition() > position || snapshot.logPosition() <= snapshotPosition);
+        }
     }
 
     private boolean isRecording() {
@@ -119,7 +125,6 @@ final class CopyWatch implements ClusterBackupEventsListener {
         termPosition = log.findLastTerm().termBaseLogPosition;
         if (!snapshots.isEmpty()) {
             snapshotPosition = snapshots.getFirst().logPosition();
-            isWhole = true;
         }
     }
 
@@ -128,6 +133,9 @@ final class CopyWatch implements ClusterBackupEventsListener {
         recordingId = newRecordingId;
         recordingCounter = (int) counterId;
         position = newPosition;
+        if (snapshotPosition > 0 && newPosition >= snapshotPosition) {
+            isWhole = true;
+        }
         grownNs = System.nanoTime();
         trouble = NOBODY;
     }
@@ -178,7 +186,7 @@ final class CopyWatch implements ClusterBackupEventsListener {
         return snapshotPosition;
     }
 
-    /** Whether it has the beginning of the log, or a snapshot. */
+    /** Whether it has the beginning of the log, or a snapshot that its log has come to. */
     boolean isWhole() {
         return isWhole;
     }

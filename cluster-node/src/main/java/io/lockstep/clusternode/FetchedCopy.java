@@ -43,19 +43,18 @@ final class FetchedCopy {
         while (!watch.isOfUse() || watch.position() < leader.commitPosition()) {
             watch.mustGoOn();
             final long nowNs = System.nanoTime();
-            if (position < leader.commitPosition() && watch.position() > position) {
+            final long goal = Math.max(leader.commitPosition(), watch.snapshotPosition());
+            if (position < goal && watch.position() > position) {
                 position = watch.position();
                 grownNs = nowNs;
             }
             if (nowNs - grownNs > patience.toNanos()) {
                 throw new IOException(
-                        position < leader.commitPosition()
-                                ? watch.trouble()
-                                : "no snapshot comes: try again with a longer --wait");
+                        position < goal ? watch.trouble() : "no snapshot comes: try again with a longer --wait");
             }
             if (nowNs - toldNs > TELL_EVERY_NS && position > 0) {
                 toldNs = nowNs;
-                progress.accept((Math.max(0, leader.commitPosition() - position) >> 20) + " MB of the log to go …");
+                progress.accept((Math.max(0, goal - position) >> 20) + " MB of the log to go …");
             }
             LockSupport.parkNanos(LOOK_NS);
         }
