@@ -4,12 +4,15 @@ import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.codecs.EventCode;
 import io.aeron.exceptions.TimeoutException;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.status.CountersReader;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class CopyWatch implements ClusterBackupEventsListener {
     /** The log of a cell with a leader grows ten times a second at least. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long LONGEST_BACK_OFF_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final String NOBODY =
             "no follower answers: see whether the cell runs, and whether UDP passes both ways";
@@ -140,9 +145,16 @@ final class CopyWatch implements ClusterBackupEventsListener {
         trouble = NOBODY;
     }
 
+    /**
+     * Members of older builds refuse two copies that ask at the same moment. Both would come again after the same time, and be refused
+     * for ever: so each waits as long as chance says.
+     */
     @Override
     public void onPossibleFailure(Exception error) {
         onError(error);
+        if (String.valueOf(error.getMessage()).contains(EventCode.AUTHENTICATION_REJECTED.name())) {
+            LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(LONGEST_BACK_OFF_NS));
+        }
     }
 
     /** Of any part of the copy. All but an {@link Error} and the end of a thread are tried again. */
