@@ -17,11 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets in who can prove a principal's secret: a name, a challenge that was never used before, and its keyed hash. Runs on
- * the leader, outside the replicated state; what the log has of it is the principal.
- *
- * <p>A {@link LiveCopy} asks any member, and Aeron gives all such sessions one number. Nothing tells them apart here, so they are
- * challenged one after the other, and the answer shows whose it is.
+ * Lets in who can prove a principal's secret: a name, a challenge that was never used before, and its keyed hash. Runs outside
+ * the replicated state; what the log has of it is the principal. Clients ask the leader, a {@link LiveCopy} any member.
  */
 final class Authentication implements Authenticator {
     private static final Logger LOG = LoggerFactory.getLogger(Authentication.class);
@@ -29,12 +26,14 @@ final class Authentication implements Authenticator {
     /** Longer than a handshake may last: the leader has given it up by then. */
     private static final long FORGET_MS = TimeUnit.MINUTES.toMillis(1);
 
+    /** Aeron gives this one session id to all copies. */
     private static final long COPIES = Aeron.NULL_VALUE;
+
     private static final byte[] NOBODY = {};
 
     /** One that is not over. */
     private static final class Begun {
-        /** Whose it may be. */
+        /** The principals whose secret is accepted. */
         private final List<String> names;
 
         private final byte[] challenge;
@@ -87,15 +86,23 @@ final class Authentication implements Authenticator {
     @Override
     public void onConnectedSession(SessionProxy sessionProxy, long nowMs) {
         final Begun begun = handshakes.get(sessionProxy.sessionId());
-        if (sessionProxy.sessionId() != COPIES) {
-            if (begun != null) {
-                sessionProxy.challenge(begun.challenge);
+        if (sessionProxy.sessionId() == COPIES) {
+            if (begun == null || begun.timeMs < nowMs - sessionTimeoutMs) {
+                challengeNextCopy(sessionProxy, nowMs);
             }
-        } else if (begun == null || begun.timeMs < nowMs - sessionTimeoutMs) {
-            final Begun next = begin(principals.names(), nowMs);
-            if (sessionProxy.challenge(next.challenge)) {
-                handshakes.put(COPIES, next);
-            }
+        } else if (begun != null) {
+            sessionProxy.challenge(begun.challenge);
+        }
+    }
+
+    /**
+     * Copies cannot be told apart, so only one is challenged at a time, until it is let in, refused or timed out. Its name is not known:
+     * its answer is checked against every principal.
+     */
+    private void challengeNextCopy(SessionProxy sessionProxy, long nowMs) {
+        final Begun next = begin(principals.names(), nowMs);
+        if (sessionProxy.challenge(next.challenge)) {
+            handshakes.put(COPIES, next);
         }
     }
 

@@ -79,10 +79,9 @@ final class CopyWatch implements ClusterBackupEventsListener {
     public void onBackupQuery() {}
 
     /**
-     * Aeron takes those snapshots that are left in the list. A new copy records the log first, which so has the number that it has at a
-     * member, and its files have the same names in a cold copy. Then it takes the snapshot that is offered, and is whole when its log has
-     * come there: only the newest is ever offered, and may always be ahead. A whole copy takes none that is ahead of its log: nobody could
-     * start from it.
+     * Aeron fetches the snapshots that are left in the list. A new copy records the log before any snapshot, so that the log has the same
+     * recording id and file names as at a member. Its first snapshot may be ahead of its log, because a member offers only its newest.
+     * Later ones may not: nobody could start from them.
      */
     @Override
     public void onBackupResponse(ClusterMember[] all, ClusterMember member, List<RecordingLog.Snapshot> snapshots) {
@@ -146,8 +145,8 @@ final class CopyWatch implements ClusterBackupEventsListener {
     }
 
     /**
-     * Members of older builds refuse two copies that ask at the same moment. Both would come again after the same time, and be refused
-     * for ever: so each waits as long as chance says.
+     * Members of older builds refuse two copies that ask at the same moment. A random wait keeps their next tries from colliding
+     * again.
      */
     @Override
     public void onPossibleFailure(Exception error) {
@@ -198,7 +197,7 @@ final class CopyWatch implements ClusterBackupEventsListener {
         return snapshotPosition;
     }
 
-    /** Whether it has the beginning of the log, or a snapshot that its log has come to. */
+    /** Whether it has the beginning of the log, or a snapshot and the log up to it. */
     boolean isWhole() {
         return isWhole;
     }

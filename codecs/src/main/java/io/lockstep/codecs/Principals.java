@@ -120,7 +120,7 @@ public final class Principals {
         throw new IllegalArgumentException("a principal's name begins with its role: " + name);
     }
 
-    /** Of all in the file. */
+    /** All names in the file. */
     public List<String> names() {
         return List.copyOf(byName.keySet());
     }
