@@ -9,10 +9,12 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.edge.EdgeConfig;
 import io.lockstep.gatewayegress.GatewayConfig;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.feed.FeedConfig;
+import io.lockstep.gatewayingress.record.RecordConfig;
 import io.lockstep.process.ConfigFiles;
 import io.lockstep.venue.VenueConfig;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,10 +30,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Each released setting stands in the list with a value that is not its default, and still does something: what its process
  * makes of its settings is another with it than without it. Where it is a list of objects, so does each of their fields.
- * Behind "given" is another setting, without which it would be refused.
+ * Each "given" adds another setting, without which it would be refused.
  */
 final class SettingsTest {
-    private static final List<String> FILES = List.of("cell", "feed", "gateway", "node", "operator", "venue");
+    private static final List<String> FILES =
+            List.of("cell", "edge", "feed", "gateway", "node", "operator", "record", "venue");
     private static final String IS = " = ";
     private static final String GIVEN = " given ";
 
@@ -44,7 +48,10 @@ final class SettingsTest {
         final int dot = item.indexOf('.');
         final String file = item.substring(0, dot);
         final String[] settings = item.substring(dot + 1).replaceFirst(IS, "=").split(GIVEN);
-        final List<String> others = settings.length > 1 ? List.of(settings[1].replaceFirst(IS, "=")) : List.of();
+        final List<String> others = Stream.of(settings)
+                .skip(1)
+                .map(other -> other.replaceFirst(IS, "="))
+                .toList();
         final String with = load(file, others, settings[0]);
         assertThat(load(file, others, settings[0])).isEqualTo(with);
         assertThat(load(file, others)).as("no longer does anything: " + item).isNotEqualTo(with);
@@ -86,10 +93,16 @@ final class SettingsTest {
         return Described.text(
                 switch (file) {
                     case "cell" -> CellConfig.load(null, settings);
+                    case "edge" -> EdgeConfig.load(null, settings);
                     case "feed" -> FeedConfig.load(null, settings);
                     case "gateway" -> GatewayConfig.load(null, settings);
                     case "node" -> NodeConfig.load(null, settings);
                     case "operator" -> OperatorConfig.load(null, settings);
+                    case "record" ->
+                        RecordConfig.load(
+                                null,
+                                Stream.concat(Stream.of("symbols=[\"BTCUSDT\"]"), settings.stream())
+                                        .toList());
                     case "venue" -> VenueConfig.load(null, settings);
                     default -> throw new IllegalArgumentException("no process has the settings " + file);
                 });
