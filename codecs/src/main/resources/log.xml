@@ -42,7 +42,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.lockstep.codecs.log" id="1101" version="2" semanticVersion="1.1"
+                   package="io.lockstep.codecs.log" id="1101" version="3" semanticVersion="1.2"
                    description="Inputs" byteOrder="littleEndian">
     <xi:include href="types.xml"/>
     <types>

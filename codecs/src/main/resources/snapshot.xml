@@ -13,7 +13,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.lockstep.codecs.snapshot" id="1103" version="2" semanticVersion="1.1"
+                   package="io.lockstep.codecs.snapshot" id="1103" version="3" semanticVersion="1.2"
                    description="The engine's state" byteOrder="littleEndian">
     <xi:include href="types.xml"/>
     <types>

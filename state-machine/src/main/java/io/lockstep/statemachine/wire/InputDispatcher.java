@@ -39,8 +39,9 @@ public final class InputDispatcher {
     /** While a member does not know a message, no member answers it otherwise than that one does. */
     private static final int DISKS_SINCE_LEVEL = Behaviour.FULL_DISKS.level();
 
-    /** Messages from this number on came with level 2; while a member does not know them, no member answers them. */
-    private static final int OF_LEVEL_2 = 50;
+    private static final int FIRST_ID_OF_LEVEL_2 = 50;
+    private static final int FIRST_ID_OF_LEVEL_6 = 53;
+    private static final int LEVEL_6 = 6;
 
     /** Told of what concerns the host and not the engine. */
     public interface HostInputs {
@@ -206,12 +207,21 @@ public final class InputDispatcher {
         if (templateId == InstrumentQueryDecoder.TEMPLATE_ID && role == Role.FEED) {
             return !levels.has(Behaviour.FEEDS_ASK_FOR_UNITS);
         }
+        if (isUnknownToAMember(templateId)) {
+            return role != Role.OPERATOR;
+        }
         final Role needed = switch (InputFamily.of(templateId)) {
             case MARKET -> Role.FEED;
             case GATEWAYS -> Role.GATEWAY;
             default -> templateId == InstrumentDefinedDecoder.TEMPLATE_ID ? Role.FEED : Role.OPERATOR;
         };
         return role != needed;
+    }
+
+    /** During an upgrade, every member rejects a new message exactly as a member of the older build does. */
+    private boolean isUnknownToAMember(int templateId) {
+        return templateId >= FIRST_ID_OF_LEVEL_2
+                && !levels.isKnownToAll(templateId >= FIRST_ID_OF_LEVEL_6 ? LEVEL_6 : Targets.SINCE_LEVEL);
     }
 
     private RejectReason carryOut(
@@ -226,7 +236,7 @@ public final class InputDispatcher {
             long sessionId, int sourceId, int templateId, DirectBuffer buffer, int body, int length) {
         final int blockLength = header.blockLength();
         final int version = header.version();
-        if (templateId >= OF_LEVEL_2 && !levels.isKnownToAll(Targets.SINCE_LEVEL)) {
+        if (isUnknownToAMember(templateId)) {
             return RejectReason.MALFORMED;
         }
         return switch (InputFamily.of(templateId)) {
