@@ -37,14 +37,24 @@ final class StoredFolder {
         }
     }
 
+    /** A file or folder that one release stored, such as {@code 7392738b/files/people}. */
+    static Path file(String name) throws IOException {
+        final Path file = releases().getFirst().resolveSibling(name);
+        assertThat(file).exists();
+        return file;
+    }
+
     static void unpack(Path release, Path to) throws IOException, InterruptedException {
+        extract(release.resolve("cell.tgz"), to);
+    }
+
+    static void extract(Path archive, Path to) throws IOException, InterruptedException {
         Files.createDirectories(to);
-        final Process tar = new ProcessBuilder(
-                        "tar", "--sparse", "-xzf", release.resolve("cell.tgz").toString(), "-C", to.toString())
+        final Process tar = new ProcessBuilder("tar", "--sparse", "-xzf", archive.toString(), "-C", to.toString())
                 .inheritIO()
                 .start();
         assertThat(tar.waitFor(1, TimeUnit.MINUTES) && tar.exitValue() == 0)
-                .as("tar unpacks " + release)
+                .as("tar unpacks " + archive)
                 .isTrue();
     }
 }

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A stored cell in which a leader and a gateway were killed: why is answered for all that happened in it. */
 final class StoredStoriesTest {
+    private static final String RELEASE = "a7f802b";
     private static final int CELL = 1;
     private static final int TERM = 4 << 20;
 
@@ -43,7 +44,7 @@ final class StoredStoriesTest {
 
     @BeforeAll
     static void unpack() throws IOException, InterruptedException {
-        StoredFolder.unpack(StoredFolder.releases().getFirst(), cell);
+        StoredFolder.unpack(StoredFolder.file(RELEASE), cell);
     }
 
     private static Why why(int member) throws IOException {
@@ -162,7 +163,7 @@ final class StoredStoriesTest {
 
     @Test
     void theLastOnesAreTheSameWhereverTheReplayBegins(@TempDir Path directory) throws Exception {
-        StoredFolder.unpack(StoredFolder.releases().getFirst(), directory);
+        StoredFolder.unpack(StoredFolder.file(RELEASE), directory);
         for (final List<SegmentFiles.Segment> snapshot :
                 SegmentFiles.recordings(directory.resolve("node-0/archive"), SNAPSHOTS)) {
             Files.delete(snapshot.getFirst().file());
@@ -178,7 +179,7 @@ final class StoredStoriesTest {
     @Test
     void aCapsuleIsReplayedElsewhere(@TempDir Path directory) throws Exception {
         final Path member = directory.resolve("long/node-0");
-        StoredFolder.unpack(StoredFolder.releases().getFirst(), directory.resolve("long"));
+        StoredFolder.unpack(StoredFolder.file(RELEASE), directory.resolve("long"));
         final Path log = member.resolve("archive/0-0.rec");
         final byte[] all = Files.readAllBytes(log);
         Files.write(log, Arrays.copyOf(all, TERM));

@@ -1,0 +1,133 @@
+package io.lockstep.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.archivetools.profit.PnlMain;
+import io.lockstep.backtest.BacktestMain;
+import io.lockstep.backtest.project.StrategyMain;
+import io.lockstep.edge.people.Audit;
+import io.lockstep.edge.people.Key;
+import io.lockstep.edge.people.People;
+import io.lockstep.edge.people.Person;
+import io.lockstep.edge.people.Role;
+import io.lockstep.edge.people.Scope;
+import io.lockstep.marketfiles.command.DataMain;
+import io.lockstep.strategies.JarBuilder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What users of release 7392738b keep beside a cell: strategies, converted market data, capsules and the edge's users. */
+final class StoredUserFilesTest {
+    private static final String CANDLES = "files/BTCUSDT-1h.converted";
+
+    /** Exit code of {@code data check}: the exchange had outages in 2021. */
+    private static final int HAS_GAPS = 1;
+
+    @TempDir
+    private Path directory;
+
+    private static Path stored(String name) throws IOException {
+        return StoredFolder.file("7392738b/" + name);
+    }
+
+    private static Map<String, String> values(String json) {
+        return JsonFields.of(json).values();
+    }
+
+    private Path copy(String name) throws IOException {
+        final Path copy = Files.copy(stored("files/" + name), directory.resolve(name));
+        return Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void shouldReportTheSamePnl() throws IOException, InterruptedException {
+        StoredFolder.extract(stored("cell.tgz"), directory);
+        assertThat(values(Programs.run(PnlMain.class, 0, "--json", "--data-dir", directory)))
+                .containsAllEntriesOf(values(Files.readString(stored("pnl.json"))));
+    }
+
+    @Test
+    void shouldReplayACellWithAUsersJar() throws IOException, InterruptedException {
+        StoredFolder.extract(stored("own-strategy.tgz"), directory);
+        assertThat(values(Programs.archive(0, "verify", "--json", "--data-dir", directory)))
+                .containsAllEntriesOf(values(Files.readString(stored("own-strategy-verify.json"))));
+    }
+
+    @Test
+    void shouldReplayACapsuleToTheHashOfItsCell() throws IOException {
+        final Path opened = directory.resolve("opened");
+        Programs.archive(0, "capsule", "open", stored("files/own-strategy.capsule"), opened);
+        final String hash =
+                values(Files.readString(stored("own-strategy-verify.json"))).get("members[0].stateHash");
+        assertThat(Programs.archive(0, "state", "--data-dir", opened)).contains("hash " + hash);
+    }
+
+    @Test
+    void shouldReadEveryCandleOfAConvertedFile() throws IOException {
+        final Map<String, String> check = values(Programs.run(DataMain.class, HAS_GAPS, "check", "--json", stored(CANDLES)));
+        assertThat(check)
+                .containsEntry("series[0].symbol", "BTCUSDT")
+                .containsEntry("series[0].events", "8003")
+                .containsEntry("series[0].first", "2021-01-01T00:00:00Z")
+                .containsEntry("series[0].last", "2021-12-01T00:00:00Z");
+        assertThat(check.get("firstEvents[0]")).contains("28923.63 29031.34 28690.17 28995.13", "2311.811445");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ema-rsi, 226f8af4", "grid-dca, ab2c338f", "pair-z, 50d62af7"})
+    void shouldAcceptAJarUnderTheVersionThatLogsName(String kind, String version) throws IOException {
+        assertThat(Programs.run(StrategyMain.class, 0, "check", stored("strategies/" + kind + ".jar")))
+                .contains(kind + "@" + version);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ema-rsi", "grid-dca"})
+    void shouldTradeWithAJar(String kind) throws IOException {
+        final Path jar = stored("strategies/" + kind + ".jar");
+        final String result =
+                Programs.run(BacktestMain.class, 0, "--json", "--strategy", jar, "--source", stored(CANDLES));
+        assertThat(Long.parseLong(values(result).getOrDefault("trades", "0"))).isPositive();
+    }
+
+    @Test
+    void shouldCompileTheSourcesOfStrategies() throws IOException {
+        final Path classes = directory.resolve("classes");
+        final Path jar = directory.resolve("all.jar");
+        JarBuilder.compile(stored("strategies"), classes, List.of());
+        JarBuilder.pack(classes, jar);
+        assertThat(Programs.run(StrategyMain.class, 0, "check", jar)).contains("ema-rsi@", "grid-dca@", "pair-z@");
+    }
+
+    @Test
+    void shouldKeepUsersKeysAndSessions() throws IOException {
+        final Path file = copy("people");
+        final People people = People.in(file, List.of());
+        final Person operator = new Person("operator", Set.of(Role.OPERATOR, Role.RISK, Role.TRADER), "operator", null);
+        assertThat(people.all()).hasSize(3).contains(operator);
+        assertThat(people.keys("vera")).extracting(Key::scopes).containsExactly(Set.of(Scope.READ));
+
+        people.put(operator);
+        final String saved = Files.readString(file);
+        assertThat(Files.readAllLines(stored("files/people")))
+                .allSatisfy(line -> assertThat(saved).contains(line));
+    }
+
+    @Test
+    void shouldReadTheAuditTrail() throws IOException {
+        final Path file = copy("people-audit.jsonl");
+        assertThat(new Audit(file).latest(100).reversed())
+                .extracting(line -> new String(line, StandardCharsets.UTF_8))
+                .isEqualTo(Files.readAllLines(file));
+    }
+}
