@@ -75,7 +75,8 @@ final class StoredUserFilesTest {
 
     @Test
     void shouldReadEveryCandleOfAConvertedFile() throws IOException {
-        final Map<String, String> check = values(Programs.run(DataMain.class, HAS_GAPS, "check", "--json", stored(CANDLES)));
+        final Map<String, String> check =
+                values(Programs.run(DataMain.class, HAS_GAPS, "check", "--json", stored(CANDLES)));
         assertThat(check)
                 .containsEntry("series[0].symbol", "BTCUSDT")
                 .containsEntry("series[0].events", "8003")
