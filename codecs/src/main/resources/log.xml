@@ -290,6 +290,10 @@
         <field name="strategyId" id="2" type="StrategyId"/>
     </sbe:message>
 
+    <sbe:message name="RiskStatusQuery" id="53" sinceVersion="3" description="An operator requests trading states, limits and pending changes. Response: ScopeInfo for each scope that is restricted or limited, ChangeInfo for each pending change, RiskStatusEnd.">
+        <field name="origin" id="1" type="origin"/>
+    </sbe:message>
+
     <!-- Market data -->
 
     <sbe:message name="BestQuote" id="30" description="Best bid and ask.">

@@ -192,6 +192,38 @@
         <field name="firstOrderId" id="3" type="OrderId" description="Of the first leg; the others follow it."/>
     </sbe:message>
 
+    <sbe:message name="ScopeInfo" id="50" description="Response to RiskStatusQuery: a scope that is restricted or has limits.">
+        <field name="scopeKind" id="1" type="Scope"/>
+        <field name="scopeId" id="2" type="ScopeId"/>
+        <field name="state" id="3" type="TradingState"/>
+        <field name="cause" id="4" type="StateCause" description="The null value if the scope is active or the cause was not recorded."/>
+        <group name="limits" id="5" dimensionType="groupSizeEncoding" description="The limits that are set.">
+            <field name="limitKind" id="1" type="RiskLimit"/>
+            <field name="value" id="2" type="int64" description="-1 is none."/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="ChangeInfo" id="51" description="Response to RiskStatusQuery: a change that awaits approval.">
+        <field name="changeId" id="1" type="ChangeId"/>
+        <field name="kind" id="2" type="ChangeKind"/>
+        <field name="scopeKind" id="3" type="Scope"/>
+        <field name="scopeId" id="4" type="ScopeId"/>
+        <field name="state" id="5" type="TradingState" description="The requested state; the null value for other kinds."/>
+        <field name="amountUnits" id="6" type="Units" description="The amount of a change that names an asset, otherwise 0."/>
+        <field name="asset" id="7" type="Asset"/>
+        <field name="person" id="8" type="Name" description="Who requested it."/>
+        <group name="limits" id="9" dimensionType="groupSizeEncoding" description="The requested limits.">
+            <field name="limitKind" id="1" type="RiskLimit"/>
+            <field name="value" id="2" type="int64" description="-1 is none."/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="RiskStatusEnd" id="52" description="Ends the response to RiskStatusQuery. The counts reveal lost messages.">
+        <field name="scopeCount" id="1" type="Count"/>
+        <field name="changeCount" id="2" type="Count"/>
+        <field name="lowDiskSpace" id="3" type="uint8" description="1 while full disks restrict all trading to reducing orders."/>
+    </sbe:message>
+
     <sbe:message name="LeaseGranted" id="10" description="The session acts for the account. One LeaseShard per shard and one LeaseOrder per open attempt follow.">
         <field name="accountId" id="1" type="AccountId"/>
         <field name="gatewayId" id="2" type="GatewayId"/>

@@ -212,6 +212,10 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="StateCauseRow" id="30" sinceVersion="3" description="Why the latest scope is restricted.">
+        <field name="cause" id="1" type="uint8" description="As StateCause in outbox.xml."/>
+    </sbe:message>
+
     <sbe:message name="RateRow" id="9" description="When something last happened in the latest scope, oldest first; 0 is none yet.">
         <field name="rate" id="1" type="Rate"/>
         <group name="times" id="2" dimensionType="groupSizeEncoding">

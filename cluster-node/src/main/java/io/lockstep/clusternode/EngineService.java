@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The engine as a clustered service. Each callback hands its event to the engine and fail-stops the member on anything
@@ -37,8 +38,10 @@ public final class EngineService implements ClusteredService {
     private final EngineHost.CheckpointListener checkpoints;
     private final NodeState nodeState;
     private final Heartbeat heartbeat = new Heartbeat();
+    private final long startedNs = ProcessClock.epochNs();
     private @Nullable Cluster cluster;
     private @Nullable EngineHost host;
+    private @Nullable AlertLog alerts;
 
     /** @param nodeState where the member's threads see how the engine is */
     public EngineService(
@@ -53,11 +56,12 @@ public final class EngineService implements ClusteredService {
     public void onStart(Cluster startedCluster, @Nullable Image snapshotImage) {
         cluster = startedCluster;
         guard(() -> {
-            final EngineHost engine = new EngineHost(
-                    strategies,
+            final AlertLog alertLog = new AlertLog(
                     new Refusals(new Egress(startedCluster, nodeState.egressDropped()), nodeState.refusals()),
-                    new HashGuard(memberId, ProcessClock.epochNs()),
-                    checkpoints);
+                    LoggerFactory.getLogger(AlertLog.class));
+            alerts = alertLog;
+            final EngineHost engine =
+                    new EngineHost(strategies, alertLog, new HashGuard(memberId, ProcessClock.epochNs()), checkpoints);
             if (snapshotImage != null) {
                 load(startedCluster, engine, snapshotImage);
             }
@@ -92,6 +96,7 @@ public final class EngineService implements ClusteredService {
         }
         try {
             final EngineHost engine = host();
+            endReplayAt(timestamp);
             engine.onMessage(header.position(), timestamp, session.id(), buffer, offset, length);
             planHeartbeat(timestamp);
             nodeState.applied(engine);
@@ -165,6 +170,23 @@ public final class EngineService implements ClusteredService {
     }
 
     @Override
+    public int doBackgroundWork(long nowNs) {
+        final EngineHost engine = host;
+        if (engine != null && nodeState.failure() == null) {
+            nodeState.tradingMetrics().serve(engine.state());
+        }
+        return 0;
+    }
+
+    /** An input is new if it is younger than this process. The second condition covers a leader whose clock is behind. */
+    private void endReplayAt(long timestamp) {
+        final AlertLog alertLog = alerts;
+        if (alertLog != null && alertLog.isReplaying() && (timestamp >= startedNs || nodeState.isCaughtUp())) {
+            alertLog.endReplay(host().state());
+        }
+    }
+
+    @Override
     public void onRoleChange(Cluster.Role newRole) {
         nodeState.role(newRole);
     }
@@ -203,6 +225,7 @@ public final class EngineService implements ClusteredService {
 
     private void input(long timestamp, Runnable input) {
         guard(() -> {
+            endReplayAt(timestamp);
             input.run();
             planHeartbeat(timestamp);
         });

@@ -48,6 +48,9 @@ final class Health implements AutoCloseable {
             LockSupport.parkNanos(PERIOD_NS);
             final long position = state.reached();
             final boolean isBehind = counters.commitPosition() > position && !counters.waitsForOthers();
+            if (!isBehind && counters.takesPart()) {
+                state.caughtUp();
+            }
             if (standstill.lastsNs(System.nanoTime(), position, isBehind) > stallTimeoutNs && running) {
                 stalled = true;
                 LOG.error(

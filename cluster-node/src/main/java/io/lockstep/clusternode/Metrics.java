@@ -12,9 +12,11 @@ import java.util.List;
 /** A member's metrics: its Aeron counters and its engine's. */
 final class Metrics extends Collector {
     private final NodeState state;
+    private final NodeCounters counters;
     private final Upkeep upkeep;
 
-    private Metrics(NodeState state, Upkeep upkeep) {
+    private Metrics(NodeState state, NodeCounters counters, Upkeep upkeep) {
+        this.counters = counters;
         this.state = state;
         this.upkeep = upkeep;
     }
@@ -22,30 +24,39 @@ final class Metrics extends Collector {
     static CollectorRegistry registry(NodeState state, NodeCounters counters, Upkeep upkeep) {
         final CollectorRegistry registry = new CollectorRegistry();
         registry.register(new AeronMetrics(counters.reader()));
-        registry.register(new Metrics(state, upkeep));
+        registry.register(new Metrics(state, counters, upkeep));
+        registry.register(state.tradingMetrics());
         return registry;
     }
 
     @Override
     public List<MetricFamilySamples> collect() {
         return List.of(
-                gauge("leader", "1 on the leader", state.role() == Cluster.Role.LEADER ? 1 : 0),
-                gauge("position", "Log position behind the last input applied", state.position()),
+                gauge("leader", "1 on the leader; 0 on followers and during an election", isLeader() ? 1 : 0),
+                gauge("position", "Log position after the last applied input", state.position()),
                 counter("inputs", "Inputs applied since the log began", state.inputCount()),
-                gauge("open_orders", "Synthetic orders open", state.openOrders()),
+                gauge("open_orders", "Open orders", state.openOrders()),
                 counter(
                         "egress_dropped",
-                        "Answers dropped: asked for again",
+                        "Responses dropped because of back pressure; clients request them again",
                         state.egressDropped().get()),
-                counter("hash_reports_agreed", "Members' hashes equal to this member's", state.agreed()),
-                counter("hash_reports_contradicted", "Members' hashes that were not: an alarm", state.contradicted()),
+                counter("hash_reports_agreed", "State hashes of members that matched this member's", state.agreed()),
+                counter(
+                        "hash_reports_contradicted",
+                        "State hashes of members that differed from this member's",
+                        state.contradicted()),
                 counter("snapshots_taken", "Snapshots written", state.snapshots()),
                 counter("snapshots_failed", "Snapshots that could not be written", state.failedSnapshots()),
                 gauge(
                         "snapshot_position",
-                        "Log position of the last snapshot that this member has whole",
+                        "Log position of this member's last complete snapshot",
                         upkeep.latestSnapshot().position()),
                 refusals());
+    }
+
+    /** Aeron leaves the role of a leader unchanged until the election after its isolation has ended. */
+    private boolean isLeader() {
+        return state.role() == Cluster.Role.LEADER && counters.takesPart();
     }
 
     /** Every reason from the start, so that an alarm can be set on one that has not occurred yet. */

@@ -23,6 +23,8 @@ public final class NodeState {
     private volatile Cluster.Role role = Cluster.Role.FOLLOWER;
     private volatile DiskSpace diskOfCell = DiskSpace.ENOUGH;
     private volatile @Nullable DiskSpace diskHeard;
+    private final TradingMetrics tradingMetrics = new TradingMetrics();
+    private volatile boolean caughtUp;
     private volatile boolean terminated;
     private volatile @Nullable Throwable failure;
 
@@ -63,6 +65,20 @@ public final class NodeState {
 
     void reached(long newPosition) {
         reached.lazySet(newPosition);
+    }
+
+    /** Called by the watchdog, not by the engine's thread. */
+    void caughtUp() {
+        caughtUp = true;
+    }
+
+    /** Whether the member has joined the cluster and applied what was committed then. */
+    boolean isCaughtUp() {
+        return caughtUp;
+    }
+
+    TradingMetrics tradingMetrics() {
+        return tradingMetrics;
     }
 
     void role(Cluster.Role newRole) {

@@ -162,4 +162,9 @@ final class WatchedEngine implements ClusteredService {
     public void onTerminate(Cluster cluster) {
         engine.onTerminate(cluster);
     }
+
+    @Override
+    public int doBackgroundWork(long nowNs) {
+        return engine.doBackgroundWork(nowNs);
+    }
 }

@@ -163,9 +163,9 @@ public final class CommandMain {
             mixinStandardHelpOptions = true,
             version = Release.NAME,
             name = "unkill",
-            description = "Lets orders pass again. Needs a second person.")
+            description = "Resumes trading in one scope, after four-eyes approval. Lists the scopes that stay halted.")
     int unkill(@ArgGroup @Nullable TradingScope scope) {
-        return run((desk, commands) -> commands.trading(TradingState.ACTIVE, TradingScope.target(scope, commands)));
+        return run((desk, commands) -> RiskReport.unkill(desk, commands, TradingScope.target(scope, commands)));
     }
 
     @Command(
@@ -203,7 +203,8 @@ public final class CommandMain {
             name = "approve",
             description = "Approves a change that somebody else asked for.")
     int approve(@Parameters(paramLabel = "CHANGE", description = "Its number.") long change) {
-        return run((desk, commands) -> commands.decide(change, true));
+        return run((desk, commands) ->
+                commands.decide(change, true) + RiskReport.query(desk, commands, RiskReport::remaining));
     }
 
     @Command(
@@ -330,12 +331,13 @@ public final class CommandMain {
             mixinStandardHelpOptions = true,
             version = Release.NAME,
             name = "show",
-            description = "Lists the cell's shards and strategies, or a strategy's parameters.")
+            description = "Lists shards, strategies, halts, limits and pending approvals, or a strategy's parameters.")
     int show(
             @Parameters(arity = "0..1", paramLabel = "STRATEGY", description = "Show this strategy's parameters.")
                     @Nullable
                     String strategy) {
-        return run((desk, commands) -> new CellText(commands).of(strategy));
+        return run((desk, commands) -> new CellText(commands).of(strategy)
+                + (strategy == null ? RiskReport.query(desk, commands, RiskReport::all) : ""));
     }
 
     @Command(

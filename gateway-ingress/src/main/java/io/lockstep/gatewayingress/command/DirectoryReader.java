@@ -36,6 +36,7 @@ public final class DirectoryReader {
     private final Map<Integer, Directory.Strategy> strategies = new TreeMap<>();
     private final Map<Integer, Parameter> parameters = new TreeMap<>();
     private final Map<Long, Long> orders = new HashMap<>();
+    private final RiskStatusReader risk = new RiskStatusReader();
     private int parameterCount;
     private @Nullable Directory directory;
 
@@ -54,7 +55,7 @@ public final class DirectoryReader {
                 ordersOpened.wrapAndApplyHeader(buffer, offset, header);
                 orders.put(ordersOpened.sequence(), ordersOpened.firstOrderId());
             }
-            default -> {} // of no interest to an operator
+            default -> risk.onMessage(header, buffer, offset);
         }
     }
 
@@ -102,6 +103,7 @@ public final class DirectoryReader {
         shards.clear();
         strategies.clear();
         parameters.clear();
+        risk.reset();
         parameterCount = -1;
         directory = null;
     }
@@ -126,5 +128,9 @@ public final class DirectoryReader {
     /** The number of the first order that an input opened; null where it was not told. */
     public @Nullable Long order(long sequence) {
         return orders.get(sequence);
+    }
+
+    RiskStatusReader risk() {
+        return risk;
     }
 }

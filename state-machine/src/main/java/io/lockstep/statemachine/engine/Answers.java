@@ -1,9 +1,12 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
+import io.lockstep.statemachine.engine.risk.PendingChange;
+import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
@@ -26,6 +29,9 @@ public interface Answers {
 
     /** Behind the last shard and strategy: how many there are. */
     void directoryEnd(long sessionId, int shardCount, int strategyCount, Levels levels);
+
+    /** Every scope that is restricted or limited, every pending change, and their counts. */
+    void riskStatus(long sessionId, RiskScopes scopes, Slots<PendingChange> pending, Assets assets);
 
     void parameterInfo(long sessionId, int strategyId, int index, int count, Parameter parameter);
 

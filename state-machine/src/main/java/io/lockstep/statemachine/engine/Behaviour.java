@@ -95,7 +95,11 @@ public enum Behaviour {
             "A strategy of a jar that does more than 100 million steps for one event, or more than 500 calls within"
                     + " each other, is stopped as one that throws.",
             "A loop without an end held up every member, and again whenever one replayed its log: nobody could stop"
-                    + " it.");
+                    + " it."),
+    RECORDED_HALT_CAUSES(
+            6,
+            "The engine records why a scope is halted or reducing, and reports the cause to `command show`.",
+            "The cause was only an event in the log, so it was lost with the next snapshot.");
 
     private final int level;
     private final String what;

@@ -192,6 +192,15 @@ final class CommandHandler implements CommandInputs {
     }
 
     @Override
+    public RejectReason onRiskStatusQuery(long sessionId) {
+        if (!levels.isKnownToAll(Behaviour.RECORDED_HALT_CAUSES.level())) {
+            return RejectReason.MALFORMED;
+        }
+        out.riskStatus(sessionId, scopes, changes.pending(), assets);
+        return RejectReason.NONE;
+    }
+
+    @Override
     public RejectReason onParametersQuery(long sessionId, int strategyId) {
         final StrategySlot strategy = strategies.find(strategyId);
         if (strategy == null) {

@@ -49,5 +49,8 @@ public interface CommandInputs {
     /** Which shards and strategies are there? */
     RejectReason onDirectoryQuery(long sessionId);
 
+    /** Reports trading states, limits and pending changes to the session. */
+    RejectReason onRiskStatusQuery(long sessionId);
+
     RejectReason onParametersQuery(long sessionId, int strategyId);
 }

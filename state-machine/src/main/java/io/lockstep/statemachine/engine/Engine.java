@@ -81,7 +81,7 @@ public final class Engine implements Inputs {
         risk = new RiskEngine(clock, scopes, portfolio, new Margins(clock, shards, valuation), levels);
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
-        final Supervision supervision = new Supervision(clock, scopes, shards, desk, out);
+        final Supervision supervision = new Supervision(clock, scopes, shards, desk, levels, out);
         final Bookkeeper bookkeeper = new Bookkeeper(ledger, out);
         final Executions executions =
                 new Executions(limits, assets, orders, desk, bookkeeper, supervision, out, strategies, levels);

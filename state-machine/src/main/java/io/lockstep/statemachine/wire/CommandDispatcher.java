@@ -10,6 +10,7 @@ import io.lockstep.codecs.log.FundsMovedDecoder;
 import io.lockstep.codecs.log.InstrumentQueryDecoder;
 import io.lockstep.codecs.log.LevelRaisedDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
+import io.lockstep.codecs.log.RiskStatusQueryDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.log.TradingStateSetDecoder;
@@ -126,6 +127,7 @@ final class CommandDispatcher {
                         : inputs.onLevelRaised(levelRaised
                                 .wrap(buffer, body, blockLength, version)
                                 .level());
+            case RiskStatusQueryDecoder.TEMPLATE_ID -> inputs.onRiskStatusQuery(sessionId);
             case DirectoryQueryDecoder.TEMPLATE_ID -> inputs.onDirectoryQuery(sessionId);
             case ParametersQueryDecoder.TEMPLATE_ID ->
                 blockLength < ParametersQueryDecoder.BLOCK_LENGTH

@@ -15,6 +15,7 @@ import io.lockstep.codecs.log.LevelRaisedDecoder;
 import io.lockstep.codecs.log.ListKind;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
+import io.lockstep.codecs.log.RiskStatusQueryDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.log.TradingStateSetDecoder;
@@ -91,6 +92,8 @@ final class CommandText implements InputText.Family {
                 final var m = new LevelRaisedDecoder().wrapAndApplyHeader(buffer, offset, header);
                 yield other("LevelRaised", "behaviour level " + m.level());
             }
+            case RiskStatusQueryDecoder.TEMPLATE_ID ->
+                other("RiskStatusQuery", "query of halts, limits and pending changes");
             case DirectoryQueryDecoder.TEMPLATE_ID -> other("DirectoryQuery", "which shards and strategies are there");
             case ParametersQueryDecoder.TEMPLATE_ID -> {
                 final var m = new ParametersQueryDecoder().wrapAndApplyHeader(buffer, offset, header);

@@ -27,10 +27,14 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
+import io.lockstep.statemachine.engine.risk.PendingChange;
+import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
@@ -53,6 +57,8 @@ public final class OutputEncoder extends EventEncoder implements Outputs {
     private final PlaceOrderEncoder placeOrder = new PlaceOrderEncoder();
     private final CancelAttemptEncoder cancelAttempt = new CancelAttemptEncoder();
     private final ResolveOrderEncoder resolveOrder = new ResolveOrderEncoder();
+
+    private final RiskStatusWriter riskStatus = new RiskStatusWriter(this);
 
     OutputEncoder(OutputChain chain, OutputSink sink) {
         super(chain, sink);
@@ -134,6 +140,11 @@ public final class OutputEncoder extends EventEncoder implements Outputs {
                 .level(levels.current())
                 .knownLevel(levels.knownToAll());
         say(sessionId, directoryEnd.encodedLength());
+    }
+
+    @Override
+    public void riskStatus(long sessionId, RiskScopes scopes, Slots<PendingChange> pending, Assets assets) {
+        riskStatus.write(sessionId, scopes, pending, assets);
     }
 
     @Override

@@ -11,14 +11,20 @@ public final class OutputText {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AnswerText answers;
     private final EventText events;
+    private final RiskStatusText riskStatus;
 
     public OutputText(Names names) {
         answers = new AnswerText(names);
         events = new EventText(names);
+        riskStatus = new RiskStatusText(names);
     }
 
     /** One output. */
     public LogLine of(DirectBuffer buffer, int offset) {
+        final LogLine status = riskStatus.of(buffer, offset);
+        if (status != null) {
+            return status;
+        }
         header.wrap(buffer, offset);
         return header.templateId() < FIRST_EVENT ? answers.of(buffer, offset) : events.of(buffer, offset);
     }

@@ -10,6 +10,8 @@ import io.lockstep.codecs.snapshot.RateRowDecoder;
 import io.lockstep.codecs.snapshot.RateRowEncoder;
 import io.lockstep.codecs.snapshot.ScopeRowDecoder;
 import io.lockstep.codecs.snapshot.ScopeRowEncoder;
+import io.lockstep.codecs.snapshot.StateCauseRowDecoder;
+import io.lockstep.codecs.snapshot.StateCauseRowEncoder;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.ChangeKind;
@@ -19,6 +21,7 @@ import io.lockstep.statemachine.engine.risk.RateWindow;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +65,10 @@ final class ScopeTables {
                 limits.next().value(scope.limits().of(limit));
             }
             rows.done(row);
+            final StateCause cause = scope.cause();
+            if (cause != null) {
+                rows.done(rows.begin(new StateCauseRowEncoder()).cause(code(cause)));
+            }
             for (Rate rate : Rate.values()) {
                 rate(rate, scope.window(rate));
             }
@@ -127,6 +134,11 @@ final class ScopeTables {
                 current.set(LIMITS[i], value);
             }
             scope = current;
+            return row.encodedLength();
+        }
+
+        int cause(StateCauseRowDecoder row) {
+            latest(scope).setCause(require(StateCause.values(), row.cause()));
             return row.encodedLength();
         }
 

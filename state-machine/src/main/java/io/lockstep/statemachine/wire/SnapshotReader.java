@@ -25,6 +25,7 @@ import io.lockstep.codecs.snapshot.ShardRowDecoder;
 import io.lockstep.codecs.snapshot.SnapshotBeginDecoder;
 import io.lockstep.codecs.snapshot.SnapshotEndDecoder;
 import io.lockstep.codecs.snapshot.SourceRowDecoder;
+import io.lockstep.codecs.snapshot.StateCauseRowDecoder;
 import io.lockstep.codecs.snapshot.StrategyRowDecoder;
 import io.lockstep.codecs.snapshot.TimerRowDecoder;
 import io.lockstep.codecs.snapshot.TradeIdsRowDecoder;
@@ -162,6 +163,7 @@ public final class SnapshotReader {
             case ShardRowDecoder.TEMPLATE_ID -> shard(wrap(new ShardRowDecoder(), buffer, at));
             case RecentOrderRowDecoder.TEMPLATE_ID -> recentOrder(wrap(new RecentOrderRowDecoder(), buffer, at));
             case BracketsRowDecoder.TEMPLATE_ID -> market.brackets(wrap(new BracketsRowDecoder(), buffer, at));
+            case StateCauseRowDecoder.TEMPLATE_ID -> scopes.cause(wrap(new StateCauseRowDecoder(), buffer, at));
             case RateRowDecoder.TEMPLATE_ID -> scopes.rate(wrap(new RateRowDecoder(), buffer, at));
             case ChangeRowDecoder.TEMPLATE_ID -> scopes.change(wrap(new ChangeRowDecoder(), buffer, at));
             case TradeIdsRowDecoder.TEMPLATE_ID -> tradeIds(wrap(new TradeIdsRowDecoder(), buffer, at));

@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.story;
 
 import io.lockstep.codecs.TargetDigest;
+import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.TradingState;
@@ -26,6 +27,7 @@ final class StoryLevels {
             case "disk" -> disk(Integer.parseInt(w[1]), DiskSpace.valueOf(w[2]));
             case "raise" -> log.send(operator(), log.begin(log.levelRaised).level(Integer.parseInt(w[1])));
             case "directory" -> log.send(operator(), log.begin(log.directoryQuery));
+            case "risk-status" -> log.send(operator(), log.begin(new RiskStatusQueryEncoder()));
             case "parameters" ->
                 log.send(operator(), log.begin(log.parametersQuery).strategyId(Integer.parseInt(w[1])));
             case "units" ->

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the shards of a scope come to together. A strategy's shards are those it trades; operators' own orders count with
@@ -38,7 +39,7 @@ public final class Portfolio {
     }
 
     /** Sum of all positions, each with the side's working orders that make it larger, and some lots more on one shard. */
-    long grossUnits(RiskScope scope, Shard on, Side side, long moreLots) {
+    long grossUnits(RiskScope scope, @Nullable Shard on, Side side, long moreLots) {
         long sum = 0;
         for (int id = 0; id < shards.end() && sum != Money.OVERFLOW; id++) {
             final Shard shard = shards.find(id);
@@ -57,7 +58,7 @@ public final class Portfolio {
     }
 
     /** Longs less shorts, with all working orders of a side, and some lots more on one shard; toward the side. */
-    long netUnits(RiskScope scope, Shard on, Side side, long moreLots) {
+    long netUnits(RiskScope scope, @Nullable Shard on, Side side, long moreLots) {
         long sum = 0;
         for (int id = 0; id < shards.end() && sum != Money.OVERFLOW; id++) {
             final Shard shard = shards.find(id);
@@ -69,7 +70,7 @@ public final class Portfolio {
     }
 
     /** What gross exposure takes of funds: each position's with its orders, over its leverage. */
-    long usedUnits(RiskScope scope, Shard on, Side side, long moreLots) {
+    long usedUnits(RiskScope scope, @Nullable Shard on, Side side, long moreLots) {
         long sum = 0;
         for (int id = 0; id < shards.end() && sum != Money.OVERFLOW; id++) {
             final Shard shard = shards.find(id);

@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.risk;
 
+import org.jspecify.annotations.Nullable;
+
 /** A scope that trading is limited in: its state, its limits, and what it has counted. */
 public final class RiskScope {
     /** Before the first review of its profit. */
@@ -13,6 +15,7 @@ public final class RiskScope {
     private final RiskLimits limits = new RiskLimits();
     private final RateWindow[] windows = new RateWindow[RATES.length];
     private TradingState state = TradingState.ACTIVE;
+    private @Nullable StateCause cause;
     private int openOrders;
 
     private long day = NO_DAY;
@@ -42,6 +45,15 @@ public final class RiskScope {
 
     public void setState(TradingState newState) {
         state = newState;
+    }
+
+    /** Why trading is restricted; null if it is active, or was restricted before the log recorded causes. */
+    public @Nullable StateCause cause() {
+        return cause;
+    }
+
+    public void setCause(@Nullable StateCause newCause) {
+        cause = newCause;
     }
 
     public RiskLimits limits() {
@@ -81,7 +93,7 @@ public final class RiskScope {
         }
     }
 
-    private long windowNs() {
+    long windowNs() {
         return limits.has(RiskLimit.WINDOW_NS) ? limits.of(RiskLimit.WINDOW_NS) : USUAL_WINDOW_NS;
     }
 

@@ -103,6 +103,26 @@ public final class RiskScopes {
         }
     }
 
+    /** A new list of all scopes, the widest first and the operators' own last. */
+    public Slots<RiskScope> all() {
+        final Slots<RiskScope> all = new Slots<>();
+        for (Scope kind : Scope.values()) {
+            for (int id = 0; id < end(kind); id++) {
+                final RiskScope scope = find(kind, id);
+                if (scope != null) {
+                    all.add(scope);
+                }
+            }
+        }
+        all.add(operators);
+        return all;
+    }
+
+    /** The widest state that any scope can be in: REDUCING while the members' disks are nearly full. */
+    public TradingState atMost() {
+        return atMost;
+    }
+
     /** Every number in use of this kind is below it. */
     public int end(Scope kind) {
         return kind == Scope.TOTAL ? 1 : of(kind).end();

@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.risk;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -13,9 +15,12 @@ public final class Supervision {
     private final RiskScopes scopes;
     private final Slots<Shard> shards;
     private final OrderDesk desk;
+    private final Levels levels;
     private final Outputs out;
 
-    public Supervision(EngineClock clock, RiskScopes scopes, Slots<Shard> shards, OrderDesk desk, Outputs out) {
+    public Supervision(
+            EngineClock clock, RiskScopes scopes, Slots<Shard> shards, OrderDesk desk, Levels levels, Outputs out) {
+        this.levels = levels;
         this.clock = clock;
         this.scopes = scopes;
         this.shards = shards;
@@ -26,6 +31,8 @@ public final class Supervision {
     /** To halt again cancels again what has come to life since. */
     public void set(RiskScope scope, TradingState state, StateCause cause) {
         scope.setState(state);
+        final boolean isRecorded = state != TradingState.ACTIVE && levels.has(Behaviour.RECORDED_HALT_CAUSES);
+        scope.setCause(isRecorded ? cause : null);
         out.tradingStateChanged(scope, cause);
         if (state == TradingState.HALTED) {
             desk.cancelAll(scope);

@@ -384,6 +384,7 @@ public final class StrategyRuntime implements OrderListener {
         traces.thrown(slot.strategyId(), thrown);
         newFaults++;
         slot.setNewFault(true);
+        slot.setLastFault(thrown);
         enter(slot, StrategyState.FAULTED);
     }
 

@@ -12,6 +12,7 @@ public final class StrategySlot {
     private final StrategyContext context;
     private StrategyState state = StrategyState.STOPPED;
     private boolean hasNewFault;
+    private @Nullable RuntimeException lastFault;
 
     StrategySlot(int strategyId, String kind, String name, Strategy strategy, StrategyContext context) {
         this.strategyId = strategyId;
@@ -45,6 +46,15 @@ public final class StrategySlot {
 
     public void setState(StrategyState newState) {
         state = newState;
+    }
+
+    /** For log lines only: it is in no snapshot, so no decision or output may depend on it. */
+    public @Nullable RuntimeException lastFault() {
+        return lastFault;
+    }
+
+    void setLastFault(RuntimeException thrown) {
+        lastFault = thrown;
     }
 
     void setNewFault(boolean newFault) {

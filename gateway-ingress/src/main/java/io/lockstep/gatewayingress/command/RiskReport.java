@@ -1,0 +1,200 @@
+package io.lockstep.gatewayingress.command;
+
+import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.log.RiskStatusQueryEncoder;
+import io.lockstep.codecs.outbox.RiskLimit;
+import io.lockstep.codecs.outbox.Scope;
+import io.lockstep.codecs.outbox.StateCause;
+import io.lockstep.codecs.outbox.TradingState;
+import io.lockstep.gatewayingress.command.RiskStatus.Change;
+import io.lockstep.gatewayingress.command.RiskStatus.ScopeStatus;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Reports halts, limits and pending approvals for {@code show}, {@code unkill} and {@code approve}. */
+final class RiskReport {
+    /** The first behaviour level whose builds answer the query. */
+    private static final int SINCE_LEVEL = 6;
+
+    private static final int OPERATORS = 65_535;
+    private static final String COMMAND = "./lockstep command ";
+
+    private final Directory directory;
+    private final RiskStatus status;
+
+    RiskReport(Directory directory, RiskStatus status) {
+        this.directory = directory;
+        this.status = status;
+    }
+
+    /** Queries the cell and formats its response. A failure becomes a note, because the command before it has succeeded. */
+    static String query(Desk desk, Commands commands, Function<RiskReport, String> format) {
+        try {
+            final Directory directory = commands.directory();
+            if (directory.knownLevel() < SINCE_LEVEL) {
+                throw new IOException("a member runs an older build");
+            }
+            return format.apply(new RiskReport(directory, status(desk, commands)));
+        } catch (IOException e) {
+            return "\ncannot list halts, limits and pending approvals: " + e.getMessage();
+        }
+    }
+
+    /** Requests that a scope resumes, and reports what remains restricted, also while the request awaits approval. */
+    static String unkill(Desk desk, Commands commands, Directory.Target target) throws IOException {
+        final long pendingBefore = desk.pendingChange();
+        try {
+            commands.trading(io.lockstep.codecs.log.TradingState.ACTIVE, target);
+        } catch (IOException e) {
+            if (desk.pendingChange() == pendingBefore) {
+                throw e;
+            }
+            throw new IOException(e.getMessage() + query(desk, commands, RiskReport::remaining), e);
+        }
+        final String remaining = query(desk, commands, RiskReport::remaining);
+        return target.name()
+                + (remaining.isEmpty() ? ": trading is ACTIVE" : ": this scope itself is not halted" + remaining);
+    }
+
+    private static RiskStatus status(Desk desk, Commands commands) throws IOException {
+        final long untilNs = System.nanoTime() + commands.patienceNs();
+        do {
+            desk.told().forget();
+            commands.must("the query", desk.carryOut(desk.begin(new RiskStatusQueryEncoder())));
+            final RiskStatus status = desk.told().risk().status();
+            if (status != null) {
+                return status;
+            }
+        } while (System.nanoTime() < untilNs);
+        throw new IOException("no complete response within the timeout");
+    }
+
+    /** All three lists, to append to other output. */
+    String all() {
+        return section("halts", halts()) + section("limits", limits()) + section("pending approvals", changes());
+    }
+
+    /** What is still restricted, to append to other output; empty if nothing is. */
+    String remaining() {
+        final List<String> halts = halts();
+        return halts.isEmpty() ? "" : "\ntrading is still restricted:" + indented(halts);
+    }
+
+    private static String section(String title, List<String> lines) {
+        return "\n\n" + title + ":" + (lines.isEmpty() ? " none" : indented(lines));
+    }
+
+    private static String indented(List<String> lines) {
+        return "\n  " + String.join("\n  ", lines);
+    }
+
+    private List<String> halts() {
+        final List<String> lines = new ArrayList<>();
+        if (status.isDiskSpaceLow()) {
+            lines.add("everything: REDUCING, cause LOW_DISK_SPACE");
+            lines.add("  to resume: free disk space on the members");
+        }
+        for (ScopeStatus scope : status.restricted()) {
+            lines.add(name(scope.kind(), scope.id()) + ": " + scope.state() + ", cause "
+                    + (scope.cause() == StateCause.NULL_VAL ? "UNKNOWN" : scope.cause()));
+            lines.add("  to resume: " + remedy(scope.cause()) + resume(scope));
+        }
+        return lines;
+    }
+
+    /** What must happen first, or the engine halts the scope again. */
+    private static String remedy(StateCause cause) {
+        return switch (cause) {
+            case DIFFERENCE -> "resolve the ledger difference (ops/runbooks/ledger-difference.md), then ";
+            case DAILY_LOSS -> "raise DAILY_LOSS_UNITS or wait until midnight UTC, then ";
+            case DRAWDOWN -> "raise DRAWDOWN_UNITS, then ";
+            case GATE_CLOSED -> "read the gateway's log and restart it, then ";
+            default -> "";
+        };
+    }
+
+    private String resume(ScopeStatus scope) {
+        for (Change change : status.changes()) {
+            if (change.state() == TradingState.ACTIVE
+                    && change.scope() == scope.kind()
+                    && change.scopeId() == scope.id()) {
+                return Commands.consent(change.id());
+            }
+        }
+        return switch (scope.kind()) {
+            case ACCOUNT -> COMMAND + "unkill --account " + scope.id();
+            case SHARD -> COMMAND + "unkill --shard " + scope.id();
+            case STRATEGY -> COMMAND + "unkill --strategy " + scope.id();
+            default -> COMMAND + "unkill";
+        };
+    }
+
+    private List<String> limits() {
+        final List<String> lines = new ArrayList<>();
+        for (ScopeStatus scope : status.scopes()) {
+            if (!scope.limits().isEmpty()) {
+                lines.add(name(scope.kind(), scope.id()));
+                scope.limits()
+                        .forEach((limit, value) -> lines.add(
+                                String.format("  %-26s %s", limit, value(limit, value, scope.kind(), scope.id()))));
+            }
+        }
+        return lines;
+    }
+
+    private List<String> changes() {
+        final List<String> lines = new ArrayList<>();
+        for (Change change : status.changes()) {
+            lines.add("change " + change.id() + ", requested by " + change.person() + ": "
+                    + name(change.scope(), change.scopeId()) + ": " + describe(change));
+            lines.add("  to approve: " + Commands.consent(change.id()));
+        }
+        return lines;
+    }
+
+    private String describe(Change change) {
+        if (change.state() != TradingState.NULL_VAL) {
+            return "trading becomes " + change.state();
+        }
+        if (change.limits().isEmpty()) {
+            return change.kind() + " " + Decimals.plain(change.amountUnits(), Commands.UNIT_EXPONENT) + " "
+                    + change.asset();
+        }
+        return change.limits().entrySet().stream()
+                .map(limit -> limit.getKey() + " becomes "
+                        + value(limit.getKey(), limit.getValue(), change.scope(), change.scopeId()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private String value(RiskLimit limit, long value, Scope kind, int id) {
+        final Directory.Shard shard = kind == Scope.SHARD ? directory.findShard(id) : null;
+        if (value < 0) {
+            return "none";
+        }
+        return switch (limit.name().substring(limit.name().lastIndexOf('_') + 1)) {
+            case "UNITS" -> Decimals.plain(value, Commands.UNIT_EXPONENT);
+            case "LOTS" ->
+                shard == null
+                        ? value + " lots"
+                        : Decimals.plain(value, shard.quantityExponent()) + " " + shard.quantityUnit();
+            case "NS" -> Decimals.plain(value, -6) + " ms";
+            case "PPM" -> value + " ppm";
+            default -> Long.toString(value);
+        };
+    }
+
+    private String name(Scope kind, int id) {
+        final Directory.Shard shard = directory.findShard(id);
+        final Directory.Strategy strategy = directory.findStrategy(id);
+        return switch (kind) {
+            case ACCOUNT -> "account " + id;
+            case SHARD -> shard == null ? "shard " + id : shard.name();
+            case STRATEGY ->
+                id == OPERATORS ? "operators' orders" : "strategy " + (strategy == null ? id : strategy.name());
+            default -> "everything";
+        };
+    }
+}

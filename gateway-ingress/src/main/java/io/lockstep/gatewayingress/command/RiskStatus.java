@@ -1,0 +1,43 @@
+package io.lockstep.gatewayingress.command;
+
+import io.lockstep.codecs.outbox.ChangeKind;
+import io.lockstep.codecs.outbox.RiskLimit;
+import io.lockstep.codecs.outbox.Scope;
+import io.lockstep.codecs.outbox.StateCause;
+import io.lockstep.codecs.outbox.TradingState;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Trading states, limits and pending changes, as the engine reported them.
+ *
+ * @param scopes only those that are restricted or have limits
+ * @param isDiskSpaceLow whether full disks restrict all trading to reducing orders
+ */
+record RiskStatus(List<ScopeStatus> scopes, List<Change> changes, boolean isDiskSpaceLow) {
+    /** @param cause {@code NULL_VAL} if the log does not record it */
+    record ScopeStatus(Scope kind, int id, TradingState state, StateCause cause, Map<RiskLimit, Long> limits) {}
+
+    /**
+     * A change that awaits approval.
+     *
+     * @param state {@code NULL_VAL} unless it changes a trading state
+     * @param asset empty unless it changes an amount of an asset
+     */
+    record Change(
+            long id,
+            String person,
+            ChangeKind kind,
+            Scope scope,
+            int scopeId,
+            TradingState state,
+            Map<RiskLimit, Long> limits,
+            long amountUnits,
+            String asset) {}
+
+    List<ScopeStatus> restricted() {
+        return scopes.stream()
+                .filter(scope -> scope.state() != TradingState.ACTIVE)
+                .toList();
+    }
+}

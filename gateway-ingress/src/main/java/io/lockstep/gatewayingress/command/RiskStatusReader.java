@@ -1,0 +1,74 @@
+package io.lockstep.gatewayingress.command;
+
+import io.lockstep.codecs.outbox.ChangeInfoDecoder;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.RiskLimit;
+import io.lockstep.codecs.outbox.RiskStatusEndDecoder;
+import io.lockstep.codecs.outbox.ScopeInfoDecoder;
+import io.lockstep.gatewayingress.command.RiskStatus.Change;
+import io.lockstep.gatewayingress.command.RiskStatus.ScopeStatus;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the response to a risk status query. Any of its messages can be lost. */
+final class RiskStatusReader {
+    private final List<ScopeStatus> scopes = new ArrayList<>();
+    private final List<Change> changes = new ArrayList<>();
+    private @Nullable RiskStatus status;
+
+    /** Ignores other messages. */
+    void onMessage(MessageHeaderDecoder header, DirectBuffer buffer, int offset) {
+        switch (header.templateId()) {
+            case ScopeInfoDecoder.TEMPLATE_ID ->
+                onScope(new ScopeInfoDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ChangeInfoDecoder.TEMPLATE_ID ->
+                onChange(new ChangeInfoDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case RiskStatusEndDecoder.TEMPLATE_ID ->
+                onEnd(new RiskStatusEndDecoder().wrapAndApplyHeader(buffer, offset, header));
+            default -> {}
+        }
+    }
+
+    private void onScope(ScopeInfoDecoder m) {
+        final Map<RiskLimit, Long> limits = new EnumMap<>(RiskLimit.class);
+        m.limits().forEach(limit -> limits.put(limit.limitKind(), limit.value()));
+        scopes.add(new ScopeStatus(m.scopeKind(), m.scopeId(), m.state(), m.cause(), limits));
+    }
+
+    private void onChange(ChangeInfoDecoder m) {
+        final Map<RiskLimit, Long> limits = new EnumMap<>(RiskLimit.class);
+        m.limits().forEach(limit -> limits.put(limit.limitKind(), limit.value()));
+        changes.add(new Change(
+                m.changeId(),
+                m.person(),
+                m.kind(),
+                m.scopeKind(),
+                m.scopeId(),
+                m.state(),
+                limits,
+                m.amountUnits(),
+                m.asset()));
+    }
+
+    private void onEnd(RiskStatusEndDecoder m) {
+        if (scopes.size() == m.scopeCount() && changes.size() == m.changeCount()) {
+            status = new RiskStatus(List.copyOf(scopes), List.copyOf(changes), m.lowDiskSpace() != 0);
+        }
+    }
+
+    void reset() {
+        scopes.clear();
+        changes.clear();
+        status = null;
+    }
+
+    /** Null while the response is incomplete. */
+    @Nullable
+    RiskStatus status() {
+        return status;
+    }
+}

@@ -1,0 +1,108 @@
+package io.lockstep.gatewayingress.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.codecs.outbox.ChangeKind;
+import io.lockstep.codecs.outbox.PositionSide;
+import io.lockstep.codecs.outbox.RiskLimit;
+import io.lockstep.codecs.outbox.Scope;
+import io.lockstep.codecs.outbox.StateCause;
+import io.lockstep.codecs.outbox.StrategyState;
+import io.lockstep.codecs.outbox.TradingState;
+import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.gatewayingress.command.RiskStatus.Change;
+import io.lockstep.gatewayingress.command.RiskStatus.ScopeStatus;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class RiskReportTest {
+    private static final Directory DIRECTORY = new Directory(
+            List.of(new Directory.Shard(
+                    3, 0, 0, Venue.BINANCE_SPOT, PositionSide.NET, -2, -5, "BTCUSDT", "BTC", "USDT")),
+            List.of(new Directory.Strategy(2, 3, 65_535, StrategyState.RUNNING, "market-maker", "maker")),
+            6,
+            6);
+
+    private static RiskReport report(List<ScopeStatus> scopes, Change... changes) {
+        return new RiskReport(DIRECTORY, new RiskStatus(scopes, List.of(changes), false));
+    }
+
+    private static ScopeStatus halted(Scope kind, int id, StateCause cause) {
+        return new ScopeStatus(kind, id, TradingState.HALTED, cause, Map.of());
+    }
+
+    @Test
+    void shouldStateThatThereIsNothing() {
+        assertThat(report(List.of()).all()).isEqualTo("\n\nhalts: none\n\nlimits: none\n\npending approvals: none");
+        assertThat(report(List.of()).remaining()).isEmpty();
+    }
+
+    @Test
+    void shouldNameTheCommandThatResumesEachScope() {
+        final Change resume = new Change(
+                7, "alice", ChangeKind.TRADING_STATE, Scope.ACCOUNT, 0, TradingState.ACTIVE, Map.of(), 0, "");
+        final List<ScopeStatus> scopes = List.of(
+                halted(Scope.TOTAL, 0, StateCause.NULL_VAL),
+                halted(Scope.ACCOUNT, 0, StateCause.COMMAND),
+                halted(Scope.STRATEGY, 2, StateCause.DRAWDOWN),
+                halted(Scope.SHARD, 3, StateCause.COMMAND));
+
+        assertThat(report(scopes, resume).remaining().lines())
+                .containsExactly(
+                        "",
+                        "trading is still restricted:",
+                        "  everything: HALTED, cause UNKNOWN",
+                        "    to resume: ./lockstep command unkill",
+                        "  account 0: HALTED, cause COMMAND",
+                        "    to resume: ./lockstep command --set principal=THEIR-NAME approve 7",
+                        "  strategy maker: HALTED, cause DRAWDOWN",
+                        "    to resume: raise DRAWDOWN_UNITS, then ./lockstep command unkill --strategy 2",
+                        "  BTCUSDT.spot#0: HALTED, cause COMMAND",
+                        "    to resume: ./lockstep command unkill --shard 3");
+    }
+
+    @Test
+    void shouldReportFullDisks() {
+        assertThat(new RiskReport(DIRECTORY, new RiskStatus(List.of(), List.of(), true)).remaining())
+                .contains("everything: REDUCING, cause LOW_DISK_SPACE");
+    }
+
+    @Test
+    void shouldPrintLimitsAndChangesInTheUnitsThatPeopleWrite() {
+        final Map<RiskLimit, Long> limits = Map.of(
+                RiskLimit.MAX_ORDER_LOTS,
+                2_000L,
+                RiskLimit.WINDOW_NS,
+                1_500_000_000L,
+                RiskLimit.DAILY_LOSS_UNITS,
+                5_000_000_000L);
+        final Change remove = new Change(
+                1,
+                "alice",
+                ChangeKind.RISK_LIMIT,
+                Scope.TOTAL,
+                0,
+                TradingState.NULL_VAL,
+                Map.of(RiskLimit.OPEN_ORDERS, -1L),
+                0,
+                "");
+        final Change correct = new Change(
+                2, "bob", ChangeKind.ADJUSTMENT, Scope.ACCOUNT, 0, TradingState.NULL_VAL, Map.of(), -50_000_000, "BTC");
+
+        final String text = report(
+                        List.of(new ScopeStatus(Scope.SHARD, 3, TradingState.ACTIVE, StateCause.NULL_VAL, limits)),
+                        remove,
+                        correct)
+                .all();
+
+        assertThat(text.replaceAll(" +", " "))
+                .contains(
+                        "halts: none",
+                        "MAX_ORDER_LOTS 0.02 BTC\n",
+                        "WINDOW_NS 1500 ms\n",
+                        "DAILY_LOSS_UNITS 50\n",
+                        "change 1, requested by alice: everything: OPEN_ORDERS becomes none",
+                        "change 2, requested by bob: account 0: ADJUSTMENT -0.5 BTC");
+    }
+}
