@@ -1,11 +1,11 @@
 # shellcheck shell=bash
-# The first half of `./lockstep command kill`: the gateways on this machine stop, and cancel what they have at the venue,
-# before a JVM has started and whether the cluster answers or not. Each gateway announces, in a directory that only its
-# user can read, which cluster members it belongs to and where it looks for files that stop it. Such a file is named after
-# what it stops. It goes when the log has the halt: from then on the engine holds it.
+# The fast path of `./lockstep command kill`: stops the gateways on this machine before a JVM has started, whether or not the
+# cluster responds. Each gateway announces its cluster members and its kill directory in a directory that only its user can read. A
+# kill file is named after the scope that it stops, and is removed once the halt is in the log, where the engine enforces it.
+# Gateways that this script misses, because it neither resolves host names nor parses all of HOCON, are stopped by LocalGateways.java.
 #
-# Sourced by the launcher. No other process is started before the gateways are stopped, not even a
-# subshell: on a busy machine each costs a tenth of a second.
+# Sourced by the launcher. It starts no other process before the gateways are stopped, not even a subshell: on a busy machine each
+# costs a tenth of a second.
 
 # kill_at_once ARGUMENTS…   those of `./lockstep command`; nothing happens where they are not a kill's. Adds to `killed` the
 # files that it puts there.
@@ -15,10 +15,10 @@ kill_at_once() {
     stop_gateways
     [ ${#killed[@]} -gt 0 ] || return 0
     trap 'end_kill $?' EXIT
-    echo "lockstep: gateways stopped on this machine: ${#killed[@]}. They cancel their open orders." >&2
+    echo "lockstep: created kill files for ${#killed[@]} gateway(s) on this machine." >&2
 }
 
-# Sets `scope` and `members`. Fails where it does not understand all of it: then gateways are stopped by the cluster only.
+# Sets `scope` and `members`. Fails on arguments that it does not understand, and leaves those to the JVM.
 read_kill() {
     local config='' setting=''
     while [[ ${1:-} = --* ]]; do
@@ -70,9 +70,21 @@ stop_gateways() {
     for announcement in /dev/shm/lockstep-*/kill-switch "${TMPDIR:-/tmp}"/lockstep-*/kill-switch; do
         [ -O "${announcement%/*}" ] && [ ! -L "${announcement%/*}" ] && [ -f "$announcement" ] || continue
         { read -r its_members && read -r directory; } <"$announcement" || continue
-        [ "$its_members" = "$members" ] && [ -d "$directory" ] || continue
+        shares_member "$its_members" && [ -d "$directory" ] || continue
         : >>"$directory/$scope" && killed+=("$directory/$scope")
     done
+}
+
+# shares_member LIST   whether a comma-separated list has one of `members`, in any letter case. The JVM resolves host names.
+shares_member() {
+    local member list result=1
+    IFS=, read -r -a list <<<"$1"
+    shopt -s nocasematch
+    for member in ${list[@]+"${list[@]}"}; do
+        [[ ,$members, != *",$member,"* ]] || result=0
+    done
+    shopt -u nocasematch
+    return $result
 }
 
 # end_kill CODE   the command's: 0 says that the log has the halt.
@@ -81,7 +93,6 @@ end_kill() {
         rm -f "${killed[@]}"
         return
     fi
-    echo 'lockstep: trading is not halted in the engine. These files keep gateways on this machine stopped:' >&2
+    echo 'lockstep: these kill files stay until the command succeeds, or until you delete them to resume trading:' >&2
     printf '  %s\n' "${killed[@]}" >&2
-    echo 'Repeat the command when the cluster answers. To trade again without it, delete them.' >&2
 }

@@ -39,6 +39,7 @@ public record GatewayConfig(
         long deadManSwitchNs,
         long openOrdersEveryNs,
         ForeignOrders foreignOrders,
+        GracefulShutdown.Policy onShutdown,
         long wireJournalMaxBytes,
         Elections.Settings elections,
         Path killFile,
@@ -191,6 +192,7 @@ public record GatewayConfig(
                 config.getDuration("dead-man-switch").toNanos(),
                 config.getDuration("open-orders-every").toNanos(),
                 config.getEnum(ForeignOrders.class, "foreign-orders"),
+                config.getEnum(GracefulShutdown.Policy.class, "on-shutdown"),
                 config.getBytes("wire-journal-max-size"),
                 new Elections.Settings(
                         config.getString("zookeeper"),

@@ -73,6 +73,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private final ClusterLink link;
     private final Pulse pulse = new Pulse();
     private final StatusServer statusServer;
+    private final GracefulShutdown shutdown;
     private boolean isClosing;
     private long statusNs;
     private volatile String status = "{}";
@@ -86,7 +87,8 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         final FreeSpace free = FreeSpace.of(config.dataDir());
         disk = new GatewayDisk(free);
         runtime = new RuntimeDirectory("gateway-" + config.id());
-        KillFiles.announce(runtime, config.cluster().members(), config.killFile());
+        KillFiles.announce(runtime, config.cluster().members(), config.killFile(), config.principal());
+        shutdown = new GracefulShutdown(config.onShutdown());
         driver = LoopDriver.launch(runtime, bell);
         group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         writer = new LogWriter(config.sourceId(), WriterId.draw(), WINDOW);
@@ -133,7 +135,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         final long nowNs = ProcessClock.epochNs();
         int work = mailbox.drain(DRAIN) + link.poll(nowNs) + writer.poll(nowNs, link);
         for (Account account : accounts) {
-            if (!isClosing) {
+            if (!isClosing || account.outbox().epoch() != 0) { // while closing it renews leases, but requests none
                 account.onTimer(nowNs, writer.isConnected());
             }
             work += account.gateway().poll(nowNs);
@@ -217,10 +219,24 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         }
     }
 
-    /** Gives the leases back, as far as that goes at once, then the elections, and closes everything. */
+    /** A gateway that lost its lease together with the cluster is still responsible for its orders. */
+    private void settleOpenOrders() {
+        for (Account account : accounts) {
+            final OutboxReader outbox = account.outbox();
+            final boolean hasStandby = account.election().hasStandby();
+            if (outbox.epoch() != 0 || !(hasStandby || outbox.isHeldByAnother())) {
+                shutdown.add(outbox.accountId(), account.gateway().shutdown(), hasStandby);
+            }
+        }
+        final IdleStrategy idle = idle();
+        shutdown.run(() -> idle.idle(poll()), ProcessClock::epochNs);
+    }
+
+    /** Cancels or lists the open orders, releases the leases and the elections, and closes everything. */
     @Override
     public void close() {
         isClosing = true;
+        settleOpenOrders();
         accounts.forEach(account -> account.outbox().release());
         final long untilNs = ProcessClock.epochNs() + TimeUnit.MILLISECONDS.toNanos(500);
         while (writer.isConnected()

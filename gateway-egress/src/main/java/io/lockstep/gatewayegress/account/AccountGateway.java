@@ -17,6 +17,7 @@ import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -150,6 +151,10 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         return session.figures(atNs);
     }
 
+    public AccountShutdown shutdown() {
+        return new AccountShutdown(settings.cell(), shards, orders, killSwitch);
+    }
+
     /** Ends the session. */
     @Override
     public void close() {
@@ -197,7 +202,9 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     @Override
     public void onRelease() {
-        deadMan.release(nowNs);
+        if (!killSwitch.isCancelling()) { // otherwise the venue's countdown finishes the job
+            deadMan.release(nowNs);
+        }
     }
 
     @Override
@@ -219,7 +226,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     public void onResolve(ResolveRequest request) {
         if (request.placedByGatewayId() == gatewayId
                 && journal.provesNotSent(request.id(), request.committedTimeNs())) {
-            reports.report(request.id(), ExecutionKind.NOT_SENT, 0, 0);
+            reports.report(request.id(), ExecutionKind.NOT_SENT, 0, NotSentCause.LEASE_CHANGED.code());
         } else {
             doubts.add(request.id(), request.deadlineNs());
         }

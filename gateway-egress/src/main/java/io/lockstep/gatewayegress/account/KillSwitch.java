@@ -5,7 +5,9 @@ import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.risk.KillFiles;
 import io.lockstep.gatewayegress.venue.VenueSession;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Queue;
@@ -32,6 +34,7 @@ final class KillSwitch {
     private final Queue<PlaceRequest> heldBack = new ArrayDeque<>();
     private final Consumer<PlaceRequest> late;
     private long dueNs;
+    private boolean isAllStopped;
 
     /**
      * Nothing is stopped yet.
@@ -71,12 +74,25 @@ final class KillSwitch {
      */
     boolean holdsBack(PlaceRequest request) {
         final VenueShard shard = shards.get(request.id().shardId());
-        return shard != null && files.isStoppedByCommand(shard) && heldBack.add(request);
+        return (isAllStopped || (shard != null && files.isStoppedByCommand(shard))) && heldBack.add(request);
+    }
+
+    /** Stops every shard for good, as a command's kill file would: the gateway is shutting down. */
+    void stopAll() {
+        isAllStopped = true;
+        dueNs = 0;
+    }
+
+    /** Reports the orders that are held back as not sent, without waiting for their deadlines. */
+    void dropHeldBack() {
+        while (!heldBack.isEmpty()) {
+            orders.onNotSent(heldBack.remove().id(), NotSentCause.SHUTDOWN);
+        }
     }
 
     /** Whether something that is stopped may still be at the venue. */
     boolean isCancelling() {
-        return !killed.isEmpty();
+        return !killed.isEmpty() && !Collections.disjoint(killed, orders.atVenue());
     }
 
     /** Another lease, or none: whoever has the next is asked what became of the orders. */
@@ -92,7 +108,7 @@ final class KillSwitch {
         final int repeated = cancels.poll(nowNs);
         if (nowNs >= dueNs) {
             dueNs = nowNs + LOOK_NS;
-            if (files.look(nowNs) || !killed.isEmpty()) {
+            if (files.look(nowNs) || isAllStopped || !killed.isEmpty()) {
                 look();
             }
         }
@@ -110,7 +126,10 @@ final class KillSwitch {
         });
         stopped.removeAll(killed);
         if (!stopped.isEmpty()) {
-            LOG.warn("{} orders are cancelled: a kill file stops them", stopped.size());
+            LOG.warn(
+                    "cancelling {} order(s) because of {}",
+                    stopped.size(),
+                    isAllStopped ? "the shutdown" : "a kill file");
             killed.addAll(stopped);
             stopped.forEach(cancels::cancel);
         }
@@ -118,7 +137,7 @@ final class KillSwitch {
 
     private boolean isStopped(AttemptId id) {
         final VenueShard shard = shards.get(id.shardId());
-        return shard != null && files.isStopped(shard);
+        return isAllStopped || (shard != null && files.isStopped(shard));
     }
 
     private void again(AttemptId id) {

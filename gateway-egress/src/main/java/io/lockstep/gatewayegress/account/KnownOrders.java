@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.account;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.venue.VenueOrder;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -120,7 +121,8 @@ final class KnownOrders implements Sender.Outcome {
         final boolean wasThere = onBook.contains(id);
         end(id);
         free.accept(id);
-        reports.report(id, wasThere ? ExecutionKind.CANCELLED : ExecutionKind.ABSENT, 0, 0);
+        final int code = wasThere ? 0 : NotSentCause.ABSENT.code();
+        reports.report(id, wasThere ? ExecutionKind.CANCELLED : ExecutionKind.ABSENT, 0, code);
     }
 
     private void end(AttemptId id) {
@@ -149,10 +151,10 @@ final class KnownOrders implements Sender.Outcome {
     }
 
     @Override
-    public void onNotSent(AttemptId id, int code) {
+    public void onNotSent(AttemptId id, NotSentCause cause) {
         onTheWay.remove(id);
         free.accept(id);
-        reports.report(id, ExecutionKind.NOT_SENT, 0, code);
+        reports.report(id, ExecutionKind.NOT_SENT, 0, cause.code());
     }
 
     @Override

@@ -5,10 +5,12 @@ import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.SentAttempts;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
+import io.lockstep.gatewayegress.risk.AssetRiskGate.Refusal;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,9 +25,9 @@ final class Sender {
         /**
          * It never left this process.
          *
-         * @param code our own reason, one of {@link VenueSession}'s
+         * @param cause why not
          */
-        void onNotSent(AttemptId id, int code);
+        void onNotSent(AttemptId id, NotSentCause cause);
 
         void onAccepted(AttemptId id, VenueOrder order);
 
@@ -90,11 +92,13 @@ final class Sender {
     }
 
     private void trySending(long nowNs, PlaceRequest request, @Nullable VenueShard shard) {
-        if (shard != null) {
-            gate.onContract(shard, session.contractUnits(shard));
+        if (shard == null) {
+            notSent(request, Refusal.of(NotSentCause.NOT_READY));
+            return;
         }
-        final String refusal = shard == null ? "no such shard" : gate.refusal(nowNs, request, shard);
-        if (shard == null || refusal != null) {
+        gate.onContract(shard, session.contractUnits(shard));
+        final Refusal refusal = gate.refusal(nowNs, request, shard);
+        if (refusal != null) {
             notSent(request, refusal);
             return;
         }
@@ -111,12 +115,12 @@ final class Sender {
         session.place(nowNs, request, shard, answer -> onAnswer(request, answer));
     }
 
-    private void notSent(PlaceRequest request, @Nullable String why) {
-        if (!AssetRiskGate.NO_ROOM.equals(why)) { // a line for each would take the rest of the disk
-            LOG.warn("{} not sent: {}", request.id(), why);
+    private void notSent(PlaceRequest request, Refusal refusal) {
+        if (refusal.cause() != NotSentCause.DISK_FULL) { // a line for each would take the rest of the disk
+            LOG.warn("{} not sent: {}", request.id(), refusal.text());
         }
         statistics.notSent();
-        outcome.onNotSent(request.id(), 0);
+        outcome.onNotSent(request.id(), refusal.cause());
     }
 
     private void onAnswer(PlaceRequest request, VenueAnswer<VenueOrder> answer) {
@@ -125,7 +129,8 @@ final class Sender {
             case VenueAnswer.Ok<VenueOrder>(var order) -> outcome.onAccepted(id, order);
             case VenueAnswer.Refused<VenueOrder>(var code, var message) -> {
                 if (VenueSession.isNotSent(code)) {
-                    outcome.onNotSent(id, code);
+                    outcome.onNotSent(
+                            id, code == VenueSession.NOT_CONNECTED ? NotSentCause.DISCONNECTED : NotSentCause.of(code));
                 } else {
                     refusals.tell(id, code, message);
                     outcome.onRejected(id, code);

@@ -45,6 +45,11 @@ public interface Election extends AutoCloseable {
     /** Whether the holder of the lease is to give it back. */
     boolean mustYield();
 
+    /** Whether another gateway is known to be ready to take the account over. May block for a second. */
+    default boolean hasStandby() {
+        return false;
+    }
+
     @Override
     void close();
 }

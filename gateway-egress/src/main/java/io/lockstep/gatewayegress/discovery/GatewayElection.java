@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.discovery;
 
 import io.lockstep.gatewayegress.discovery.AskPolicy.Standing;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
@@ -90,6 +91,28 @@ final class GatewayElection implements Election {
     @Override
     public boolean mustYield() {
         return policy.mustYield();
+    }
+
+    /** Asked on another thread, because the client retries for as long as ZooKeeper is unreachable. */
+    @Override
+    public boolean hasStandby() {
+        if (!isConnected.getAsBoolean()) {
+            return false;
+        }
+        return CompletableFuture.supplyAsync(
+                        this::hasOtherCandidate, Thread.ofPlatform().daemon()::start)
+                .completeOnTimeout(false, 1, TimeUnit.SECONDS)
+                .join();
+    }
+
+    private boolean hasOtherCandidate() {
+        try {
+            return new LeaderLatch(client, path)
+                    .getParticipants().stream().anyMatch(each -> !each.getId().equals(name));
+        } catch (Exception e) {
+            LOG.warn("{}: cannot list the standby gateways: {}", path, e.toString());
+            return false;
+        }
     }
 
     @Override

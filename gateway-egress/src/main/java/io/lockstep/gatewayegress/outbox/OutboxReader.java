@@ -15,6 +15,7 @@ import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.outbox.ResolveOrderDecoder;
 import io.lockstep.gatewayegress.discovery.Election;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.outbox.Account;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +76,7 @@ public final class OutboxReader {
     private long ordersToCome;
     private long epoch = NONE;
     private boolean held;
+    private boolean isHeldByAnother;
     private long taken;
     private long askedNs;
     private long asked;
@@ -94,6 +96,11 @@ public final class OutboxReader {
     /** Of the present lease; 0 is none. */
     public long epoch() {
         return held ? epoch : NONE;
+    }
+
+    /** Whether the latest response to a lease request was that another gateway has the lease. */
+    public boolean isHeldByAnother() {
+        return isHeldByAnother;
     }
 
     public int accountId() {
@@ -176,6 +183,7 @@ public final class OutboxReader {
         }
         lose();
         epoch = message.epoch();
+        isHeldByAnother = false;
         taken = 0;
         shards.clear();
         onBook.clear();
@@ -231,6 +239,7 @@ public final class OutboxReader {
     private boolean onRefused(LeaseRefusedDecoder message) {
         if (message.accountId() == accountId && message.epoch() != epoch) {
             lose();
+            isHeldByAnother = message.holderGatewayId() != gatewayId && message.holderGatewayId() != Account.NO_GATEWAY;
         }
         return message.accountId() == accountId;
     }

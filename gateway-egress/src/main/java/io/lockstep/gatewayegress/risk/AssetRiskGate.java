@@ -8,6 +8,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -23,8 +24,12 @@ import org.jspecify.annotations.Nullable;
  * anew.
  */
 public final class AssetRiskGate {
-    /** A refusal that ends by itself; {@link GatewayDisk} has said why. */
-    public static final String NO_ROOM = "the gateway's disk is nearly full";
+    /** Why an order must not be sent: the cause for the log, and the details for the gateway's own log lines. */
+    public record Refusal(NotSentCause cause, String text) {
+        public static Refusal of(NotSentCause cause) {
+            return new Refusal(cause, cause.meaning());
+        }
+    }
 
     private static final int REMEMBERED = 100_000;
     private static final int UNIT_EXPONENT = -8;
@@ -62,40 +67,45 @@ public final class AssetRiskGate {
     }
 
     /** @return why the order must not leave; null where it may */
-    public @Nullable String refusal(long nowNs, PlaceRequest request, VenueShard shard) {
+    public @Nullable Refusal refusal(long nowNs, PlaceRequest request, VenueShard shard) {
         if (tripped != null) {
-            return tripped;
+            return breach(tripped);
         }
-        if (nowNs > request.deadlineNs()) {
-            return "past its deadline";
+        // Before every cause that allows a retry: this attempt has been sent.
+        if (sent.contains(request.id())) {
+            return breach("the engine asked for " + request.id() + " a second time");
         }
         final String killed = killFiles.refusal(nowNs, request, shard);
         if (killed != null) {
-            return killed;
+            return new Refusal(NotSentCause.KILL_FILE, killed);
+        }
+        if (nowNs > request.deadlineNs()) {
+            return Refusal.of(NotSentCause.DEADLINE_PASSED);
         }
         if (oneUnits(shard) == 0) {
-            return "the venue has not told yet how much a contract of " + shard.symbol() + " is";
-        }
-        if (sent.contains(request.id())) {
-            return trip("the engine asked for " + request.id() + " a second time");
+            return new Refusal(NotSentCause.NOT_READY, "the contract size of " + shard.symbol() + " is not known yet");
         }
         if (disk != null && disk.isNearlyFull() && isNewRisk(request, shard)) {
-            return NO_ROOM;
+            return Refusal.of(NotSentCause.DISK_FULL);
         }
         if (ordersInSecond.sum(nowNs) >= limits.ordersPerSecond()) {
-            return trip("more than " + limits.ordersPerSecond() + " orders in a second");
+            return breach("more than " + limits.ordersPerSecond() + " orders in a second");
         }
         if (ordersInMinute.sum(nowNs) >= limits.ordersPerMinute()) {
-            return trip("more than " + limits.ordersPerMinute() + " orders in a minute");
+            return breach("more than " + limits.ordersPerMinute() + " orders in a minute");
         }
         if (unitsInMinute.sum(nowNs) > limits.notionalPerMinuteUnits() - notionalUnits(request, shard)) {
-            return trip("more than " + Decimals.text(limits.notionalPerMinuteUnits(), UNIT_EXPONENT)
+            return breach("more than " + Decimals.text(limits.notionalPerMinuteUnits(), UNIT_EXPONENT)
                     + " of notional in a minute");
         }
         if (!funds.has(asset(request, shard), neededUnits(request, shard))) {
-            return trip(request.id() + " needs more " + asset(request, shard) + " than the venue says is available");
+            return breach(request.id() + " needs more " + asset(request, shard) + " than the venue says is available");
         }
         return null;
+    }
+
+    private Refusal breach(String why) {
+        return new Refusal(NotSentCause.GATE_CLOSED, trip(why));
     }
 
     /** On spot one can only sell what one has. */
@@ -108,9 +118,9 @@ public final class AssetRiskGate {
      *
      * @return why the order must not leave
      */
-    public String onJournalFailed(IOException failure) {
+    public Refusal onJournalFailed(IOException failure) {
         final String why = "the send journal cannot be written: " + failure;
-        return disk != null && disk.look() ? why : trip(why);
+        return disk != null && disk.look() ? new Refusal(NotSentCause.DISK_FULL, why) : breach(why);
     }
 
     /** What an order uses: spot what it sells, or pays with; a derivative its margin. */

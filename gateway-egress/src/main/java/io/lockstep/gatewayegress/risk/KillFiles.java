@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.risk;
 import io.lockstep.codecs.ShardName;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.process.GatewayAnnouncement;
 import io.lockstep.process.RuntimeDirectory;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -57,10 +58,9 @@ public final class KillFiles {
      *
      * @param runtime the gateway's runtime directory, which no other user can read, and which goes with the gateway
      */
-    public static void announce(RuntimeDirectory runtime, List<String> members, Path killFile) throws IOException {
-        final Path directory = ofCommands(killFile).toAbsolutePath();
-        Files.createDirectories(directory);
-        Files.write(runtime.path().resolve("kill-switch"), List.of(String.join(",", members), directory.toString()));
+    public static void announce(RuntimeDirectory runtime, List<String> members, Path killFile, String principal)
+            throws IOException {
+        new GatewayAnnouncement(members, ofCommands(killFile), principal).write(runtime.path());
     }
 
     private static Path ofCommands(Path killFile) {
@@ -136,7 +136,7 @@ public final class KillFiles {
                 return "the kill file " + path(name) + " exists";
             }
             if (request.committedTimeNs() < lastSeenNs.getOrDefault(name, Long.MIN_VALUE)) {
-                return "it was wanted while the kill file " + path(name) + " existed";
+                return "it was ordered while the kill file " + path(name) + " existed";
             }
         }
         return null;

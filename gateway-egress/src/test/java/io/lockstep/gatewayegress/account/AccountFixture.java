@@ -29,6 +29,7 @@ import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -157,6 +158,7 @@ abstract class AccountFixture {
     final List<String> asked = new ArrayList<>();
     final List<String> gets = new ArrayList<>();
     final List<String> executions = new ArrayList<>();
+    final List<NotSentCause> notSentCauses = new ArrayList<>();
     int closed;
     int usedWeight;
     long foundFromNs;
@@ -287,6 +289,9 @@ abstract class AccountFixture {
             holdings.add("trade " + report.tradeId()
                     + (report.fillOrigin() == FillOrigin.ORDER ? "" : " " + report.fillOrigin()));
             executions.add(report.kind() + " of " + report.orderId() + "-" + report.attempt());
+            if (report.venueCode() > 0) {
+                notSentCauses.add(NotSentCause.of(report.venueCode()));
+            }
             acknowledge(report.origin().sequence());
         }
         return true;

@@ -1,19 +1,23 @@
 package io.lockstep.gatewayegress.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.Side;
 import io.lockstep.codecs.outbox.TimeInForce;
+import io.lockstep.gatewayegress.GracefulShutdown;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
 import io.lockstep.gatewayegress.risk.GateLimits;
 import io.lockstep.gatewayegress.risk.KillFiles;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -135,6 +139,7 @@ final class KillSwitchTest extends AccountFixture {
         assertThat(executions).as("held back").doesNotContain("NOT_SENT of 3-1");
         run(1);
         assertThat(executions).last().isEqualTo("NOT_SENT of 3-1");
+        assertThat(notSentCauses).containsExactly(NotSentCause.KILL_FILE);
 
         kill("kill.d/account-5");
         Files.delete(file);
@@ -184,5 +189,63 @@ final class KillSwitchTest extends AccountFixture {
         place(BTC, wantedNs);
         assertThat(venue.open).isEmpty();
         assertThat(place(BTC)).isIn(venue.open.keySet());
+    }
+
+    private List<String> shutDown(GracefulShutdown.Policy policy, boolean hasStandby) {
+        final GracefulShutdown shutdown = new GracefulShutdown(policy);
+        shutdown.add(5, gateway.shutdown(), hasStandby);
+        return shutdown.run(() -> run(1), () -> nowNs);
+    }
+
+    @Test
+    void shouldCancelItsOrdersWhenItShutsDownWithoutAStandby() {
+        place(BTC);
+        place(ETH);
+
+        assertThat(shutDown(GracefulShutdown.Policy.CANCEL, false)).isEmpty();
+
+        assertThat(venue.open).isEmpty();
+        assertThat(executions).contains("CANCELLED of 1-1", "CANCELLED of 2-1");
+        assertThat(closed).as("a shutdown halts nothing").isZero();
+    }
+
+    @Test
+    void shouldCancelAtShutdownAfterTheClusterHasGone() {
+        place(BTC);
+        gateway.onLeaseLost();
+
+        assertThat(shutDown(GracefulShutdown.Policy.CANCEL, false)).isEmpty();
+        assertThat(venue.open).isEmpty();
+    }
+
+    @Test
+    void shouldSendNoOrderWhileItShutsDown() {
+        final AccountShutdown shutdown = gateway.shutdown();
+        shutdown.cancelOrders();
+        place(BTC);
+        shutdown.finish();
+        run(1);
+
+        assertThat(venue.open).isEmpty();
+        assertThat(executions).containsExactly("NOT_SENT of 1-1");
+        assertThat(notSentCauses).containsExactly(NotSentCause.SHUTDOWN);
+    }
+
+    @Test
+    void shouldListTheOrdersThatItLeavesAtShutdown() {
+        final String name = place(ETH).clientOrderId(1);
+
+        assertThat(shutDown(GracefulShutdown.Policy.CANCEL, true))
+                .singleElement(STRING)
+                .contains("for the standby gateway", "order 1 on ETHUSDT", name);
+        assertThat(shutDown(GracefulShutdown.Policy.KEEP, false))
+                .singleElement(STRING)
+                .contains("KEEP", name);
+        assertThat(venue.cancelsAsked).isZero();
+
+        venue.refusals = Integer.MAX_VALUE;
+        assertThat(shutDown(GracefulShutdown.Policy.CANCEL, false))
+                .singleElement(STRING)
+                .contains("did not confirm", name);
     }
 }

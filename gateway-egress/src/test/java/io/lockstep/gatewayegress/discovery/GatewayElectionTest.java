@@ -103,6 +103,19 @@ final class GatewayElectionTest {
     }
 
     @Test
+    void shouldCountOnlyAnotherFitGatewayAsStandby() {
+        final Contender first = contender(1);
+        elected(first);
+        assertThat(first.election.hasStandby()).isFalse();
+
+        final Contender second = contender(2);
+        await("a standby", first.election::hasStandby);
+
+        second.isFit = false;
+        await("no standby", () -> !first.election.hasStandby());
+    }
+
+    @Test
     void shouldHoldOneElectionPerAccount() {
         final Contender first = contender(1);
         elected(first);

@@ -14,6 +14,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.process.FreeSpace;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ final class AssetRiskGateTest {
     }
 
     private @Nullable String send(PlaceRequest order) {
-        final String refusal = gate.refusal(nowNs, order, SHARD);
+        final String refusal = refusal(nowNs, order, SHARD);
         if (refusal == null) {
             gate.count(nowNs, order, SHARD);
         }
@@ -99,7 +100,7 @@ final class AssetRiskGateTest {
         final GatewayDisk disk = new GatewayDisk(new FreeSpace(directory, 0, left::get));
         gate = new AssetRiskGate(KillFiles.none(0), new GateLimits(9, 9, Long.MAX_VALUE, 10), disk);
         gate.onJournalFailed(new IOException("No space left on device"));
-        assertThat(send(100, 1)).isEqualTo(AssetRiskGate.NO_ROOM);
+        assertThat(send(100, 1)).isEqualTo(NotSentCause.DISK_FULL.meaning());
         assertThat(send(closing(Side.SELL, false))).isNull();
         assertThat(send(closing(Side.BUY, true))).isNull();
         assertThat(gate.isClosed()).isFalse();
@@ -137,12 +138,12 @@ final class AssetRiskGateTest {
         final VenueShard swap = new VenueShard(
                 1, 1, Venue.OKX_SWAP, "BTC-USDT-SWAP", -2, 0, PositionSide.NET, "BTC", "USDT", "USDT", 0);
         gate.onContract(swap, 0);
-        assertThat(gate.refusal(nowNs, order(1, 100_00, 900), swap)).contains("how much a contract");
+        assertThat(refusal(nowNs, order(1, 100_00, 900), swap)).contains("contract size");
         assertThat(gate.isClosed()).isFalse();
         gate.onContract(swap, 1_000_000);
-        assertThat(gate.refusal(nowNs, order(1, 100_00, 900), swap)).isNull();
+        assertThat(refusal(nowNs, order(1, 100_00, 900), swap)).isNull();
         gate.count(nowNs, order(1, 100_00, 900), swap);
-        assertThat(gate.refusal(nowNs, order(2, 100_00, 101), swap)).contains("of notional in a minute");
+        assertThat(refusal(nowNs, order(2, 100_00, 101), swap)).contains("of notional in a minute");
     }
 
     @Test
@@ -179,7 +180,7 @@ final class AssetRiskGateTest {
     void shouldRefuseWhatIsLateAndGoOn() {
         final PlaceRequest order = order(1, 100, 1);
         nowNs += 2 * SECOND_NS;
-        assertThat(send(order)).isEqualTo("past its deadline");
+        assertThat(send(order)).isEqualTo(NotSentCause.DEADLINE_PASSED.meaning());
         assertThat(gate.isClosed()).isFalse();
         assertThat(send(100, 1)).isNull();
     }
@@ -274,10 +275,25 @@ final class AssetRiskGateTest {
     @Test
     void shouldCloseWhereThereIsNoMargin() {
         gate.onBalance(balance("USDT", "10", 1));
-        assertThat(gate.refusal(nowNs, order(1, 100_00, 1_00), PERPETUAL)).isNull();
+        assertThat(refusal(nowNs, order(1, 100_00, 1_00), PERPETUAL)).isNull();
         gate.onPosition(PERPETUAL, -1);
-        assertThat(gate.refusal(nowNs, order(2, 100_00, 2_00), PERPETUAL)).isNull();
+        assertThat(refusal(nowNs, order(2, 100_00, 2_00), PERPETUAL)).isNull();
         gate.onPosition(PERPETUAL, 1);
-        assertThat(gate.refusal(nowNs, order(3, 100_10, 1_00), PERPETUAL)).contains("needs more USDT");
+        assertThat(refusal(nowNs, order(3, 100_10, 1_00), PERPETUAL)).contains("needs more USDT");
+    }
+
+    private @Nullable String refusal(long atNs, PlaceRequest order, VenueShard shard) {
+        final AssetRiskGate.Refusal refusal = gate.refusal(atNs, order, shard);
+        return refusal == null ? null : refusal.text();
+    }
+
+    @Test
+    void shouldNeverGiveARetryableCauseForAnAttemptThatWasSent() {
+        final PlaceRequest order = order(1, 100, 1);
+        assertThat(send(order)).isNull();
+
+        assertThat(gate.refusal(order.deadlineNs() + 1, order, SHARD))
+                .extracting(AssetRiskGate.Refusal::cause)
+                .isEqualTo(NotSentCause.GATE_CLOSED);
     }
 }

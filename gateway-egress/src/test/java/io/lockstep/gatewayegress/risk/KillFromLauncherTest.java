@@ -67,7 +67,7 @@ final class KillFromLauncherTest {
     private void announce(String gateway, List<String> members) throws IOException {
         final RuntimeDirectory runtime = new RuntimeDirectory("kill-test-" + gateway);
         announced.add(runtime);
-        KillFiles.announce(runtime, members, home.resolve(gateway).resolve("kill"));
+        KillFiles.announce(runtime, members, home.resolve(gateway).resolve("kill"), "gateway-1");
     }
 
     @AfterEach
@@ -141,6 +141,14 @@ final class KillFromLauncherTest {
         assertThat(command(0, "--config", file.toString(), "kill")).containsExactly("b/kill.d/everything");
         Files.writeString(file, "operator.timeout = 3s");
         assertThat(command(0, "--config=" + file, "kill")).containsExactly("a/kill.d/everything");
+    }
+
+    @Test
+    void shouldRecogniseTheCellByOneMemberInAnyOrderAndCase() throws Exception {
+        assertThat(command(0, "--set", "members=[\"OTHER.test:11\",\"third.test:21\"]", "kill"))
+                .containsExactly("b/kill.d/everything");
+        assertThat(command(0, "--set", "members=[\"other.test:111\",\"her.test:1\"]", "kill"))
+                .isEmpty();
     }
 
     @Test

@@ -14,9 +14,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.slf4j.Logger;
@@ -88,6 +90,38 @@ public final class RuntimeDirectory implements AutoCloseable {
                     throw e;
                 }
             }
+        }
+    }
+
+    /** The directories in which processes of this machine may have their runtime directories. */
+    public static List<Path> parents() {
+
+        return Stream.of(SHARED_MEMORY, Path.of(System.getProperty("java.io.tmpdir")))
+                .distinct()
+                .filter(Files::isDirectory)
+                .toList();
+    }
+
+    /** Whether a runtime directory belongs to the user of this process, who need not have a name. */
+    public static boolean isOfThisUser(Path directory) throws IOException {
+        final Path probe = Files.createTempFile(directory.toAbsolutePath().getParent(), "owner-", null);
+        try {
+            return Files.getOwner(probe).equals(Files.getOwner(directory));
+        } finally {
+            Files.delete(probe);
+        }
+    }
+
+    /** Whether the process of a runtime directory is known to have died. */
+    public static boolean isAbandoned(Path directory) {
+        if (OWN.contains(directory)) {
+            return false;
+        }
+        try (FileChannel file = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.WRITE);
+                FileLock lock = file.tryLock()) {
+            return lock != null;
+        } catch (IOException _) {
+            return false;
         }
     }
 

@@ -40,16 +40,22 @@ public final class CellApply {
         commands = new Commands(desk, instrumentTimeoutNs);
     }
 
+    /** Applies the file, and leaves strategies running that it no longer lists. */
+    public String apply() throws IOException {
+        return apply(false);
+    }
+
     /**
      * Brings the whole cell into the log. What is equal changes nothing; parameters that were set since are overwritten, and a
      * strategy that is to run is started. An instrument that no feed has defined, because it is listed no more say, is left out
      * with what trades it.
      *
+     * @param prune whether to stop the strategies that the file no longer lists, rather than report them
      * @return what was done, for people
      * @throws IOException where the file is of another cell, and then nothing is changed; at the first thing that is refused, and
      *     then what stands behind it is not applied; or where an instrument was left out, after the others
      */
-    public String apply() throws IOException {
+    public String apply(boolean prune) throws IOException {
         final Directory before = commands.directory();
         awaitInstruments();
         for (CellConfig.Shard shard : known()) {
@@ -62,6 +68,8 @@ public final class CellApply {
 
         final Map<String, String> kinds = kinds(before);
 
+        final RemovedStrategies removed = new RemovedStrategies(before, cell);
+        (prune ? removed.stop(commands) : removed.report()).forEach(line -> notes.add("\n" + line));
         for (CellConfig.Shard shard : known()) {
             define(shard, instrument(shard));
         }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
@@ -61,7 +62,7 @@ public final class CommandMain {
         String run(OperatorDesk desk, Commands commands) throws IOException;
     }
 
-    private int run(Action action) {
+    private int withConfig(ToIntFunction<OperatorConfig> command) {
         final OperatorConfig operatorConfig;
         try {
             operatorConfig = OperatorConfig.load(config, settings);
@@ -69,6 +70,14 @@ public final class CommandMain {
             System.err.println("lockstep command: " + e.getMessage());
             return 2;
         }
+        return command.applyAsInt(operatorConfig);
+    }
+
+    private int run(Action action) {
+        return withConfig(operatorConfig -> run(operatorConfig, action));
+    }
+
+    private static int run(OperatorConfig operatorConfig, Action action) {
         try (OperatorDesk desk = new OperatorDesk(operatorConfig)) {
             System.out.println(action.run(desk, new Commands(desk, operatorConfig.timeoutNs())));
             return 0;
@@ -82,8 +91,10 @@ public final class CommandMain {
             mixinStandardHelpOptions = true,
             version = Release.NAME,
             name = "apply",
-            description = "Writes cell.conf into the cluster's log: shards, limits and strategies, which start.")
-    int apply() {
+            description = "Applies cell.conf: defines its shards, limits and strategies, and starts the strategies.")
+    int apply(
+            @Option(names = "--prune", description = "Also stop the strategies that the file no longer lists.")
+                    boolean prune) {
         final CellConfig cellConfig;
         try {
             cellConfig = CellConfig.load(cell, List.of());
@@ -91,7 +102,7 @@ public final class CommandMain {
             System.err.println("lockstep command: " + e.getMessage());
             return 2;
         }
-        return run((desk, commands) -> new CellApply(desk, cellConfig, commands.patienceNs()).apply());
+        return run((desk, commands) -> new CellApply(desk, cellConfig, commands.patienceNs()).apply(prune));
     }
 
     @Command(
@@ -145,9 +156,10 @@ public final class CommandMain {
             mixinStandardHelpOptions = true,
             version = Release.NAME,
             name = "kill",
-            description = "The kill switch: cancels all open orders and lets no new one pass.")
+            description =
+                    "The kill switch: cancels all open orders, rejects new ones, and names the gateways that it cannot reach.")
     int kill(@ArgGroup @Nullable TradingScope scope) {
-        return run((desk, commands) -> commands.trading(TradingState.HALTED, TradingScope.target(scope, commands)));
+        return withConfig(operatorConfig -> new Kill(operatorConfig, System.out, System.err).run(scope));
     }
 
     @Command(

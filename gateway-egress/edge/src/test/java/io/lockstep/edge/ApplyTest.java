@@ -1,0 +1,44 @@
+package io.lockstep.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.codecs.log.StrategyAction;
+import io.lockstep.gatewayingress.command.CellApply;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.Commands;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** {@code command apply} with a file from which strategies were removed, against a real engine. */
+final class ApplyTest {
+    private static final long TIMEOUT_NS = 1_000_000_000;
+
+    @Test
+    void shouldReportRemovedStrategiesAndStopThemOnlyWhenPruning() throws IOException {
+        final PlayDesk desk = new PlayDesk(new PlayCell(1_700_000_000_000_000_000L, 1));
+        final CellConfig all = CellConfig.load(null, List.of());
+        final List<CellConfig.Strategy> strategies = all.strategies();
+        final String running = strategies.get(0).name();
+        final String paused = strategies.get(1).name();
+        final String stopped = strategies.get(2).name();
+        new Commands(desk, TIMEOUT_NS).tell(paused, StrategyAction.PAUSE);
+        new Commands(desk, TIMEOUT_NS).tell(stopped, StrategyAction.STOP);
+        final CellConfig fewer =
+                new CellConfig(all.instruments(), all.shards(), strategies.subList(3, strategies.size()));
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(new CellApply(desk, fewer, TIMEOUT_NS).apply().lines().skip(1))
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains(running, "still RUNNING", "--prune"),
+                            line -> assertThat(line).contains(paused, "still PAUSED"));
+        }
+        assertThat(new CellApply(desk, fewer, TIMEOUT_NS).apply(true).lines().skip(1))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains(running, "was stopped"),
+                        line -> assertThat(line).contains(paused, "was stopped"));
+        assertThat(new CellApply(desk, fewer, TIMEOUT_NS).apply())
+                .hasLineCount(1)
+                .contains("0 of them started now");
+    }
+}

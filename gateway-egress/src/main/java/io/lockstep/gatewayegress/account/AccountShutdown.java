@@ -1,0 +1,51 @@
+package io.lockstep.gatewayegress.account;
+
+import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.VenueShard;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/** What a graceful shutdown does with one account's orders: cancels them, and lists those that remain at the venue. */
+public final class AccountShutdown {
+    private final int cell;
+    private final Map<Integer, VenueShard> shards;
+    private final KnownOrders orders;
+    private final KillSwitch killSwitch;
+
+    AccountShutdown(int cell, Map<Integer, VenueShard> shards, KnownOrders orders, KillSwitch killSwitch) {
+        this.cell = cell;
+        this.shards = shards;
+        this.orders = orders;
+        this.killSwitch = killSwitch;
+    }
+
+    /** From now on the account sends no order, and each poll works on cancelling the open ones. */
+    public void cancelOrders() {
+        killSwitch.stopAll();
+    }
+
+    /** Reports the orders that were held back meanwhile as not sent, so that they do not end up in doubt. */
+    public void finish() {
+        killSwitch.dropHeldBack();
+    }
+
+    public boolean hasOpenOrders() {
+        return !orders.atVenue().isEmpty();
+    }
+
+    /** The orders that may be open at the venue, with the symbol and client order id by which the venue lists them. */
+    public List<String> openOrders() {
+        return orders.atVenue().stream()
+                .sorted(Comparator.comparingLong(AttemptId::orderId))
+                .map(this::describe)
+                .toList();
+    }
+
+    private String describe(AttemptId id) {
+        final VenueShard shard = shards.get(id.shardId());
+        return "order " + id.orderId() + " on " + (shard == null ? "shard " + id.shardId() : shard.symbol())
+                + ", client order id " + id.clientOrderId(cell)
+                + (orders.onBook().contains(id) ? "" : " (not confirmed by the venue)");
+    }
+}

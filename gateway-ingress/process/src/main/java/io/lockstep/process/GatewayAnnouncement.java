@@ -1,0 +1,40 @@
+package io.lockstep.process;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The file in a gateway's runtime directory by which {@code lockstep command kill} finds the gateway without the cluster. It has one
+ * line for each component, in this order; {@code ops/launcher/kill-switch.sh} reads the first two.
+ *
+ * @param members the cluster members, as the gateway's settings spell them
+ * @param killDirectory where the gateway looks for the kill files of commands
+ * @param principal the gateway's name in the principals file; empty for a gateway of an earlier release
+ */
+public record GatewayAnnouncement(List<String> members, Path killDirectory, String principal) {
+    private static final String FILE = "kill-switch";
+
+    /** Creates the kill directory, and publishes the announcement in a runtime directory. */
+    public void write(Path runtimeDirectory) throws IOException {
+        Files.createDirectories(killDirectory);
+        Files.write(
+                runtimeDirectory.resolve(FILE),
+                List.of(
+                        String.join(",", members),
+                        killDirectory.toAbsolutePath().toString(),
+                        principal));
+    }
+
+    /** @throws IOException if the announcement is missing, unreadable or incomplete */
+    public static GatewayAnnouncement read(Path runtimeDirectory) throws IOException {
+        final Path file = runtimeDirectory.resolve(FILE);
+        final List<String> lines = Files.readAllLines(file);
+        if (lines.size() < 2 || !lines.get(1).startsWith("/") || lines.get(1).indexOf(0) >= 0) {
+            throw new IOException(file + " is incomplete");
+        }
+        return new GatewayAnnouncement(
+                List.of(lines.get(0).split(",")), Path.of(lines.get(1)), lines.size() > 2 ? lines.get(2) : "");
+    }
+}

@@ -1,0 +1,97 @@
+package io.lockstep.gatewayingress.command;
+
+import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.log.TradingState;
+import io.lockstep.codecs.snapshot.Role;
+import io.lockstep.process.RuntimeDirectory;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** {@code command kill}: stops the gateways on this machine, halts trading in the engine, and reports what it could not stop. */
+final class Kill {
+    private final OperatorConfig config;
+    private final PrintStream out;
+    private final PrintStream err;
+    private final LocalGateways gateways;
+
+    Kill(OperatorConfig config, PrintStream out, PrintStream err) {
+        this.config = config;
+        this.out = out;
+        this.err = err;
+        gateways = new LocalGateways(new MemberAddresses(config.cluster().members(), InetAddress::getAllByName));
+    }
+
+    /** @return the exit code: 0 if the halt is in the log */
+    int run(CommandMain.@Nullable TradingScope scope) {
+        final String killFileName = killFileName(scope);
+        if (killFileName != null) {
+            gateways.stop(RuntimeDirectory.parents(), killFileName);
+        }
+        try (OperatorDesk desk = new OperatorDesk(config)) {
+            final Commands commands = new Commands(desk, config.timeoutNs());
+            final Directory.Target target = CommandMain.TradingScope.target(scope, commands);
+            out.println(commands.trading(TradingState.HALTED, target));
+            afterHalt();
+            return 0;
+        } catch (IOException | RuntimeException e) {
+            err.println("lockstep command: " + e.getMessage());
+            reportGateways(killFileName != null);
+            return 1;
+        }
+    }
+
+    /** Null if gateways cannot stop the scope by themselves: they do not know which strategy an order belongs to. */
+    static @Nullable String killFileName(CommandMain.@Nullable TradingScope scope) {
+        if (scope == null) {
+            return "everything";
+        } else if (scope.account != null) {
+            return "account-" + scope.account;
+        }
+        return scope.shard == null || scope.shard.contains("/") ? null : "shard-" + scope.shard;
+    }
+
+    /** A failure here does not change the exit code, because the halt holds. */
+    private void afterHalt() {
+        try {
+            gateways.release();
+        } catch (IOException e) {
+            err.println("lockstep command: warning: " + e.getMessage());
+        }
+    }
+
+    private void reportGateways(boolean canStopLocally) {
+        if (!canStopLocally) {
+            err.println("No gateway was stopped: without the cluster, use kill, kill --account or kill --shard.");
+            return;
+        }
+        list("Stopped on this machine, and cancelling their open orders:", gateways.stopped());
+        list("NOT REACHED; their orders may still be open at the venue:", gateways.unreached(gatewayPrincipals()));
+        err.println("Trading is not halted in the engine. Repeat the command when the cluster responds.");
+    }
+
+    private void list(String title, List<String> lines) {
+        if (!lines.isEmpty()) {
+            err.println(title);
+            lines.forEach(line -> err.println("  " + line));
+        }
+    }
+
+    private List<String> gatewayPrincipals() {
+        final List<String> names = new ArrayList<>();
+        try {
+            final Principals principals = Principals.read(config.principals());
+            for (String name : principals.names()) {
+                if (principals.require(name).role() == Role.GATEWAY) {
+                    names.add(name);
+                }
+            }
+        } catch (IOException _) {
+            err.println("Gateways on other machines are not listed, because the principals file cannot be read.");
+        }
+        return names;
+    }
+}
