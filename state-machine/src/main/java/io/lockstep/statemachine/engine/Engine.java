@@ -28,6 +28,7 @@ import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.session.Sessions;
 import io.lockstep.statemachine.engine.session.Sources;
+import io.lockstep.statemachine.engine.strategy.CandleInputs;
 import io.lockstep.statemachine.engine.strategy.Proposals;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
@@ -220,6 +221,11 @@ public final class Engine implements Inputs {
     @Override
     public CommandInputs commands() {
         return commands;
+    }
+
+    /** For backtests, which have no log. */
+    public CandleInputs candles() {
+        return new CandleInputs(clock, desk, strategies);
     }
 
     /** From now on every risk check is shown: for replays that answer why, and why not. */

@@ -149,7 +149,8 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
         return guard;
     }
 
-    Engine engine() {
+    /** Inputs that are applied to it directly are in no log, so only a backtest may do that. */
+    public Engine engine() {
         return engine;
     }
 

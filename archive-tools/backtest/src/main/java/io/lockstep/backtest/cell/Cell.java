@@ -23,6 +23,29 @@ public interface Cell {
     /** It is so late: does all that was due before. */
     void advance(long nowNs) throws IOException;
 
+    /**
+     * Executes the orders that candles reach and leaves the books at their close. To be called in the candles' last nanosecond, or
+     * at the open for an opening step.
+     *
+     * @throws IOException if a strategy's bars cannot be built from these candles
+     */
+    default void trade(CandleStep step) throws IOException {
+        throw new IOException("this cell accepts quotes and trades, but no candles");
+    }
+
+    /** Publishes the close of candles to the strategies. To be called at their closing time, after {@link #trade}. */
+    default void publish(CandleStep step) {}
+
+    /** The number of candles that reached both the stop and the target of a position, and were resolved as a stop. */
+    default long ambiguousCandles() {
+        return 0;
+    }
+
+    /** How often the venue liquidated a position, in whole or in part. */
+    default long liquidations() {
+        return 0;
+    }
+
     /** From here on somebody is told what the engine does, and why. */
     void attach(EventSink events, StrategyTrace why);
 

@@ -1,20 +1,27 @@
 package io.lockstep.backtest.cell;
 
+import io.lockstep.codecs.log.FeedState;
 import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
+import io.lockstep.venue.exchange.BacktestDesk;
+import io.lockstep.venue.exchange.Execution;
 import io.lockstep.venue.exchange.Fees;
 import io.lockstep.venue.exchange.Latency;
+import io.lockstep.venue.exchange.Listing;
 import io.lockstep.venue.exchange.Listings;
 import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.PaperVenue;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,12 +50,26 @@ public final class PaperCell implements Cell {
     /** What has no answer by then never gets one: the log answers at once. */
     private static final long ANSWERED_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** The venue keeps at least this many ended orders and trades, for the gateway's queries. */
+    private static final int HISTORY = 1_024;
+
     private final VirtualLog log;
     private final PaperVenue venue;
     private final VirtualFeed feed;
     private final Commands commands;
     private final List<PaperGateway> gateways = new ArrayList<>();
+    private final Slots<SimulatedInstrument> instruments = new Slots<>();
+    private final BacktestDesk venueDesk;
+    private final MarginMonitor margins;
+    private final DeferredOrders deferred;
+    private final CandleFeed candles;
+    private final Map<Listing, Long> liquidatedNs = new HashMap<>();
     private long polledNs;
+    private long executions;
+    private long liquidations;
+
+    /** Between candles nothing changes at the venue, so from the first candle on gateways are polled only on demand. */
+    private boolean pollsRegularly = true;
 
     /** @throws IOException where the cell's settings are refused, with the reason */
     public PaperCell(long startNs, Settings settings, StrategyFactory strategies) throws IOException {
@@ -56,8 +77,12 @@ public final class PaperCell implements Cell {
         log = new VirtualLog(startNs, makers);
         venue = PaperVenue.unwritten(
                 startNs, new Listings(settings.instruments), settings.fees, settings.latency, settings.startUnits);
-        feed = new VirtualFeed(log, venue.marketData());
-        settings.instruments.forEach(feed::define);
+        venueDesk = venue.backtestDesk();
+        margins = new MarginMonitor(venueDesk);
+        feed = new VirtualFeed(log, venue.marketData(), instruments);
+        venue.listings().all().forEach(this::define);
+        deferred = new DeferredOrders(log.state(), instruments, venueDesk);
+        candles = new CandleFeed(log, venueDesk, settings.latency, instruments, deferred, () -> runUntil(log.nowNs()));
         final VirtualDesk desk = new VirtualDesk(log);
         try {
             new CellApply(desk, settings.cell, ANSWERED_NS).apply();
@@ -65,11 +90,37 @@ public final class PaperCell implements Cell {
             throw makers.explain(e);
         }
         commands = new Commands(desk, ANSWERED_NS);
-        accounts(settings).forEach((id, market) -> gateways.add(new PaperGateway(id, market, log, venue)));
-        venue.listen(execution -> gateways.forEach(each -> each.session().onExecution(execution)));
-        venue.listenToFunding(
-                (account, income, _) -> gateways.forEach(each -> each.session().onFunding(account, income)));
+        accounts(settings)
+                .forEach((id, market) -> gateways.add(new PaperGateway(id, market, log, venue, deferred, margins)));
+        venue.listen(this::onExecution);
+        venue.listenToFunding((account, income, _) -> {
+            margins.onBooking();
+            gateways.forEach(each -> each.session().onFunding(account, income));
+        });
         gateways.forEach(PaperGateway::start);
+    }
+
+    private void define(Listing listing) {
+        feed.define(listing.rules());
+        final Book book = log.state().books().find(listing.instrumentId());
+        if (book != null) {
+            instruments.put(
+                    listing.instrumentId(), new SimulatedInstrument(venue.book(listing), book, margins.add(listing)));
+        }
+    }
+
+    private void onExecution(Execution execution) {
+        executions++;
+        if (execution.trade() != null) {
+            margins.onBooking();
+        } else if (execution.kind() == Execution.Kind.NEW && execution.order().isForced()) {
+            // A large position is closed by several orders at once, one for each margin bracket.
+            final Long previousNs = liquidatedNs.put(execution.order().listing(), execution.timeNs());
+            liquidations += previousNs == null || previousNs != execution.timeNs() ? 1 : 0;
+        }
+        for (int i = 0; i < gateways.size(); i++) {
+            gateways.get(i).session().onExecution(execution);
+        }
     }
 
     private static Map<Integer, Market> accounts(Settings settings) throws IOException {
@@ -93,38 +144,72 @@ public final class PaperCell implements Cell {
 
     @Override
     public void advance(long nowNs) {
-        for (int i = 0; i < gateways.size(); i++) {
-            if (gateways.get(i).isTold()) {
-                gateways.get(i).work();
+        deferred.release();
+        runUntil(nowNs);
+        if (pollsRegularly && nowNs - polledNs >= POLL_NS) {
+            pollGateways();
+        }
+        if (executions >= HISTORY) {
+            executions = 0;
+            venueDesk.trimHistory(HISTORY);
+        }
+    }
+
+    @Override
+    public void trade(CandleStep step) throws IOException {
+        pollsRegularly = false;
+        for (int i = 0; step.isOpening() && i < step.candles().size(); i++) {
+            feed.feedState(step.candles().get(i).instrumentId(), FeedState.SYNCED);
+        }
+        candles.trade(step);
+    }
+
+    @Override
+    public void publish(CandleStep step) {
+        candles.publish(step);
+    }
+
+    @Override
+    public long ambiguousCandles() {
+        return candles.ambiguousCandles();
+    }
+
+    @Override
+    public long liquidations() {
+        return liquidations;
+    }
+
+    /** Processes all requests, reports and timers that are due by a time, in the order of their times. */
+    private void runUntil(long nowNs) {
+        while (true) {
+            for (int i = 0; i < gateways.size(); i++) {
+                if (gateways.get(i).isTold()) {
+                    gateways.get(i).work();
+                }
+            }
+            final long venueNs = venue.nextDeadlineNs();
+            final long engineNs = log.nextDeadlineNs();
+            final long nextNs = Math.max(log.nowNs(), Math.min(venueNs, engineNs));
+            final long stepNs = Math.min(nextNs, nowNs);
+            log.at(stepNs);
+            venue.advance(stepNs, stepNs);
+            if (nextNs > nowNs) {
+                return;
+            }
+            if (engineNs <= stepNs) {
+                log.tick();
+            }
+            if (pollsRegularly || venueNs <= stepNs) {
+                pollGateways();
             }
         }
-        for (long next = nextNs(); next <= nowNs; next = nextNs()) {
-            step(Math.max(next, log.nowNs()));
-        }
-        log.at(nowNs);
-        venue.advance(nowNs, nowNs);
-        if (nowNs - polledNs >= POLL_NS) {
-            work();
-        }
     }
 
-    private long nextNs() {
-        return Math.min(venue.nextDeadlineNs(), log.nextDeadlineNs());
-    }
-
-    private void step(long nowNs) {
-        log.at(nowNs);
-        venue.advance(nowNs, nowNs);
-        if (log.nextDeadlineNs() <= nowNs) {
-            log.tick();
-            log.deliver();
-        }
-        work();
-    }
-
-    private void work() {
+    private void pollGateways() {
         polledNs = log.nowNs();
-        gateways.forEach(PaperGateway::work);
+        for (int i = 0; i < gateways.size(); i++) {
+            gateways.get(i).work();
+        }
     }
 
     @Override

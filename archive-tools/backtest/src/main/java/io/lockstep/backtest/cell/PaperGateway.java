@@ -40,6 +40,8 @@ final class PaperGateway {
 
     private final int accountId;
     private final VirtualLog log;
+    private final DeferredOrders deferred;
+    private final MarginMonitor margins;
     private final LogWriter writer;
     private final LogWriter.Ingress ingress;
     private final AssetRiskGate gate;
@@ -53,7 +55,15 @@ final class PaperGateway {
     private long epoch;
     private boolean isTold;
 
-    PaperGateway(int accountId, Market market, VirtualLog log, PaperVenue venue) {
+    PaperGateway(
+            int accountId,
+            Market market,
+            VirtualLog log,
+            PaperVenue venue,
+            DeferredOrders deferred,
+            MarginMonitor margins) {
+        this.deferred = deferred;
+        this.margins = margins;
         this.accountId = accountId;
         this.log = log;
         writer = new LogWriter(FIRST_SOURCE + accountId, 1, WINDOW);
@@ -120,9 +130,10 @@ final class PaperGateway {
         header.wrap(buffer, offset);
         switch (header.templateId()) {
             case PlaceOrderDecoder.TEMPLATE_ID ->
-                gateway.onPlace(nowNs, PlaceRequest.of(place.wrapAndApplyHeader(buffer, offset, header)));
+                deferred.send(PlaceRequest.of(place.wrapAndApplyHeader(buffer, offset, header)), this::send);
             case CancelAttemptDecoder.TEMPLATE_ID -> {
                 cancel.wrapAndApplyHeader(buffer, offset, header);
+                gateway.poll(nowNs); // the request is signed with the time of the latest poll
                 gateway.onCancel(new AttemptId(cancel.shardId(), cancel.orderId(), cancel.attempt()));
             }
             case LeaseGrantedDecoder.TEMPLATE_ID -> {
@@ -134,6 +145,14 @@ final class PaperGateway {
                 onShard(VenueShard.of(new LeaseShardDecoder().wrapAndApplyHeader(buffer, offset, header)));
             default -> {} // a lease that has no end needs no more
         }
+    }
+
+    /** On candles the gateway is not polled regularly, so it first reads the balances that its risk gate compares with. */
+    private void send(PlaceRequest request) {
+        isTold = true;
+        margins.revalue();
+        gateway.poll(log.nowNs());
+        gateway.onPlace(log.nowNs(), request);
     }
 
     private void onShard(VenueShard shard) {

@@ -1,6 +1,7 @@
 package io.lockstep.backtest.cell;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 final class PaperSession implements VenueSession {
     private static final int MANY = 1_000;
     private static final int UNKNOWN_ORDER = -2013;
+
+    /** The gateway reads a booking five seconds after it is announced. */
+    private static final long BOOKING_READ_NS = TimeUnit.SECONDS.toNanos(6);
 
     private final PaperVenue venue;
     private final Market market;
@@ -109,6 +114,7 @@ final class PaperSession implements VenueSession {
             fundings.add(new VenueFunding(
                     income.listing().symbol(), income.transactionId(), income.units(), income.timeNs()));
             venue.deliver(events, listener::onBooked);
+            venue.later(BOOKING_READ_NS, () -> {}); // makes the cell poll its gateways then
         }
     }
 
@@ -135,7 +141,8 @@ final class PaperSession implements VenueSession {
                 trade.feeUnits(),
                 trade.feeUnits() == 0 ? "" : trade.feeAsset(),
                 trade.isMaker(),
-                trade.timeNs());
+                trade.timeNs(),
+                order.isForced() ? FillOrigin.LIQUIDATION : FillOrigin.ORDER);
     }
 
     // What the gateway asks

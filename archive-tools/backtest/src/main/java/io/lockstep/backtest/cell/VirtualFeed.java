@@ -7,8 +7,13 @@ import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.gatewayingress.feed.MarketDataWriter;
 import io.lockstep.gatewayingress.feed.SettledMarket;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.MarketInputs;
+import io.lockstep.statemachine.engine.Slots;
 
-/** Market data on its way to the venue, which matches what rests, and then to the engine, which decides. */
+/**
+ * Passes market data to the venue, which matches resting orders, and then to the engine. Quotes and trades are applied to the
+ * engine directly; the rarer events are encoded as a feed encodes them.
+ */
 final class VirtualFeed implements MarketData {
     private static final int SOURCE = 1;
     private static final int WINDOW = 1 << 20;
@@ -17,9 +22,13 @@ final class VirtualFeed implements MarketData {
     private final MarketData venue;
     private final LogWriter writer = new LogWriter(SOURCE, 1, WINDOW);
     private final SettledMarket engine = new SettledMarket(new MarketDataWriter(writer));
+    private final MarketInputs direct;
+    private final Slots<SimulatedInstrument> instruments;
     private final LogWriter.Ingress ingress;
 
-    VirtualFeed(VirtualLog log, MarketData venue) {
+    VirtualFeed(VirtualLog log, MarketData venue, Slots<SimulatedInstrument> instruments) {
+        this.instruments = instruments;
+        direct = log.engine().market();
         this.log = log;
         this.venue = venue;
         ingress = log.open("FEED:feed", (buffer, offset, length) -> writer.onMessage(log.nowNs(), buffer, offset));
@@ -48,16 +57,46 @@ final class VirtualFeed implements MarketData {
             long askTicks,
             long askLots) {
         venue.bestQuote(receiveTimeNs, instrumentId, venueSequence, bidTicks, bidLots, askTicks, askLots);
-        engine.bestQuote(receiveTimeNs, instrumentId, venueSequence, bidTicks, bidLots, askTicks, askLots);
-        send();
+        final SimulatedInstrument instrument = instruments.find(instrumentId);
+        if (instrument == null) {
+            return;
+        }
+        instrument.candleLengthNs(0);
+        instrument.margin().onTick(log.nowNs(), bidTicks > 0 && askTicks > 0 ? (bidTicks + askTicks) / 2 : 0);
+        log.beginDirectInput();
+        direct.onBestQuote(
+                SOURCE,
+                receiveTimeNs,
+                instrumentId,
+                venueSequence,
+                instrument.toEngine(bidTicks),
+                bidLots,
+                instrument.toEngine(askTicks),
+                askLots);
+        log.endDirectInput();
     }
 
     @Override
     public void trade(
             long receiveTimeNs, int instrumentId, Side aggressor, long tradeId, long priceTicks, long quantityLots) {
         venue.trade(receiveTimeNs, instrumentId, aggressor, tradeId, priceTicks, quantityLots);
-        engine.trade(receiveTimeNs, instrumentId, aggressor, tradeId, priceTicks, quantityLots);
-        send();
+        final SimulatedInstrument instrument = instruments.find(instrumentId);
+        if (instrument == null || (aggressor != Side.BUY && aggressor != Side.SELL)) {
+            return;
+        }
+        instrument.margin().onTick(log.nowNs(), priceTicks);
+        log.beginDirectInput();
+        direct.onTrade(
+                SOURCE,
+                receiveTimeNs,
+                instrumentId,
+                aggressor == Side.BUY
+                        ? io.lockstep.statemachine.engine.order.Side.BUY
+                        : io.lockstep.statemachine.engine.order.Side.SELL,
+                tradeId,
+                instrument.toEngine(priceTicks),
+                quantityLots);
+        log.endDirectInput();
     }
 
     @Override
@@ -88,6 +127,10 @@ final class VirtualFeed implements MarketData {
             long fundingRatePpb,
             long nextFundingNs) {
         venue.mark(receiveTimeNs, instrumentId, markTicks, indexTicks, fundingRatePpb, nextFundingNs);
+        final SimulatedInstrument instrument = instruments.find(instrumentId);
+        if (instrument != null) {
+            instrument.margin().onMark(log.nowNs(), markTicks);
+        }
         engine.mark(receiveTimeNs, instrumentId, markTicks, indexTicks, fundingRatePpb, nextFundingNs);
         send();
     }

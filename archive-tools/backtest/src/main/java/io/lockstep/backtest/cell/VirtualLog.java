@@ -2,6 +2,7 @@ package io.lockstep.backtest.cell;
 
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.Engine;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
@@ -39,6 +40,8 @@ final class VirtualLog implements OutputSink {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private EventSink events = (_, _, _) -> {};
     private final EngineHost host;
+    private final Engine engine;
+    private long outputCount;
     private int saidBytes;
     private long position;
     private long nowNs;
@@ -47,6 +50,7 @@ final class VirtualLog implements OutputSink {
         this.nowNs = nowNs;
         host = new EngineHost(strategies, this, new HashGuard(-1), (_, _, _) -> {});
         host.onNewTerm(0, Levels.NEWEST);
+        engine = host.engine();
     }
 
     /** From here on somebody is told what the engine says. */
@@ -75,6 +79,27 @@ final class VirtualLog implements OutputSink {
         host.onMessage(position, nowNs, session, buffer, offset, length);
     }
 
+    /** Market data is applied to it without being encoded, between {@link #beginDirectInput} and {@link #endDirectInput}. */
+    Engine engine() {
+        return engine;
+    }
+
+    /** Advances the engine's clock, as the timestamp of a log entry does. */
+    void beginDirectInput() {
+        engine.onTime(nowNs);
+    }
+
+    /** Carries out what strategies have proposed, and delivers the outputs. */
+    void endDirectInput() {
+        engine.carryOutProposals();
+        deliver();
+    }
+
+    /** Grows whenever an order, a position or anything else that the engine reports changes. */
+    long outputCount() {
+        return outputCount;
+    }
+
     /** It is so late; never earlier than before. */
     void at(long newNowNs) {
         nowNs = newNowNs;
@@ -84,15 +109,15 @@ final class VirtualLog implements OutputSink {
         return nowNs;
     }
 
-    /** When the engine is told the time because a timer is due; {@link Long#MAX_VALUE} is never. */
+    /** When the engine is told the time because a timer or a bar is due; {@link Long#MAX_VALUE} is never. */
     long nextDeadlineNs() {
-        final long dueNs = state().timers().nextDeadlineNs();
+        final long dueNs = engine.nextDueNs();
         return dueNs == Long.MAX_VALUE ? dueNs : Math.ceilDiv(dueNs, HEARTBEAT_NS) * HEARTBEAT_NS;
     }
 
     void tick() {
-        position++;
-        host.onTimer(position, nowNs);
+        beginDirectInput();
+        deliver();
     }
 
     EngineState state() {
@@ -107,6 +132,7 @@ final class VirtualLog implements OutputSink {
     public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         header.wrap(buffer, offset);
         if (header.templateId() >= FIRST_OF_ORDERS) {
+            outputCount++;
             events.onEvent(header.templateId(), buffer, offset);
         }
         if (sessionId != EVENT) {

@@ -55,22 +55,12 @@ final class TableEvents implements MarketListener {
 
     @Override
     public void candle(int instrument, Candle candle) {
-        tradesOf(candle.closeTimeNs(), instrument, candle);
-        close(candle.closeTimeNs(), instrument, candle);
+        throw new IllegalStateException("candles are played as steps, not as single events");
     }
 
-    void tradesOf(long timeNs, int instrument, Candle candle) {
-        final TableInstrument of = instruments.get(instrument);
-        if (of != null) {
-            of.tradesOf(timeNs, candle);
-        }
-    }
-
-    void close(long timeNs, int instrument, Candle candle) {
-        final TableInstrument of = instruments.get(instrument);
-        if (of != null) {
-            of.close(timeNs, candle);
-        }
+    @Nullable
+    TableInstrument instrument(int instrument) {
+        return instruments.get(instrument);
     }
 
     @Override

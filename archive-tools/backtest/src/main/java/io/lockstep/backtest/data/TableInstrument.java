@@ -4,15 +4,11 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.MarketData;
-import io.lockstep.marketfiles.events.Candle;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import java.util.concurrent.TimeUnit;
 
 /** An instrument on its way from a table to a cell: says in ticks and lots what the table says, and guesses what it has not. */
 final class TableInstrument {
-    /** Open, lowest, highest, close. */
-    private static final int TRADES_OF_CANDLE = 4;
-
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final FeedInstrument instrument;
@@ -23,9 +19,10 @@ final class TableInstrument {
     private final long quantityDivisor;
     private final boolean hasQuotes;
     private final boolean hasDepth;
-    private final boolean hasVolumes;
+    private final TableCandles candles;
     private final DepthTop top = new DepthTop();
     private long sequence;
+    private boolean isSynced;
     private boolean hasBook;
     private long updatedNs;
     private boolean hasMarks;
@@ -35,19 +32,9 @@ final class TableInstrument {
     /** What a position is worth, where there is no mark: the latest price of any kind. */
     private long worthTicks;
 
-    /** Up to when it is told what was traded, and how long the candle was that told it; 0 for trades. */
-    private long toldUntilNs;
-
-    private long toldLengthNs;
-
     private long minute;
     private long lotsNow;
     private long lotsBefore;
-
-    /** Of the candle that is told. */
-    private long candleOpenNs;
-
-    private long candleLots = 1;
 
     /** @param sample says what must be guessed: without quotes they follow from the book, or from trades */
     TableInstrument(SourceInstrument source, FeedInstrument instrument, Sample sample, MarketData to) {
@@ -55,14 +42,14 @@ final class TableInstrument {
         this.to = to;
         hasQuotes = sample.hasQuotes();
         hasDepth = sample.hasDepth();
-        hasVolumes = sample.hasVolumes();
+        candles = new TableCandles(this, sample.hasVolumes());
         priceFactor = power(source.priceExponent() - instrument.priceExponent());
         priceDivisor = power(instrument.priceExponent() - source.priceExponent());
         quantityFactor = power(source.quantityExponent() - instrument.quantityExponent());
         quantityDivisor = power(instrument.quantityExponent() - source.quantityExponent());
     }
 
-    private int number() {
+    int number() {
         return instrument.instrumentId();
     }
 
@@ -82,18 +69,20 @@ final class TableInstrument {
         return Math.ceilDiv(price * priceFactor, priceDivisor);
     }
 
-    private long nearest(long price) {
+    long nearest(long price) {
         return (price * priceFactor + priceDivisor / 2) / priceDivisor;
     }
 
     /** At least one, where there is any. */
-    private long lots(long quantity) {
+    long lots(long quantity) {
         return quantity > 0 ? Math.max(1, quantity * quantityFactor / quantityDivisor) : 0;
     }
 
     /** The first word of it. */
     private void begin() {
-        if (sequence++ == 0) {
+        sequence++;
+        if (!isSynced) {
+            isSynced = true;
             to.feedState(number(), FeedState.SYNCED);
         }
     }
@@ -101,6 +90,7 @@ final class TableInstrument {
     /** A file without quantities is taken for one with enough. */
     void quote(long timeNs, long bid, long bidQuantity, long ask, long askQuantity) {
         begin();
+        candles.onQuote(timeNs);
         worthTicks = bid > 0 && ask > 0 ? (below(bid) + above(ask)) / 2 : worthTicks;
         final boolean hasQuantities = bidQuantity > 0 || askQuantity > 0;
         final long most = instrument.maxQuantityLots();
@@ -123,8 +113,7 @@ final class TableInstrument {
         to.trade(timeNs, number(), taker, tradeId, ticks, lots);
         lastTicks = ticks;
         worthTicks = ticks;
-        toldUntilNs = timeNs;
-        toldLengthNs = 0;
+        candles.onTrade(timeNs, ticks);
         if (!hasQuotes && !hasDepth) {
             guessQuote(timeNs, taker, ticks, ofMinute(timeNs, lots));
         }
@@ -148,48 +137,29 @@ final class TableInstrument {
         to.bestQuote(timeNs, number(), sequence, bidTicks, lots, bidTicks + step, lots);
     }
 
-    /**
-     * What was traded in a candle: first what is against its direction. One of whose time trades or shorter candles have told
-     * already says nothing new, and one without volume nothing but its price.
-     */
-    void tradesOf(long timeNs, Candle candle) {
-        final long lengthNs = candle.closeTimeNs() - candle.openTimeNs();
-        if (candle.openTimeNs() < toldUntilNs && lengthNs > toldLengthNs) {
-            return;
-        }
-        begin();
-        toldUntilNs = candle.closeTimeNs();
-        toldLengthNs = lengthNs;
-        candleOpenNs = candle.openTimeNs();
-        worthTicks = nearest(candle.close());
-        if (hasVolumes && candle.volume() <= 0) {
-            return;
-        }
-        candleLots = hasVolumes ? Math.max(1, lots(candle.volume()) / TRADES_OF_CANDLE) : instrument.maxQuantityLots();
-        final boolean isRising = candle.close() >= candle.open();
-        tradeOf(timeNs, candle.open());
-        tradeOf(timeNs, isRising ? candle.low() : candle.high());
-        tradeOf(timeNs, isRising ? candle.high() : candle.low());
-        tradeOf(timeNs, candle.close());
+    TableCandles candles() {
+        return candles;
     }
 
-    private void tradeOf(long timeNs, long price) {
-        final long ticks = nearest(price);
-        to.trade(timeNs, number(), ticks >= lastTicks ? Side.BUY : Side.SELL, 0, ticks, candleLots);
+    long maxLots() {
+        return instrument.maxQuantityLots();
+    }
+
+    /** The update number of a candle. */
+    long nextSequence() {
+        return ++sequence;
+    }
+
+    void onCandleClose(long ticks) {
         lastTicks = ticks;
-    }
-
-    /** The prices that a candle leaves. */
-    void close(long timeNs, Candle candle) {
-        if (!hasQuotes && !hasDepth && candle.openTimeNs() == candleOpenNs) {
-            guessQuote(timeNs, Side.SELL, nearest(candle.close()), candleLots);
-        }
+        worthTicks = ticks;
     }
 
     /** The first update of a book that nobody saw whole is taken for all of it. */
     void depthBegin(long timeNs, boolean isSnapshot) {
         begin();
         to.depthBegin(timeNs, number(), sequence, isSnapshot || !hasBook);
+        candles.onQuote(timeNs);
         hasBook = true;
         updatedNs = timeNs;
         if (isSnapshot) {

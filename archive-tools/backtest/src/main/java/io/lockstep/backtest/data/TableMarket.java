@@ -100,7 +100,7 @@ final class TableMarket implements PastMarket {
         }
         if (sample.hasCandles()) {
             notes.add(
-                    "candles do not tell the way of the price within them: fills of " + source.symbol() + " are rough");
+                    "fills on candles follow an assumed price path, adverse extreme first: see ops/docs/backtest-model.md");
         } else if (!sample.hasQuotes() && !sample.hasDepth()) {
             notes.add("bid and ask of " + source.symbol() + " are guessed from its trades");
         }

@@ -1,26 +1,33 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.backtest.cell.CandleStep;
+import io.lockstep.backtest.cell.TickCandle;
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.MarketEvent;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tells events of tables. Candles that end together are told in two steps: what was traded, the last instant before; then the
- * prices that are left. So bars that strategies make of them are these candles, and strategies decide when they are complete.
+ * Plays the events of tables. Candles that close together form one step, in their last nanosecond. Before an instrument's first
+ * candle, and after a gap, there is a step for the opening price.
  */
 final class TablePlayback implements Playback {
     private final EventSource source;
     private final TableEvents events;
+    private final Queue<CandleStep> pending = new ArrayDeque<>();
 
-    /** Used again and again. */
-    private final List<MarketEvent> candles = new ArrayList<>();
+    /** The instruments that have a candle in the step that is being collected. */
+    private final List<TableInstrument> closing = new ArrayList<>();
 
-    private int candleCount;
-    private boolean areCandlesTraded;
+    private @Nullable CandleStep step;
 
-    /** The source has an event that was not told. */
+    /** Whether the source's current event has not been played yet. */
     private boolean isAhead;
 
     private long nowNs;
@@ -32,34 +39,59 @@ final class TablePlayback implements Playback {
 
     @Override
     public boolean next() throws IOException {
-        if (candleCount > 0 && !areCandlesTraded) {
-            areCandlesTraded = true;
-            nowNs = Math.max(nowNs, candles.getFirst().timeNs());
-            return true;
+        step = pending.poll();
+        while (step == null) {
+            if (!isAhead && !source.next()) {
+                return false;
+            }
+            isAhead = false;
+            if (source.event().kind() != MarketEvent.Kind.CANDLE) {
+                nowNs = Math.max(nowNs, source.timeNs());
+                return true;
+            }
+            step = collect(source.timeNs());
         }
-        candleCount = 0;
-        if (!isAhead && !source.next()) {
-            return false;
-        }
-        isAhead = false;
-        if (source.event().kind() == MarketEvent.Kind.CANDLE) {
-            areCandlesTraded = false;
-            collect(source.timeNs());
-            nowNs = Math.max(nowNs, candles.getFirst().timeNs() - 1);
-        } else {
-            nowNs = Math.max(nowNs, source.timeNs());
-        }
+        nowNs = Math.max(nowNs, step.isOpening() ? step.candles().getFirst().openNs() : step.closeNs() - 1);
         return true;
     }
 
-    private void collect(long closeTimeNs) throws IOException {
+    /** Reads all candles that close at a time, and returns the first step that they give, if any. */
+    private @Nullable CandleStep collect(long closeNs) throws IOException {
+        closing.clear();
         do {
-            if (candleCount == candles.size()) {
-                candles.add(new MarketEvent());
+            final TableInstrument instrument = events.instrument(source.event().instrument());
+            if (instrument != null && instrument.candles().add(source.event())) {
+                closing.add(instrument);
             }
-            source.tell(candles.get(candleCount++));
             isAhead = source.next();
-        } while (isAhead && source.event().kind() == MarketEvent.Kind.CANDLE && source.timeNs() == closeTimeNs);
+        } while (isAhead && source.event().kind() == MarketEvent.Kind.CANDLE && source.timeNs() == closeNs);
+        if (closing.isEmpty()) {
+            return null;
+        }
+        final TickCandle[] candles = new TickCandle[closing.size()];
+        boolean hasOpenings = false;
+        for (int i = 0; i < candles.length; i++) {
+            candles[i] = closing.get(i).candles().current();
+            hasOpenings |= closing.get(i).candles().isAfterGap();
+        }
+        final CandleStep closes = new CandleStep(List.of(candles), false);
+        if (!hasOpenings) {
+            return closes;
+        }
+        addOpenings();
+        pending.add(closes);
+        return pending.remove();
+    }
+
+    /** Instruments that open at the same time share a step, so that a strategy sees both of its legs open together. */
+    private void addOpenings() {
+        closing.stream()
+                .map(TableInstrument::candles)
+                .filter(TableCandles::isAfterGap)
+                .map(TableCandles::opening)
+                .collect(Collectors.groupingBy(TickCandle::openNs, TreeMap::new, Collectors.toUnmodifiableList()))
+                .values()
+                .forEach(openings -> pending.add(new CandleStep(openings, true)));
     }
 
     @Override
@@ -68,18 +100,14 @@ final class TablePlayback implements Playback {
     }
 
     @Override
+    public @Nullable CandleStep candles() {
+        return step;
+    }
+
+    @Override
     public void tell() {
-        if (candleCount == 0) {
+        if (step == null) {
             source.tell(events);
-            return;
-        }
-        for (int i = 0; i < candleCount; i++) {
-            final MarketEvent candle = candles.get(i);
-            if (areCandlesTraded) {
-                events.close(nowNs, candle.instrument(), candle);
-            } else {
-                events.tradesOf(nowNs, candle.instrument(), candle);
-            }
         }
     }
 

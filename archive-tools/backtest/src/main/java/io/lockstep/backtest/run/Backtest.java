@@ -1,5 +1,6 @@
 package io.lockstep.backtest.run;
 
+import io.lockstep.backtest.cell.CandleStep;
 import io.lockstep.backtest.cell.Cell;
 import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.backtest.data.PastMarket;
@@ -63,6 +64,10 @@ public final class Backtest {
                     runs.get(i).advance(nowNs);
                 }
                 playback.tell();
+                final CandleStep candles = playback.candles();
+                for (int i = 0; candles != null && i < runs.size(); i++) {
+                    runs.get(i).play(candles, span.toNs);
+                }
                 if ((++steps & (TELL_EVERY - 1)) == 0) {
                     progress.on(nowNs, steps, playback.progress());
                 }

@@ -1,6 +1,7 @@
 package io.lockstep.backtest.run;
 
 import io.lockstep.archivetools.UnitWords;
+import io.lockstep.backtest.cell.CandleStep;
 import io.lockstep.backtest.cell.Cell;
 import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.backtest.data.PastMarket;
@@ -143,6 +144,25 @@ final class Run {
         }
     }
 
+    /**
+     * Plays candles, after {@link #advance} to the time of their step.
+     *
+     * @param toNs strategies do not see a close at or after this time
+     */
+    void play(CandleStep step, long toNs) throws IOException {
+        cell.trade(step);
+        if (step.isOpening()) {
+            advance(nowNs);
+        } else if (step.closeNs() < toNs) {
+            nowNs = Math.max(nowNs, step.closeNs());
+            cell.advance(nowNs);
+            cell.publish(step);
+            if (nowNs >= fromNs && !toStart.isEmpty()) {
+                start();
+            }
+        }
+    }
+
     /** Starts what has a price to go by, of the time that is tested. */
     private void start() throws IOException {
         for (final Parameters.Of strategy : List.copyOf(toStart)) {
@@ -205,6 +225,15 @@ final class Run {
         }
         if (recorder.trades().count() > Trades.KEPT) {
             notes.add("of " + recorder.trades().count() + " trades only the first " + Trades.KEPT + " are listed");
+        }
+        if (cell.ambiguousCandles() > 0) {
+            notes.add(
+                    "ambiguous candles: " + cell.ambiguousCandles() + ". Each reached both the stop and the target of a"
+                            + " position and was counted as a stop. Add finer data for these periods to resolve them");
+        }
+        if (cell.liquidations() > 0) {
+            notes.add("liquidations: " + cell.liquidations() + ". The margin balance fell below the maintenance margin,"
+                    + " and trading in the liquidated instruments was halted");
         }
         cell.closedGates().forEach(why -> notes.add("from then on the order gateway sent nothing: " + why));
         return new Result(

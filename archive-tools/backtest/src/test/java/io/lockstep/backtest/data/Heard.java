@@ -1,5 +1,7 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.backtest.cell.CandleStep;
+import io.lockstep.backtest.cell.TickCandle;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayingress.feed.MarketData;
@@ -20,9 +22,21 @@ final class Heard implements MarketData {
                 final Instant time = Instant.EPOCH.plusNanos(playback.timeNs());
                 heard.texts.add(time.toString().substring(11));
                 playback.tell();
+                final CandleStep step = playback.candles();
+                if (step != null) {
+                    step.candles().forEach(candle -> heard.texts.add(text(candle, step.isOpening())));
+                }
             }
         }
         return heard.texts;
+    }
+
+    private static String text(TickCandle c, boolean isOpening) {
+        return c.instrumentId()
+                + (isOpening
+                        ? " opens at " + c.open()
+                        : " candle " + c.open() + " " + c.high() + " " + c.low() + " " + c.close() + ", volume "
+                                + c.volumeLots() + (c.movesPrice() ? "" : ", for bars only"));
     }
 
     @Override

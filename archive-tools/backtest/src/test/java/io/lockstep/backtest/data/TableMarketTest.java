@@ -20,9 +20,8 @@ final class TableMarketTest {
         return Sources.open(List.of(folder.toString()), List.of());
     }
 
-    /** So that a strategy's bar is the candle, and complete when it decides. */
     @Test
-    void shouldTellWhatWasTradedInCandlesBeforeTheirPrices() throws IOException {
+    void shouldPlayCandlesThatCloseTogetherInOneStep() throws IOException {
         market("AAA-1m.csv", """
             time,open,high,low,close,volume
             2024-01-01 00:00,10.0,12.0,9.5,11.0,40
@@ -33,22 +32,14 @@ final class TableMarketTest {
             2024-01-01 00:00,5,6,4,4,8
             2024-01-01 00:01,4,4,4,4,8
             """);
-        assertThat(Heard.of(both).subList(0, 15))
-                .containsExactly(
+        assertThat(Heard.of(both))
+                .startsWith(
+                        "00:00:00Z",
+                        "0 opens at 10000",
+                        "1 opens at 50000",
                         "00:00:59.999999999Z",
-                        "0 SYNCED",
-                        "0 BUY 10@10000",
-                        "0 SELL 10@9500",
-                        "0 BUY 10@12000",
-                        "0 SELL 10@11000",
-                        "1 SYNCED",
-                        "1 BUY 2@50000",
-                        "1 BUY 2@60000",
-                        "1 SELL 2@40000",
-                        "1 BUY 2@40000",
-                        "00:01:00Z",
-                        "0 quote 10@11000 10@11001",
-                        "1 quote 2@40000 2@40001",
+                        "0 candle 10000 12000 9500 11000, volume 40",
+                        "1 candle 50000 60000 40000 40000, volume 8",
                         "00:01:59.999999999Z");
     }
 
@@ -121,7 +112,6 @@ final class TableMarketTest {
         assertThat(Heard.of(market)).endsWith("0 mark 50000 100000 ppb, next at 2024-01-01T16:00:00Z");
     }
 
-    /** An order that rests at its price must not fill. */
     @Test
     void shouldTellNoTradesOfACandleInWhichNobodyTraded() throws IOException {
         final PastMarket market = market("AAA-1m.csv", """
@@ -130,7 +120,7 @@ final class TableMarketTest {
             2024-01-01 00:01,10.0,10.0,10.0,10.0,0
             """);
 
-        assertThat(Heard.of(market)).endsWith("00:01:59.999999999Z", "00:02:00Z", "0 quote 10@10000 10@10001");
+        assertThat(Heard.of(market)).endsWith("00:01:59.999999999Z", "0 candle 10000 10000 10000 10000, volume 0");
     }
 
     /** Otherwise an order would fill at a price of an hour ago. */
@@ -143,12 +133,33 @@ final class TableMarketTest {
             """);
         final PastMarket market = market("AAA-2m.csv", """
             time,open,high,low,close
-            2024-01-01 00:00,10,11,5,11
+            2024-01-01 00:00,10,11,10,11
             2024-01-01 00:02,11,11,11,12
             """);
 
-        assertThat(Heard.of(market)).filteredOn(text -> text.contains("@5000")).isEmpty();
-        assertThat(Heard.of(market)).last().asString().startsWith("0 quote").contains("@12000");
+        assertThat(Heard.of(market))
+                .filteredOn(text -> text.contains("candle"))
+                .extracting(text -> text.substring(0, text.indexOf(',')))
+                .containsExactly(
+                        "0 candle 10000 11000 10000 11000",
+                        "0 candle 11000 11000 11000 11000",
+                        "0 candle 11000 12000 11000 12000");
+    }
+
+    @Test
+    void shouldUseCandlesOnlyForBarsWhereThereAreQuotes() throws IOException {
+        market("AAA-quotes.csv", "time,bid_price,ask_price\n2024-01-01 00:00:30,10,11\n");
+        final PastMarket market = market("AAA-1m.csv", """
+            time,open,high,low,close,volume
+            2024-01-01 00:00,10,11,10,11,3
+            2024-01-01 00:01,11,11,11,11,3
+            """);
+
+        assertThat(Heard.of(market))
+                .filteredOn(text -> text.contains("candle"))
+                .containsExactly(
+                        "0 candle 10000 11000 10000 11000, volume 3, for bars only",
+                        "0 candle 11000 11000 11000 11000, volume 3");
     }
 
     /** Both are called the same, and each has what its own files tell. */

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Several files as one source, by time; of events at the same time the one of the file named first comes first. A file is
- * open only from its first event to its last, so that a year of daily files needs no more than a day of them.
+ * Several files as one source, ordered by time. At equal times candles come first, the shortest first, because they describe the
+ * period before; other events follow in the order in which their files were named. A file is open only from its first event to its
+ * last, so a year of daily files needs no more resources than one day.
  */
 public final class MergedSource implements EventSource {
     /** An open file, and its place in the order in which they were named. */
@@ -21,7 +22,16 @@ public final class MergedSource implements EventSource {
         private boolean isBefore(Part other) {
             final long timeNs = source.timeNs();
             final long otherNs = other.source.timeNs();
-            return timeNs < otherNs || (timeNs == otherNs && place < other.place);
+            if (timeNs != otherNs) {
+                return timeNs < otherNs;
+            }
+            final int byLength = Long.compare(candleLengthNs(), other.candleLengthNs());
+            return byLength == 0 ? place < other.place : byLength < 0;
+        }
+
+        private long candleLengthNs() {
+            final MarketEvent event = source.event();
+            return event.kind() == MarketEvent.Kind.CANDLE ? event.timeNs() - event.openTimeNs() : Long.MAX_VALUE;
         }
     }
 

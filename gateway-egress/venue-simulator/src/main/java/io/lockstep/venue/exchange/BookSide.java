@@ -41,12 +41,28 @@ final class BookSide {
     private long quoteRank;
     private long quoteLots;
 
+    /** The rank of the market's latest trade since this side was updated. Better prices are no longer available. */
+    private long tradedRank = Long.MIN_VALUE;
+
     BookSide(OrderSide side) {
         this.side = side;
     }
 
     void clearLevels() {
         lotsByRank.clear();
+    }
+
+    void restoreLiquidity() {
+        takenByRank.clear();
+    }
+
+    void onTrade(long priceTicks) {
+        tradedRank = side.rank(priceTicks);
+    }
+
+    /** The market has updated the book, which is now newer than its latest trade. */
+    void onUpdate() {
+        tradedRank = Long.MIN_VALUE;
     }
 
     void setLevel(long priceTicks, long lots, long sequence) {
@@ -68,7 +84,9 @@ final class BookSide {
         if (rank == quoteRank && lots == quoteLots) {
             return;
         }
-        takenByRank.remove(rank);
+        if (!takenByRank.isEmpty()) {
+            takenByRank.remove(rank);
+        }
         quoteRank = rank;
         quoteLots = lots;
     }
@@ -107,7 +125,7 @@ final class BookSide {
     long take(Basis basis, long limitTicks, long wantedLots, long sequence, Taker taker) {
         return walk(basis, side.rank(limitTicks), wantedLots, (rank, lots) -> {
             takenByRank.put(rank, new Taken(takenLots(rank) + lots, sequence));
-            taker.take(side.priceTicks(rank), lots);
+            taker.take(takenTicks(rank), lots);
         });
     }
 
@@ -118,7 +136,12 @@ final class BookSide {
 
     /** Tells what {@link #take} would take at any price. */
     void forTakeable(Basis basis, long wantedLots, Taker each) {
-        walk(basis, Long.MAX_VALUE, wantedLots, (rank, lots) -> each.take(side.priceTicks(rank), lots));
+        walk(basis, Long.MAX_VALUE, wantedLots, (rank, lots) -> each.take(takenTicks(rank), lots));
+    }
+
+    /** The price at which a displayed level is taken. */
+    private long takenTicks(long rank) {
+        return side.priceTicks(Math.max(rank, tradedRank));
     }
 
     /** How much is there for so much money, in 10^-8 of the quote asset; the last level counts in part. */
@@ -161,7 +184,7 @@ final class BookSide {
     private long walk(Basis basis, long limitRank, long wantedLots, Step step) {
         final long[] leftLots = {wantedLots};
         visit(basis, (rank, lots) -> {
-            if (rank > limitRank || leftLots[0] == 0) {
+            if (Math.max(rank, tradedRank) > limitRank || leftLots[0] == 0) {
                 return false;
             }
             final long here = Math.min(leftLots[0], lots - takenLots(rank));

@@ -67,6 +67,21 @@ public final class FundingDesk {
         }
     }
 
+    /** Changes only the price that positions are valued at. The mark keeps its age, so no price band is based on the new price. */
+    void revalue(Listing listing, long markTicks) {
+        final PaperMark last = marks.get(listing);
+        marks.put(
+                listing,
+                last == null
+                        ? new PaperMark(markTicks, 0, 0, 0, 0)
+                        : new PaperMark(
+                                markTicks,
+                                last.indexTicks(),
+                                last.fundingRatePpb(),
+                                last.nextFundingNs(),
+                                last.timeNs()));
+    }
+
     private void pay(Listing listing, PaperMark mark, long ratePpb) {
         for (final PaperAccount account : table.accounts()) {
             final Holding holding = account.findHolding(listing);

@@ -27,14 +27,23 @@ public final class Latency {
 
     private final Bounds bounds;
     private final SplittableRandom random;
+    private boolean isSuspended;
 
     public Latency(Bounds bounds, long seed) {
         this.bounds = bounds;
         random = new SplittableRandom(seed);
     }
 
+    /** While suspended, requests and answers take no time. A backtest uses this within a candle, where time does not pass. */
+    public void suspend(boolean suspended) {
+        isSuspended = suspended;
+    }
+
     /** When a request that arrives now takes effect. */
     long entryAt(Lane lane, long monotonicNs) {
+        if (isSuspended) {
+            return monotonicNs;
+        }
         lane.lastEntryNs =
                 Math.max(lane.lastEntryNs, monotonicNs + bounds.entryNs + random.nextLong(bounds.entryJitterNs + 1));
         return lane.lastEntryNs;
@@ -42,6 +51,9 @@ public final class Latency {
 
     /** When an answer that is given now arrives. */
     long responseAt(Lane lane, long monotonicNs) {
+        if (isSuspended) {
+            return monotonicNs;
+        }
         lane.lastResponseNs = Math.max(
                 lane.lastResponseNs, monotonicNs + bounds.responseNs + random.nextLong(bounds.responseJitterNs + 1));
         return lane.lastResponseNs;

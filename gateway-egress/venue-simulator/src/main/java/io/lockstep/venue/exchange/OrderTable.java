@@ -233,7 +233,11 @@ public final class OrderTable {
         account(order.account()).holding(order.listing()).end(order);
         openCount--;
         ended.add(order);
-        if (ended.size() > VenueLimits.ENDED_ORDERS) {
+        forgetEnded(VenueLimits.ENDED_ORDERS);
+    }
+
+    void forgetEnded(int kept) {
+        while (ended.size() > kept) {
             final PaperOrder oldest = ended.remove();
             orders.remove(oldest.orderId());
             account(oldest.account()).holding(oldest.listing()).forget(oldest);

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The book of one instrument: what the market displays, and our own orders in front of it.
  *
  * <p>An order that takes is matched against the displayed levels, best first, as far as our takers have not taken them
- * before; where the depth is not known, against the best quote. What rests waits behind the quantity that was displayed
+ * before; where the depth is not known, against the best quote. It never gets a better price than a trade that is newer than
+ * the book. What rests waits behind the quantity that was displayed
  * at its price when it came. It fills, as the maker and at its own price:
  *
  * <ul>
@@ -55,6 +56,8 @@ public final class PaperBook {
     void onQuote(long sequence, long bidTicks, long bidLots, long askTicks, long askLots) {
         bids.setQuote(bidTicks, bidTicks > 0 ? Math.max(0, bidLots) : 0);
         asks.setQuote(askTicks, askTicks > 0 ? Math.max(0, askLots) : 0);
+        bids.onUpdate();
+        asks.onUpdate();
         quoteSequence = sequence;
         isQuoteKnown = true;
         if (basis() != BookSide.Basis.DEPTH) {
@@ -67,6 +70,8 @@ public final class PaperBook {
         if (priceTicks <= 0 || lots <= 0) {
             return;
         }
+        bids.onTrade(priceTicks);
+        asks.onTrade(priceTicks);
         ourBids.onTrade(priceTicks, lots, aggressor == OrderSide.SELL);
         ourAsks.onTrade(priceTicks, lots, aggressor == OrderSide.BUY);
     }
@@ -89,6 +94,8 @@ public final class PaperBook {
     }
 
     void onDepthEnd() {
+        bids.onUpdate();
+        asks.onUpdate();
         if (isSnapshot) {
             isDepthKnown = true;
             showQueues();
@@ -99,6 +106,18 @@ public final class PaperBook {
     void onFeedState(FeedState state) {
         isDepthKnown &= state == FeedState.SYNCED;
         isQuoteKnown &= state == FeedState.SYNCED || state == FeedState.SYNCHRONISING;
+    }
+
+    /** Forgets what our orders have taken from the displayed quantities. */
+    void restoreLiquidity() {
+        bids.restoreLiquidity();
+        asks.restoreLiquidity();
+    }
+
+    /** Only resting orders with a smaller id than this are matched against a crossing quote. */
+    void matchBelow(long orderId) {
+        ourBids.matchBelow(orderId);
+        ourAsks.matchBelow(orderId);
     }
 
     private void showQueues() {

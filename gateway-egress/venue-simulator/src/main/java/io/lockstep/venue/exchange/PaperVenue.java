@@ -369,6 +369,10 @@ public final class PaperVenue implements AutoCloseable {
         return margins;
     }
 
+    public BacktestDesk backtestDesk() {
+        return new BacktestDesk(table, recorder, funding, margins);
+    }
+
     public Listings listings() {
         return listings;
     }

@@ -37,6 +37,7 @@ final class RestingOrders {
     private final OrderSide side;
     private final PaperBook.Fills fills;
     private final List<Resting> resting = new ArrayList<>();
+    private long matchedBelowId = Long.MAX_VALUE;
 
     RestingOrders(OrderSide side, PaperBook.Fills fills) {
         this.side = side;
@@ -116,11 +117,15 @@ final class RestingOrders {
         }
     }
 
+    void matchBelow(long orderId) {
+        matchedBelowId = orderId;
+    }
+
     /** Fills from the best order on, until one is not matched. */
     void match(Match match) {
         for (final Iterator<Resting> each = resting.iterator(); each.hasNext(); ) {
             final PaperOrder order = each.next().order;
-            if (order.fillableLots() == 0) {
+            if (order.fillableLots() == 0 || order.orderId() >= matchedBelowId) {
                 continue;
             }
             final long lots = match.lots(order);

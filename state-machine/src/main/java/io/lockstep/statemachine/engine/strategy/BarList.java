@@ -36,6 +36,22 @@ final class BarList {
         }
     }
 
+    /** @return the length of a bar that cannot be built from such candles; 0 if there is none */
+    long onCandle(Shard shard, CandleInputs.Candle candle, StrategyRuntime runtime) {
+        for (int i = 0; i < all.end(); i++) {
+            final Bars bars = all.get(i);
+            if (bars.shard() != shard) {
+                continue;
+            }
+            if (!bars.fits(candle.lengthNs())) {
+                return bars.lengthNs();
+            }
+            bars.onCandle(clock.nowNs(), candle);
+            runtime.expectBar(bars.dueNs());
+        }
+        return 0;
+    }
+
     /**
      * Tells of those that were complete by a time.
      *

@@ -15,6 +15,8 @@ public final class Bars {
     /** So many are told one after the other when the log's time jumps. */
     public static final int MOST_SILENT = 10_000;
 
+    private static final long DAY_NS = 86_400_000_000_000L;
+
     private static final int OPEN = 0;
     private static final int HIGH = 1;
     private static final int LOW = 2;
@@ -64,6 +66,32 @@ public final class Bars {
     void onQuote(Shard on, long nowNs) {
         if (isOfQuotes && on == shard) {
             add(nowNs, on.book().twiceMidTicks() / 2, 0);
+        }
+    }
+
+    long lengthNs() {
+        return memory.values[at + LENGTH_NS];
+    }
+
+    /** Whether a bar is a whole number of such candles. Months, and days with a change to summer time, may be an eighth longer. */
+    boolean fits(long candleNs) {
+        final long length = lengthNs();
+        return length == candleNs
+                || (DAY_NS % candleNs == 0 ? length % candleNs == 0 : length >= candleNs - candleNs / 8);
+    }
+
+    /** Adds a whole candle, which counts as one trade. If the strategy started during it, it still begins the first bar. */
+    void onCandle(long nowNs, CandleInputs.Candle candle) {
+        final long[] values = memory.values;
+        final int next = at + NEXT;
+        if (values[next + CLOSE] == 0 && candle.openNs() == values[at + START_NS] - lengthNs()) {
+            values[at + START_NS] = candle.openNs();
+        }
+        if (nowNs >= values[at + START_NS]) {
+            add(nowNs, candle.open(), isOfQuotes ? 0 : candle.volumeLots());
+            values[next + HIGH] = Math.max(candle.high(), values[next + HIGH]);
+            values[next + LOW] = Math.min(candle.low(), values[next + LOW]);
+            values[next + CLOSE] = candle.close();
         }
     }
 
@@ -134,7 +162,7 @@ public final class Bars {
         return memory.values[at + VOLUME];
     }
 
-    /** How many trades, or quotes, it was made of; 0 where there were none. */
+    /** How many trades, quotes or candles it was made of; 0 where there were none. */
     public long count() {
         return memory.values[at + COUNT];
     }

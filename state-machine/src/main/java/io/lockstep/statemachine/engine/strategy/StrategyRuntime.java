@@ -19,24 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The in-memory bus: brings what happens to the strategies that asked for it, in the order of their numbers. */
 public final class StrategyRuntime implements OrderListener {
-    /** One kind of news from the market; without captured variables, so that telling it allocates nothing. */
-    private interface MarketEvent {
-        void tell(StrategySlot to, Shard shard, Side side, long priceTicks, long quantityLots);
-    }
-
-    private static final MarketEvent QUOTE = (to, shard, side, priceTicks, quantityLots) -> {
-        to.context().bars().onQuote(shard);
-        to.strategy().onQuote(shard);
-    };
-    private static final MarketEvent TRADE = (to, shard, side, priceTicks, quantityLots) -> {
-        to.context().bars().onTrade(shard, priceTicks, quantityLots);
-        to.strategy().onTrade(shard, side, priceTicks, quantityLots);
-    };
-    private static final MarketEvent DEPTH =
-            (to, shard, side, priceTicks, quantityLots) -> to.strategy().onDepth(shard);
-    private static final MarketEvent MARK =
-            (to, shard, side, priceTicks, quantityLots) -> to.strategy().onMark(shard);
-
     private final Limits limits;
     private final Levels levels;
     private final EngineClock clock;
@@ -209,19 +191,19 @@ public final class StrategyRuntime implements OrderListener {
     }
 
     public void onQuote(int instrumentId) {
-        publish(instrumentId, QUOTE, Side.BUY, 0, 0);
+        publish(instrumentId, MarketEvent.QUOTE, Side.BUY, 0, 0);
     }
 
     public void onDepth(int instrumentId) {
-        publish(instrumentId, DEPTH, Side.BUY, 0, 0);
+        publish(instrumentId, MarketEvent.DEPTH, Side.BUY, 0, 0);
     }
 
     public void onTrade(int instrumentId, Side aggressor, long priceTicks, long quantityLots) {
-        publish(instrumentId, TRADE, aggressor, priceTicks, quantityLots);
+        publish(instrumentId, MarketEvent.TRADE, aggressor, priceTicks, quantityLots);
     }
 
     public void onMark(int instrumentId) {
-        publish(instrumentId, MARK, Side.BUY, 0, 0);
+        publish(instrumentId, MarketEvent.MARK, Side.BUY, 0, 0);
     }
 
     /** Keeps what was calculated for a strategy, and tells it where it runs. */
@@ -332,7 +314,17 @@ public final class StrategyRuntime implements OrderListener {
         return slot != null && slot.isActive() ? slot : null;
     }
 
-    private void publish(int instrumentId, MarketEvent event, Side side, long priceTicks, long quantityLots) {
+    @Nullable
+    Subscriptions subscriptions(int instrumentId) {
+        return byInstrument.find(instrumentId);
+    }
+
+    /** A bar may now be due earlier than was known. */
+    void expectBar(long dueNs) {
+        nextBarNs = Math.min(nextBarNs, dueNs);
+    }
+
+    void publish(int instrumentId, MarketEvent event, Side side, long priceTicks, long quantityLots) {
         final Subscriptions subscriptions = byInstrument.find(instrumentId);
         for (int i = 0; subscriptions != null && i < subscriptions.size(); i++) {
             final StrategySlot slot = subscriptions.strategy(i);

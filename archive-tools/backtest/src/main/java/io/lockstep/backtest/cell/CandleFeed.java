@@ -1,0 +1,174 @@
+package io.lockstep.backtest.cell;
+
+import io.lockstep.archivetools.UnitWords;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.strategy.CandleInputs;
+import io.lockstep.venue.exchange.BacktestDesk;
+import io.lockstep.venue.exchange.Latency;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * Plays candles through the venue and the engine. In a candle's last nanosecond the price follows its {@link PricePath}; that is
+ * skipped while no order is open and no liquidation is possible. Strategies get market events only at the close, when all books
+ * show it.
+ */
+final class CandleFeed {
+    private final VirtualLog log;
+    private final BacktestDesk venue;
+    private final Latency latency;
+    private final DeferredOrders deferred;
+    private final CandleInputs engine;
+    private final Slots<PricePath> paths = new Slots<>();
+    private long ambiguousCandles;
+
+    /** @param settle delivers all pending requests and reports */
+    CandleFeed(
+            VirtualLog log,
+            BacktestDesk venue,
+            Latency latency,
+            Slots<SimulatedInstrument> instruments,
+            DeferredOrders deferred,
+            Runnable settle) {
+        this.log = log;
+        this.venue = venue;
+        this.latency = latency;
+        this.deferred = deferred;
+        engine = log.engine().candles();
+        for (int id = 0; id < instruments.end(); id++) {
+            final SimulatedInstrument instrument = instruments.find(id);
+            if (instrument != null) {
+                paths.put(id, new PricePath(instrument, log, venue, settle));
+            }
+        }
+    }
+
+    long ambiguousCandles() {
+        return ambiguousCandles;
+    }
+
+    /** Executes the orders that the candles reach, and leaves all books at the close. */
+    void trade(CandleStep step) throws IOException {
+        final List<TickCandle> candles = step.candles();
+        log.beginDirectInput();
+        log.endDirectInput();
+        boolean isSafe = true;
+        for (int i = 0; i < candles.size(); i++) {
+            final TickCandle candle = candles.get(i);
+            final SimulatedInstrument instrument = instrument(candle);
+            instrument.candleLengthNs(candle.movesPrice() ? candle.closeNs() - candle.openNs() : 0);
+            isSafe &= instrument.margin().isSafe(candle.low(), candle.high());
+        }
+        if (!isSafe || log.state().orders().openCount() > 0) {
+            walk(candles);
+        }
+        for (int i = 0; i < candles.size(); i++) {
+            final TickCandle candle = candles.get(i);
+            if (candle.movesPrice()) {
+                quoteClose(candle);
+            }
+            if (!step.isOpening() && candle.volumeLots() > 0) {
+                addToBars(candle);
+            }
+        }
+        deferred.release();
+    }
+
+    /** All instruments take each part of the path together, so an account with cross margin meets their extremes at once. */
+    private void walk(List<TickCandle> candles) {
+        latency.suspend(true);
+        deferred.beginCandle();
+        final long outputs = log.outputCount();
+        each(
+                candles,
+                (path, _) -> venue.matchExistingOrdersOnly(path.instrument().venueBook()));
+        each(candles, PricePath::open);
+        each(candles, PricePath::toFirstExtreme);
+        each(candles, PricePath::toSecondExtreme);
+        each(candles, PricePath::toClose);
+        each(candles, (path, _) -> venue.matchAllOrders(path.instrument().venueBook()));
+        if (log.outputCount() != outputs) {
+            each(candles, PricePath::matchAtClose);
+            each(candles, (path, _) -> ambiguousCandles += path.isAmbiguous() ? 1 : 0);
+        }
+        deferred.endCandle();
+        latency.suspend(false);
+    }
+
+    private void each(List<TickCandle> candles, BiConsumer<PricePath, TickCandle> action) {
+        for (int i = 0; i < candles.size(); i++) {
+            final TickCandle candle = candles.get(i);
+            if (candle.movesPrice()) {
+                action.accept(paths.get(candle.instrumentId()), candle);
+            }
+        }
+    }
+
+    private SimulatedInstrument instrument(TickCandle candle) {
+        return paths.get(candle.instrumentId()).instrument();
+    }
+
+    /** The bid is the close, and the ask is one price step above it. */
+    private void quoteClose(TickCandle candle) {
+        final SimulatedInstrument instrument = instrument(candle);
+        final long askTicks =
+                candle.close() + instrument.venueBook().listing().rules().priceStepTicks();
+        venue.quote(instrument.venueBook(), candle.sequence(), candle.close(), askTicks, candle.quoteLots());
+        instrument.margin().onPrice(candle.close());
+        engine.setPrice(
+                instrument.engineBook(),
+                instrument.toEngine(candle.close()),
+                instrument.toEngine(askTicks),
+                candle.quoteLots());
+    }
+
+    private void addToBars(TickCandle candle) throws IOException {
+        final SimulatedInstrument instrument = instrument(candle);
+        final long lengthNs = candle.closeNs() - candle.openNs();
+        final long barNs = engine.addToBars(
+                instrument.engineBook(),
+                new CandleInputs.Candle(
+                        candle.openNs(),
+                        lengthNs,
+                        instrument.toEngine(candle.open()),
+                        instrument.toEngine(candle.high()),
+                        instrument.toEngine(candle.low()),
+                        instrument.toEngine(candle.close()),
+                        candle.volumeLots()));
+        if (barNs != 0) {
+            throw new IOException("the strategy uses bars of " + UnitWords.duration(barNs) + ", but the candles of "
+                    + instrument.venueBook().listing().symbol() + " are " + UnitWords.duration(lengthNs)
+                    + " long: a bar must be a whole number of candles. Use longer bars or finer data");
+        }
+    }
+
+    /** Publishes the close to the strategies, after the bars that end with it. */
+    void publish(CandleStep step) {
+        final List<TickCandle> candles = step.candles();
+        log.beginDirectInput();
+        for (int i = 0; i < candles.size(); i++) {
+            final TickCandle candle = candles.get(i);
+            final Book book = instrument(candle).engineBook();
+            if (candle.movesPrice()) {
+                engine.setPrice(book, book.bidTicks(), book.askTicks(), book.bidLots()); // the price is of this instant
+            }
+        }
+        for (int i = 0; i < candles.size(); i++) {
+            final TickCandle candle = candles.get(i);
+            final SimulatedInstrument instrument = instrument(candle);
+            if (candle.volumeLots() > 0) {
+                final Side aggressor = candle.close() >= candle.open() ? Side.BUY : Side.SELL;
+                engine.publishTrade(
+                        instrument.engineBook(), aggressor, instrument.toEngine(candle.close()), candle.volumeLots());
+                log.endDirectInput();
+            }
+            if (candle.movesPrice()) {
+                engine.publishQuote(instrument.engineBook());
+            }
+            log.endDirectInput();
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.lockstep.backtest.cell;
+
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The prices, in the venue's ticks, at which the open orders of one instrument execute. Direction 1 is up, -1 is down. */
+final class OrderLevels {
+    private final SyntheticOrders orders;
+    private final SimulatedInstrument instrument;
+
+    OrderLevels(SyntheticOrders orders, SimulatedInstrument instrument) {
+        this.orders = orders;
+        this.instrument = instrument;
+    }
+
+    /** Whether an order is a stop that reduces its shard's position. */
+    static boolean isStopLoss(SyntheticOrder order) {
+        return isStop(order) && reduces(order);
+    }
+
+    private static boolean isStop(SyntheticOrder order) {
+        final OrderType type = order.terms().type();
+        return type == OrderType.STOP_MARKET || type == OrderType.STOP_LIMIT || type == OrderType.TRAILING_STOP;
+    }
+
+    private static boolean reduces(SyntheticOrder order) {
+        return order.side().sign() * order.shard().position().lots() < 0;
+    }
+
+    /** The direction in which the price must move to execute an order. */
+    private static int direction(SyntheticOrder order) {
+        final int side = order.side().sign();
+        return order.isArmed() && isStop(order) ? side : -side;
+    }
+
+    /** A trigger fires when it is touched. A limit order fills only when the price passes it. 0 if it waits for no price. */
+    private long level(SyntheticOrder order) {
+        final int direction = direction(order);
+        if (order.isArmed() && order.terms().type().isTriggered()) {
+            return instrument.toVenue(order.terms().triggerTicks(), direction);
+        }
+        return order.attempt().state().isFinal() || order.attempt().priceTicks() == 0
+                ? 0
+                : instrument.toVenue(order.attempt().priceTicks(), direction) + direction;
+    }
+
+    private @Nullable SyntheticOrder first() {
+        return skipOthers(orders.firstOpen());
+    }
+
+    private @Nullable SyntheticOrder after(SyntheticOrder order) {
+        return skipOthers(orders.after(order));
+    }
+
+    private @Nullable SyntheticOrder skipOthers(@Nullable SyntheticOrder from) {
+        SyntheticOrder order = from;
+        while (order != null && order.shard().book() != instrument.engineBook()) {
+            order = orders.after(order);
+        }
+        return order;
+    }
+
+    /** The first level after {@code fromTicks} on the way to {@code toTicks}; {@code toTicks} if there is none. */
+    long next(long fromTicks, long toTicks) {
+        final int direction = Long.signum(toTicks - fromTicks);
+        long next = toTicks;
+        for (SyntheticOrder order = first(); order != null; order = after(order)) {
+            final long level = direction(order) == direction ? level(order) : 0;
+            if (level > 0 && direction * (level - fromTicks) > 0 && direction * (level - next) < 0) {
+                next = level;
+            }
+        }
+        return next;
+    }
+
+    /** The quantity that the orders within a candle's range buy, less the quantity that they sell. */
+    long netLots(TickCandle candle) {
+        long lots = 0;
+        for (SyntheticOrder order = first(); order != null; order = after(order)) {
+            lots += isReached(order, candle) ? order.side().sign() * order.leavesLots() : 0;
+        }
+        return lots;
+    }
+
+    /** Whether a stop loss at a fixed price lies within a candle's range, in one direction. */
+    boolean reachesFixedStop(TickCandle candle, int direction) {
+        return reaches(
+                candle,
+                order -> order.isArmed()
+                        && isStopLoss(order)
+                        && order.terms().type() != OrderType.TRAILING_STOP
+                        && direction(order) == direction);
+    }
+
+    /** Whether a stop loss fires at exactly this price while a target lies within the candle's range. */
+    boolean isAmbiguous(TickCandle candle, long priceTicks) {
+        return reaches(candle, order -> order.isArmed() && isStopLoss(order) && level(order) == priceTicks)
+                && reachesTarget(candle);
+    }
+
+    boolean reachesTarget(TickCandle candle) {
+        return reaches(candle, order -> !isStop(order) && reduces(order));
+    }
+
+    private boolean reaches(TickCandle candle, Predicate<SyntheticOrder> kind) {
+        for (SyntheticOrder order = first(); order != null; order = after(order)) {
+            if (kind.test(order) && isReached(order, candle)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isReached(SyntheticOrder order, TickCandle candle) {
+        final long level = level(order);
+        return level > 0 && (direction(order) > 0 ? level <= candle.high() : level >= candle.low());
+    }
+}

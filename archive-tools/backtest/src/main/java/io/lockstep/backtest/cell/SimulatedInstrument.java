@@ -1,0 +1,56 @@
+package io.lockstep.backtest.cell;
+
+import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.venue.exchange.PaperBook;
+
+/** One instrument in a paper cell: its books at the venue and in the engine, and the conversion between their ticks. */
+final class SimulatedInstrument {
+    private final PaperBook venueBook;
+    private final Book engineBook;
+    private final MarginMonitor.Contract margin;
+    private final long engineTicksPerTick;
+    private long candleLengthNs;
+
+    SimulatedInstrument(PaperBook venueBook, Book engineBook, MarginMonitor.Contract margin) {
+        this.venueBook = venueBook;
+        this.engineBook = engineBook;
+        this.margin = margin;
+        engineTicksPerTick = Math.powExact(
+                10L,
+                venueBook.listing().rules().priceExponent()
+                        - engineBook.instrument().priceExponent());
+    }
+
+    PaperBook venueBook() {
+        return venueBook;
+    }
+
+    Book engineBook() {
+        return engineBook;
+    }
+
+    MarginMonitor.Contract margin() {
+        return margin;
+    }
+
+    /** A price that is too large for the engine's ticks becomes one that the engine rejects. */
+    long toEngine(long venueTicks) {
+        return Math.multiplyHigh(venueTicks, engineTicksPerTick) == 0 ? venueTicks * engineTicksPerTick : -1;
+    }
+
+    /** @param direction 1 rounds up, -1 rounds down */
+    long toVenue(long engineTicks, int direction) {
+        return direction > 0
+                ? Math.ceilDiv(engineTicks, engineTicksPerTick)
+                : Math.floorDiv(engineTicks, engineTicksPerTick);
+    }
+
+    /** The length of the candle that set the current price; 0 if finer data did. */
+    long candleLengthNs() {
+        return candleLengthNs;
+    }
+
+    void candleLengthNs(long lengthNs) {
+        candleLengthNs = lengthNs;
+    }
+}

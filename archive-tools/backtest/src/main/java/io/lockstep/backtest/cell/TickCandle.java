@@ -1,0 +1,23 @@
+package io.lockstep.backtest.cell;
+
+/**
+ * A candle in the ticks and lots of its feed instrument.
+ *
+ * @param sequence the instrument's update number, which also counts its quotes and depth updates
+ * @param closeNs the first instant after the candle
+ * @param volumeLots 0 if nothing was traded
+ * @param quoteLots the quantity that orders can take at the close
+ * @param movesPrice false if quotes or depth cover the same period: the candle then only builds bars
+ */
+public record TickCandle(
+        int instrumentId,
+        long sequence,
+        long openNs,
+        long closeNs,
+        long open,
+        long high,
+        long low,
+        long close,
+        long volumeLots,
+        long quoteLots,
+        boolean movesPrice) {}

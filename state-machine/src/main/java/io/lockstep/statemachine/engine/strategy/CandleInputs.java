@@ -1,0 +1,76 @@
+package io.lockstep.statemachine.engine.strategy;
+
+import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.order.OrderDesk;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.TriggerBy;
+import io.lockstep.statemachine.engine.time.EngineClock;
+
+/**
+ * Applies candles to an engine in a backtest. No log message leads here: a live cell receives trades and quotes. As after every
+ * other input, the caller carries out the resulting proposals.
+ */
+public final class CandleInputs {
+    /** A candle in the engine's ticks and lots. */
+    public record Candle(long openNs, long lengthNs, long open, long high, long low, long close, long volumeLots) {}
+
+    private final EngineClock clock;
+    private final OrderDesk desk;
+    private final StrategyRuntime strategies;
+
+    public CandleInputs(EngineClock clock, OrderDesk desk, StrategyRuntime strategies) {
+        this.clock = clock;
+        this.desk = desk;
+        this.strategies = strategies;
+    }
+
+    /**
+     * Moves the price within a candle and fires the triggers that it reaches. Bid, ask, last price and mark are all equal, so
+     * that every kind of trigger sees the same path. Strategies get no market event.
+     */
+    public void onPathPrice(Book book, long priceTicks, long lots) {
+        setPrice(book, priceTicks, priceTicks, lots);
+        desk.onPrice(book, TriggerBy.QUOTE);
+        desk.onPrice(book, TriggerBy.LAST);
+        desk.onPrice(book, TriggerBy.MARK);
+    }
+
+    /** Sets the book without firing triggers or notifying strategies. Last price and mark become the bid. */
+    public void setPrice(Book book, long bidTicks, long askTicks, long lots) {
+        book.restoreTop(book.quoteSequence(), bidTicks, lots, askTicks, lots);
+        book.onTrade(clock.nowNs(), bidTicks, lots);
+        if (!book.instrument().kind().isSpot()) {
+            book.onMark(clock.nowNs(), bidTicks, book.indexTicks(), book.fundingRatePpb(), book.nextFundingNs());
+        }
+    }
+
+    /**
+     * Adds a candle to the bars of running strategies. To be called in the candle's last nanosecond.
+     *
+     * @return the length of a bar that cannot be built from such candles; 0 if there is none
+     */
+    public long addToBars(Book book, Candle candle) {
+        final Subscriptions subscriptions =
+                strategies.subscriptions(book.instrument().instrumentId());
+        for (int i = 0; subscriptions != null && i < subscriptions.size(); i++) {
+            final StrategySlot slot = subscriptions.strategy(i);
+            final long unfitNs =
+                    slot.isActive() ? slot.context().bars().onCandle(subscriptions.shard(i), candle, strategies) : 0;
+            if (unfitNs != 0) {
+                return unfitNs;
+            }
+        }
+        return 0;
+    }
+
+    /** Publishes the whole volume of a closed candle as one trade at its close. */
+    public void publishTrade(Book book, Side aggressor, long priceTicks, long volumeLots) {
+        strategies.publish(
+                book.instrument().instrumentId(), MarketEvent.CLOSING_TRADE, aggressor, priceTicks, volumeLots);
+    }
+
+    /** Publishes the quote that a closed candle left in the book. */
+    public void publishQuote(Book book) {
+        strategies.publish(book.instrument().instrumentId(), MarketEvent.CLOSING_QUOTE, Side.BUY, 0, 0);
+    }
+}
