@@ -397,7 +397,7 @@
         <field name="venueOrderId" id="9" type="VenueOrderId"/>
         <field name="tradeId" id="10" type="TradeId" description="Of a fill."/>
         <field name="priceTicks" id="11" type="Ticks" description="Of a fill."/>
-        <field name="quantityLots" id="12" type="Lots" description="Of a fill."/>
+        <field name="quantityLots" id="12" type="Lots" description="Of a fill. With ACCEPTED, if not 0: the quantity with which the venue completed the attempt."/>
         <field name="feeUnits" id="13" type="Units" description="Of a fill; negative is a rebate."/>
         <field name="venueTimeNs" id="14" type="TimeNs"/>
         <field name="venueCode" id="15" type="VenueCode" description="Of a rejection."/>

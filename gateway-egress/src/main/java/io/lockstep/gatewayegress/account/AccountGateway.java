@@ -86,7 +86,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
                 session.unknownOrderCode(),
                 new Inquiry(session, shards, tradeReader, new Found()));
         cancels = new Cancels(session, shards, this::onCancelRefused, this::doubt);
-        orders = new KnownOrders(reports, tradeReader, doubts, cancels, gate::onEnded);
+        orders = new KnownOrders(reports, tradeReader, doubts, cancels, shards, gate::onEnded);
         sender = new Sender(session, journal, gate, statistics, orders);
         killSwitch = new KillSwitch(gate.killFiles(), session, shards, orders, this::doubt, this::send);
         deadMan = new DeadManSwitch(session, settings.countdownNs());
@@ -228,7 +228,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
                 && journal.provesNotSent(request.id(), request.committedTimeNs())) {
             reports.report(request.id(), ExecutionKind.NOT_SENT, 0, NotSentCause.LEASE_CHANGED.code());
         } else {
-            doubts.add(request.id(), request.deadlineNs());
+            orders.resolve(request.id(), request.deadlineNs());
         }
     }
 

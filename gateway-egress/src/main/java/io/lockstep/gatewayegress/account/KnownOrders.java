@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.account;
 
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.util.Collections;
@@ -25,6 +26,7 @@ final class KnownOrders implements Sender.Outcome {
     private final Doubts doubts;
     private final Cancels cancels;
     private final Consumer<AttemptId> free;
+    private final ShrunkOrders shrunk;
     private final Set<AttemptId> onTheWay = new HashSet<>();
     private final Set<AttemptId> onBook = new HashSet<>();
 
@@ -45,7 +47,13 @@ final class KnownOrders implements Sender.Outcome {
 
     /** @param free is told of each order that ended, and not by trading all of it */
     KnownOrders(
-            ReportWriter reports, TradeReader tradeReader, Doubts doubts, Cancels cancels, Consumer<AttemptId> free) {
+            ReportWriter reports,
+            TradeReader tradeReader,
+            Doubts doubts,
+            Cancels cancels,
+            Map<Integer, VenueShard> shards,
+            Consumer<AttemptId> free) {
+        shrunk = new ShrunkOrders(reports, shards, free);
         this.free = free;
         this.reports = reports;
         this.tradeReader = tradeReader;
@@ -59,6 +67,14 @@ final class KnownOrders implements Sender.Outcome {
         onBook.clear();
         onBook.addAll(believedOnBook);
         believedOnBook.forEach(ended::remove);
+        shrunk.clear();
+        believedOnBook.forEach(shrunk::onInherited);
+    }
+
+    /** Looks up an attempt that may have been sent under an earlier lease. */
+    void resolve(AttemptId id, long deadlineNs) {
+        shrunk.onInherited(id);
+        doubts.add(id, deadlineNs);
     }
 
     void at(long newNowNs) {
@@ -96,6 +112,9 @@ final class KnownOrders implements Sender.Outcome {
     /** Says where an order stands; of one that is filled the trades say it. */
     void tell(AttemptId id, VenueOrder order) {
         tradeReader.learn(order.venueOrderId(), id);
+        if (order.status() == VenueOrder.Status.FILLED) {
+            shrunk.onFilled(id, order);
+        }
         if (order.status() != VenueOrder.Status.OPEN) {
             end(id);
         } else if (!ended.contains(id)) {
@@ -129,6 +148,7 @@ final class KnownOrders implements Sender.Outcome {
         onBook.remove(id);
         ended.add(id);
         cancels.forget(id);
+        shrunk.forget(id);
     }
 
     void cancelRefused(AttemptId id, int venueCode) {
@@ -146,12 +166,14 @@ final class KnownOrders implements Sender.Outcome {
     }
 
     @Override
-    public void onSend(AttemptId id) {
+    public void onSend(AttemptId id, long quantityLots) {
+        shrunk.onSent(id, quantityLots);
         onTheWay.add(id);
     }
 
     @Override
     public void onNotSent(AttemptId id, NotSentCause cause) {
+        shrunk.forget(id);
         onTheWay.remove(id);
         free.accept(id);
         reports.report(id, ExecutionKind.NOT_SENT, 0, cause.code());
@@ -174,6 +196,7 @@ final class KnownOrders implements Sender.Outcome {
 
     @Override
     public void onRejected(AttemptId id, int venueCode) {
+        shrunk.forget(id);
         onTheWay.remove(id);
         free.accept(id);
         reports.report(id, ExecutionKind.REJECTED, 0, venueCode);

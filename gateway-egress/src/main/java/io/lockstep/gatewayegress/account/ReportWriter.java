@@ -67,6 +67,12 @@ final class ReportWriter {
         add(under -> write(under, id, kind, venueOrderId, venueCode, NO_TRADE));
     }
 
+    /** The venue has completed the attempt with this quantity: the engine ends the attempt if it ordered more. */
+    void finalQuantity(AttemptId id, long venueOrderId, long quantityLots) {
+        final VenueTrade quantity = new VenueTrade("", 0, 0, Side.BUY, 0, quantityLots, 0, "", true, 0);
+        add(under -> write(under, id, ExecutionKind.ACCEPTED, venueOrderId, 0, quantity));
+    }
+
     void trade(AttemptId id, VenueTrade trade) {
         add(under -> write(under, id, ExecutionKind.FILL, trade.venueOrderId(), 0, trade));
     }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class Sender {
     interface Outcome {
         /** It leaves now; one of the others follows. */
-        void onSend(AttemptId id);
+        void onSend(AttemptId id, long quantityLots);
 
         /**
          * It never left this process.
@@ -111,7 +111,7 @@ final class Sender {
         }
         gate.count(nowNs, request, shard);
         statistics.sent(request);
-        outcome.onSend(request.id());
+        outcome.onSend(request.id(), request.quantityLots());
         session.place(nowNs, request, shard, answer -> onAnswer(request, answer));
     }
 

@@ -85,7 +85,9 @@ abstract class AccountFixture {
                 answer = "\"status\":400,\"error\":{\"code\":-2015,\"msg\":\"Invalid API-key, IP, or permissions.\"}";
             } else if (isCancel || nowNs >= foundFromNs) {
                 answer = "\"status\":200,\"result\":{\"symbol\":\"BTCUSDT\",\"orderId\":7,\"clientOrderId\":\"" + OURS
-                        + "\",\"status\":\"" + (refusesCancels ? "NEW" : "CANCELED") + "\"}";
+                        + "\","
+                        + (foundAs.isEmpty() ? "\"status\":\"" + (refusesCancels ? "NEW" : "CANCELED") + "\"" : foundAs)
+                        + "}";
             } else {
                 answer = "\"status\":400,\"error\":{\"code\":" + (unlisted.equals("BTCUSDT") ? -1121 : -2013)
                         + ",\"msg\":\"Order does not exist.\"}";
@@ -163,6 +165,9 @@ abstract class AccountFixture {
     int usedWeight;
     long foundFromNs;
     boolean refusesCancels;
+
+    /** If not empty, the status fields of every order in a response. */
+    String foundAs = "";
 
     /** A symbol that the venue has delisted. */
     String unlisted = "";
@@ -288,7 +293,10 @@ abstract class AccountFixture {
             final ExecutionReportDecoder report = new ExecutionReportDecoder().wrapAndApplyHeader(copy, 0, header);
             holdings.add("trade " + report.tradeId()
                     + (report.fillOrigin() == FillOrigin.ORDER ? "" : " " + report.fillOrigin()));
-            executions.add(report.kind() + " of " + report.orderId() + "-" + report.attempt());
+            executions.add(report.kind() + " of " + report.orderId() + "-" + report.attempt()
+                    + (report.tradeId() == 0 && report.quantityLots() > 0
+                            ? " with " + report.quantityLots() + " lots"
+                            : ""));
             if (report.venueCode() > 0) {
                 notSentCauses.add(NotSentCause.of(report.venueCode()));
             }

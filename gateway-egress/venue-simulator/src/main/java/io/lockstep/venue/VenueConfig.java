@@ -20,6 +20,7 @@ import io.lockstep.venue.okx.Passphrases;
 import io.lockstep.venue.server.RateLimit;
 import io.lockstep.venue.server.RateLimit.Interval;
 import io.lockstep.venue.server.RateLimit.Kind;
+import io.lockstep.venue.server.Restrictions;
 import io.lockstep.venue.server.ServerSettings;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -71,7 +72,7 @@ public record VenueConfig(
                 Speed.parse(config.getString("speed")),
                 config.getLong("seed"),
                 latency(config.getConfig("latency")),
-                fees(config.getConfig("fees-ppm")),
+                fees(config.getConfig("fees-ppm"), config.getBoolean("spot-buy-fee-in-base")),
                 balances(config.getConfig("balances")),
                 config.getBoolean("check-spot-balances"),
                 startsAtOnce(config.getString("start")),
@@ -81,7 +82,8 @@ public record VenueConfig(
                         limits(config.getConfig("limits")),
                         config.getDuration("connection-life").toNanos(),
                         config.getDuration("listen-key-life").toMillis(),
-                        faults(config.getConfig("faults"))),
+                        faults(config.getConfig("faults")),
+                        Restrictions.of(config.getConfig("restrictions"))),
                 config.getString("http-host"),
                 config.getInt("http-port"));
     }
@@ -141,12 +143,13 @@ public record VenueConfig(
                 config.getDuration("response-jitter").toNanos());
     }
 
-    private static Fees fees(Config config) {
+    private static Fees fees(Config config, boolean isSpotBuyFeeInBase) {
         return new Fees(
                 config.getLong("spot-maker"),
                 config.getLong("spot-taker"),
                 config.getLong("usdm-maker"),
-                config.getLong("usdm-taker"));
+                config.getLong("usdm-taker"),
+                isSpotBuyFeeInBase);
     }
 
     private static Map<String, Long> balances(Config config) {

@@ -90,6 +90,7 @@ public final class VenueProcess implements WorkLoop.Worker {
                         venue,
                         config.server().faults(),
                         config.passphrases(),
+                        config.server().restrictions(),
                         server.handlers().marketStreams()::onListener));
         if (feed == null) {
             player = played(config);

@@ -96,6 +96,10 @@ public enum Behaviour {
                     + " each other, is stopped as one that throws.",
             "A loop without an end held up every member, and again whenever one replayed its log: nobody could stop"
                     + " it."),
+    SHRUNK_ATTEMPTS(
+            6,
+            "An attempt expires when a gateway reports that the venue completed it with less than its quantity.",
+            "Venues shrink reduce-only orders to the position. The rest stayed open and reserved forever."),
     RECORDED_HALT_CAUSES(
             6,
             "The engine records why a scope is halted or reducing, and reports the cause to `command show`.",

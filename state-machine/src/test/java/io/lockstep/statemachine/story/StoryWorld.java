@@ -465,6 +465,7 @@ public final class StoryWorld {
                 as(GATEWAY),
                 execution(w, ExecutionKind.valueOf(w[2]))
                         .venueOrderId(option(w, "venue", 0))
+                        .quantityLots(option(w, "completed", 0))
                         .epoch(option(w, "epoch", epoch((int) option(w, "shard", 0))))
                         .venueCode((int) option(w, "code", 0)));
     }

@@ -127,7 +127,9 @@ final class PaperSession implements VenueSession {
                     case FILLED -> VenueOrder.Status.FILLED;
                     case CANCELED -> VenueOrder.Status.CANCELLED;
                     case EXPIRED -> VenueOrder.Status.EXPIRED;
-                });
+                },
+                FillOrigin.ORDER,
+                order.listing().quantity(order.filledLots()));
     }
 
     private static VenueTrade trade(VenueShard shard, PaperOrder order, PaperTrade trade) {

@@ -137,10 +137,15 @@ final class ReportMaker {
                 side,
                 isFill ? trade() : 0,
                 isFill ? chance.careful(price, price) : 0,
-                isFill ? chance.careful(lots, SmallWorld.MAX_ORDER_LOTS) : 0,
+                isFill ? chance.careful(lots, SmallWorld.MAX_ORDER_LOTS) : finalQuantity(),
                 isFill ? fee() : 0,
                 isFill ? chance.of(new String[] {"", "", "USDT", "BTC", "ETH", "BNB"}) : "",
                 isFill ? origin : FillOrigin.ORDER);
+    }
+
+    /** Only an ACCEPTED gives it a meaning. */
+    private long finalQuantity() {
+        return chance.oneIn(12) ? chance.between(-1, SmallWorld.MAX_ORDER_LOTS) : 0;
     }
 
     private long trade() {

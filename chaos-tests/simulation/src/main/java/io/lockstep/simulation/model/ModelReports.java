@@ -58,14 +58,16 @@ final class ModelReports {
         if (report.attempt() != order.attempt) {
             return RejectReason.OUT_OF_SEQUENCE;
         }
-        final OrderState next =
-                AttemptLife.next(order.attemptState, report.kind(), order.attemptLots, order.attemptFilled);
+        final boolean completedWithLess =
+                report.kind() == ExecutionKind.ACCEPTED && report.lots() > 0 && order.attemptLots > report.lots();
+        final ExecutionKind kind = completedWithLess ? ExecutionKind.EXPIRED : report.kind();
+        final OrderState next = AttemptLife.next(order.attemptState, kind, order.attemptLots, order.attemptFilled);
         if (next == null) {
             return RejectReason.IMPOSSIBLE_TRANSITION;
         }
         order.venueOrder = report.venueOrder() == 0 ? order.venueOrder : report.venueOrder();
         order.venueCode = report.venueCode() == 0 ? order.venueCode : report.venueCode();
-        worker.enter(order, next, report.kind());
+        worker.enter(order, next, kind);
         return RejectReason.NONE;
     }
 

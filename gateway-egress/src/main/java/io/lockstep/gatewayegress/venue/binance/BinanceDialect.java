@@ -12,6 +12,7 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.AddressLimits;
+import io.lockstep.gatewayegress.venue.protocol.AssetNames;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Counted;
@@ -19,6 +20,7 @@ import io.lockstep.gatewayegress.venue.protocol.TimeQuestions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
@@ -156,7 +158,11 @@ enum BinanceDialect {
     static VenueOrder order(FlatJson json, String prefix) throws IOException {
         final String name = json.text(prefix + "clientOrderId");
         return new VenueOrder(
-                name, json.number(prefix + "orderId"), status(json.text(prefix + "status")), origin(name));
+                name,
+                json.number(prefix + "orderId"),
+                status(json.text(prefix + "status")),
+                origin(name),
+                Objects.requireNonNullElse(json.find(prefix + "executedQty"), ""));
     }
 
     /** The venue's own orders have names that nobody else can give. */
@@ -210,7 +216,12 @@ enum BinanceDialect {
         final String original = json.find(p + "C");
         final boolean isCancel = json.text(p + "x").equals("CANCELED") && original != null && !original.isEmpty();
         final String name = isCancel && original != null ? original : json.text(p + "c");
-        return new VenueOrder(name, json.number(p + "i"), status(json.text(p + "X")), origin(name));
+        return new VenueOrder(
+                name,
+                json.number(p + "i"),
+                status(json.text(p + "X")),
+                origin(name),
+                Objects.requireNonNullElse(json.find(p + "z"), ""));
     }
 
     /** Spot's {@code balanceUpdate}, which has no number: two of one millisecond, asset and amount are one. */
@@ -262,10 +273,7 @@ enum BinanceDialect {
 
     /** A trade without a fee names no asset. What the log has no room for cannot be booked. */
     static String asset(@Nullable String asset) throws IOException {
-        if (asset != null && !asset.matches("[!-~]{0,12}")) {
-            throw new IOException("an asset that the log cannot name: " + asset);
-        }
-        return asset == null ? "" : asset;
+        return asset == null || asset.isEmpty() ? "" : AssetNames.checked(asset);
     }
 
     private static long positive(long parsed, String text) throws IOException {

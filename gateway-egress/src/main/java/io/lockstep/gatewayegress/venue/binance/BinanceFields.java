@@ -23,9 +23,9 @@ enum BinanceFields implements KnownFields {
 
     /** USD-M: what became of an order. */
     ORDER_TRADE_UPDATE(
-            "e o.s o.c o.S o.x o.X o.i o.l o.L o.n o.N o.T o.t o.m",
+            "e o.s o.c o.S o.x o.X o.i o.l o.L o.n o.N o.T o.t o.m o.z",
             terms("o.o o.f o.q o.p o.sp o.ot o.wt o.cp o.AP o.cr o.pP o.R o.ps o.V o.pm o.gtd o.er"),
-            sums("o.z o.ap"),
+            sums("o.ap"),
             new Ignored("when it was sent and put on the book: the trade's or change's time counts", "E T o.W"),
             new Ignored("worth of all open orders: the engine knows its own", "o.a o.b"),
             new Ignored("profit by the venue's count: the ledger has its own", "o.rp"),
@@ -80,13 +80,13 @@ enum BinanceFields implements KnownFields {
 
     /** An answer about an order, over web socket ({@code result.}) or REST. */
     ORDER(
-            "clientOrderId orderId status",
+            "clientOrderId orderId status executedQty",
             terms("symbol side type timeInForce price origQty origQuoteOrderQty stopPrice icebergQty trailingDelta"
                     + " trailingTime strategyId strategyType selfTradePreventionMode pegPriceType pegOffsetType"
                     + " pegOffsetValue peggedPrice origType positionSide reduceOnly closePosition workingType"
                     + " priceProtect priceMatch goodTillDate activatePrice priceRate orderListId origClientOrderId"
                     + " expiryReason usedSor workingFloor pair"),
-            sums("executedQty cummulativeQuoteQty cumQty cumQuote cumBase avgPrice fills fills.#.price fills.#.qty"
+            sums("cummulativeQuoteQty cumQty cumQuote cumBase avgPrice fills fills.#.price fills.#.qty"
                     + " fills.#.commission fills.#.commissionAsset fills.#.tradeId preventedMatchId preventedQuantity"),
             new Ignored(
                     "what the venue prevented: the status says that it did",

@@ -39,6 +39,9 @@ final class BinanceProtocol implements VenueProtocol {
     private static final String SIGN_OF_LIFE = "sign-of-life";
     private static final int OK = 200;
 
+    /** USD-M sends only the event types that the stream's URL lists. */
+    private static final String EVENTS = "ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/ACCOUNT_CONFIG_UPDATE/listenKeyExpired";
+
     private final BinanceDialect dialect;
     private final VenueKey key;
 
@@ -147,7 +150,7 @@ final class BinanceProtocol implements VenueProtocol {
             if (!listenKey.matches("[0-9A-Za-z_-]+")) {
                 throw new IOException("a listen key of other characters than keys have");
             }
-            life.onSubscribed(nowNs, "/private/ws?listenKey=" + listenKey);
+            life.onSubscribed(nowNs, "/private/ws?listenKey=" + listenKey + "&events=" + EVENTS);
         }
     }
 

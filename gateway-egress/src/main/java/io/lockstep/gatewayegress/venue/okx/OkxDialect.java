@@ -11,6 +11,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.protocol.AddressLimits;
+import io.lockstep.gatewayegress.venue.protocol.AssetNames;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Counted;
@@ -20,6 +21,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -98,6 +100,9 @@ enum OkxDialect {
         } else if (this != SPOT && request.reduceOnly()) {
             args.put("reduceOnly", "true"); // in hedging mode the side of the position says it
         }
+        if (this == SPOT) {
+            args.put("tradeQuoteCcy", shard.quoteAsset()); // mandatory in some regions
+        }
         args.put("ordType", isMarket ? "market" : orderType(request));
         args.put("sz", Decimals.plain(request.quantityLots(), shard.quantityExponent()));
         if (!isMarket) {
@@ -122,7 +127,11 @@ enum OkxDialect {
     /** An order in the words of REST and of the stream. */
     static VenueOrder order(FlatJson json, String p) throws IOException {
         return new VenueOrder(
-                OrderNames.ours(json.text(p + "clOrdId")), json.number(p + "ordId"), status(json.text(p + "state")));
+                OrderNames.ours(json.text(p + "clOrdId")),
+                json.number(p + "ordId"),
+                status(json.text(p + "state")),
+                FillOrigin.ORDER,
+                Objects.requireNonNullElse(json.find(p + "accFillSz"), ""));
     }
 
     /** A request that the venue took: what becomes of it the stream tells. */
@@ -195,10 +204,7 @@ enum OkxDialect {
     }
 
     static String asset(String asset) throws IOException {
-        if (!asset.matches("[!-~]{1,12}")) {
-            throw new IOException("an asset that the log cannot name: " + asset);
-        }
-        return asset;
+        return AssetNames.checked(asset);
     }
 
     private static long positive(String text, int exponent) throws IOException {

@@ -15,17 +15,19 @@ enum OkxFields implements KnownFields {
     ORDER_EVENT(
             "arg.channel data.#.instId data.#.clOrdId data.#.ordId data.#.state data.#.side data.#.posSide"
                     + " data.#.tradeId data.#.fillPx data.#.fillSz data.#.fillFee data.#.fillFeeCcy data.#.execType"
-                    + " data.#.fillTime data.#.uTime data.#.category",
+                    + " data.#.fillTime data.#.uTime data.#.category data.#.accFillSz",
             new Ignored("what was subscribed to", "arg.instType arg.instId arg.instFamily arg.uid"),
             terms("data.#."),
             sums("data.#.", "fillNotionalUsd fillPnl fillPxVol fillPxUsd fillMarkVol fillFwdPx fillMarkPx fillIdxPx"),
-            new Ignored("changes of terms: we make none", "data.#.amendResult data.#.amendSource data.#.reqId"),
+            new Ignored(
+                    "only the venue amends our orders, and accFillSz shows the result",
+                    "data.#.amendResult data.#.amendSource data.#.reqId"),
             new Ignored("why a change failed: we make none", "data.#.code data.#.msg"),
             new Ignored("the market's last price", "data.#.lastPx")),
 
     /** An order as REST tells it, one or a list. */
     ORDER(
-            "code msg data data.#.clOrdId data.#.ordId data.#.state",
+            "code msg data data.#.clOrdId data.#.ordId data.#.state data.#.accFillSz",
             terms("data.#."),
             new Ignored("asked for by it", "data.#.instId"),
             new Ignored("whether the venue made it, its fills tell", "data.#.category"),
@@ -145,7 +147,7 @@ enum OkxFields implements KnownFields {
     private static Ignored sums(String prefix, String more) {
         return new Ignored(
                 "sums of what the trades tell one by one, and worth by the venue's count",
-                lines(prefix, "accFillSz avgPx fee feeCcy rebate rebateCcy pnl notionalUsd " + more));
+                lines(prefix, "avgPx fee feeCcy rebate rebateCcy pnl notionalUsd " + more));
     }
 
     FieldList list() {

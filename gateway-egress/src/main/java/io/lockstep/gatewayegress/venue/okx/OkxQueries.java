@@ -9,11 +9,7 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
-import io.lockstep.gatewayegress.venue.protocol.FieldWatch;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
-import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Use;
-import io.lockstep.gatewayegress.venue.protocol.RequestText;
-import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -25,7 +21,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** What a session asks over REST. Lists come a hundred at a time, the newest first: each is read to where it began. */
 final class OkxQueries implements AccountQueries {
@@ -39,7 +34,7 @@ final class OkxQueries implements AccountQueries {
 
     private static final String BILL = "billId";
 
-    /** Some kinds of requests may be made less often: ten in two seconds, where others may be sixty. */
+    /** The weight of endpoints with a low rate limit; {@link OkxRest} enforces the exact limit of each. */
     private static final int RARE = 6;
 
     /** Further back than this, an account that trades has many pages of bills. */
@@ -51,33 +46,19 @@ final class OkxQueries implements AccountQueries {
     /** A line of a list, with what the next page is asked for by. */
     private record Line<T>(String id, T value) {}
 
-    private final OkxSession session;
     private final OkxDialect dialect;
-    private final RestHeaders headers;
-    private final OkxRequests requests;
-    private final FieldWatch fields;
-    private final VenueWire wire;
+    private final OkxRest rest;
 
-    OkxQueries(
-            OkxSession session,
-            OkxDialect dialect,
-            RestHeaders headers,
-            OkxRequests requests,
-            FieldWatch fields,
-            VenueWire wire) {
-        this.session = session;
+    OkxQueries(OkxDialect dialect, OkxRest rest) {
         this.dialect = dialect;
-        this.headers = headers;
-        this.requests = requests;
-        this.fields = fields;
-        this.wire = wire;
+        this.rest = rest;
     }
 
     /** @param by clOrdId or ordId */
     void order(long nowNs, VenueShard shard, String by, String value, Consumer<VenueAnswer<VenueOrder>> then) {
         final Map<String, String> params = params("instId", shard.symbol());
         params.put(by, value);
-        rest(nowNs, TRADE + "order", 1, params, OkxFields.ORDER, then, OkxQueries::onlyOrder);
+        rest.get(nowNs, TRADE + "order", 1, params, OkxFields.ORDER, then, OkxQueries::onlyOrder);
     }
 
     private static VenueOrder onlyOrder(FlatJson body) throws IOException {
@@ -92,10 +73,7 @@ final class OkxQueries implements AccountQueries {
     void instrument(long nowNs, String symbol, Consumer<VenueAnswer<InstrumentCodes.Told>> then) {
         final Map<String, String> params = params("instType", dialect.name());
         params.put("instId", symbol);
-        session.ask(nowNs, Use.QUERY, 3, then, atNs -> {
-            final long id = requests.addRest(atNs, then, OkxQueries::told);
-            wire.get(id, "/api/v5/public/instruments?" + RequestText.query(params), headers.ofAnybody());
-        });
+        rest.get(nowNs, "/api/v5/public/instruments", 3, params, null, then, OkxQueries::told);
     }
 
     /** Spot has no contracts. */
@@ -117,7 +95,7 @@ final class OkxQueries implements AccountQueries {
     }
 
     void accountMode(long nowNs, Consumer<VenueAnswer<AccountMode.Told>> then) {
-        rest(nowNs, ACCOUNT + "config", RARE, Map.of(), OkxFields.ACCOUNT, then, AccountMode.Told::read);
+        rest.get(nowNs, ACCOUNT + "config", RARE, Map.of(), OkxFields.ACCOUNT, then, AccountMode.Told::read);
     }
 
     @Override
@@ -253,7 +231,7 @@ final class OkxQueries implements AccountQueries {
     @Override
     public void balances(long nowNs, Consumer<VenueAnswer<List<VenueBalance>>> then) {
         final boolean isSpot = dialect == OkxDialect.SPOT;
-        rest(
+        rest.get(
                 nowNs,
                 ACCOUNT + "balance",
                 RARE,
@@ -270,7 +248,7 @@ final class OkxQueries implements AccountQueries {
             return;
         }
         final Map<String, String> params = params("instType", dialect.name());
-        rest(nowNs, ACCOUNT + "positions", RARE, params, OkxFields.POSITION, then, OkxHoldings::positions);
+        rest.get(nowNs, ACCOUNT + "positions", RARE, params, OkxFields.POSITION, then, OkxHoldings::positions);
     }
 
     /** All there are, however many: lists are read to where they began. */
@@ -299,7 +277,7 @@ final class OkxQueries implements AccountQueries {
             Consumer<VenueAnswer<List<T>>> then) {
         final OkxRequests.Reader<List<Line<T>>> reader = body -> OkxLists.read(
                 body, "data", (json, p) -> new Line<>(json.text(p + element.id), element.reader.read(json, p)));
-        rest(
+        rest.get(
                 nowNs,
                 path,
                 weight,
@@ -318,7 +296,7 @@ final class OkxQueries implements AccountQueries {
                                 then.accept(new VenueAnswer.Unknown<>(path + ": more than " + LINES_MAX + " lines"));
                             } else {
                                 params.put("after", lines.getLast().id);
-                                pages(session.nowNs(), path, weight, params, element, isEnough, found, then);
+                                pages(rest.nowNs(), path, weight, params, element, isEnough, found, then);
                             }
                         }
                         case VenueAnswer.Refused<List<Line<T>>>(var code, var message) ->
@@ -336,28 +314,7 @@ final class OkxQueries implements AccountQueries {
             Map<String, String> params,
             Consumer<VenueAnswer<T>> then,
             OkxRequests.Reader<T> reader) {
-        rest(nowNs, ACCOUNT + what, RARE, params, null, then, reader);
-    }
-
-    private <T> void rest(
-            long nowNs,
-            String path,
-            int weight,
-            Map<String, String> params,
-            @Nullable OkxFields known,
-            Consumer<VenueAnswer<T>> then,
-            OkxRequests.Reader<T> reader) {
-        session.ask(nowNs, Use.QUERY, weight, then, atNs -> {
-            final String pathAndQuery = params.isEmpty() ? path : path + "?" + RequestText.query(params);
-            final long id = requests.addRest(atNs, then, body -> {
-                final T read = reader.read(body);
-                if (known != null) {
-                    fields.look(known, body, "");
-                }
-                return read;
-            });
-            wire.get(id, pathAndQuery, headers.of(atNs, pathAndQuery));
-        });
+        rest.get(nowNs, ACCOUNT + what, RARE, params, null, then, reader);
     }
 
     private static Map<String, String> params(String name, String value) {

@@ -46,7 +46,7 @@ public final class OkxSession extends ProtocolSession {
         requests = new OkxRequests(pending, this::onTooMany);
         events = new AccountEvents(cell, listener, anomalies, fields);
         final RestHeaders headers = new RestHeaders(key, clock, settings.isTestnet());
-        queries = new OkxQueries(this, dialect, headers, requests, fields, wire);
+        queries = new OkxQueries(dialect, new OkxRest(this, headers, requests, fields, wire));
         codes = new InstrumentCodes(queries::instrument);
         mode = new AccountMode(queries::accountMode);
     }

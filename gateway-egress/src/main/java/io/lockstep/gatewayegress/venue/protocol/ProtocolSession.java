@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the sessions of all venues share: the life of the connection, the venue's clock and limits, the requests that wait
@@ -36,6 +37,7 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     protected final SessionLife life;
     private final VenueProtocol protocol;
     private final TimeQuestions timeQuestions;
+    private final QueryFailures failures;
     private long nowNs;
 
     @SuppressWarnings("this-escape") // the wire tells nothing before it is told to open something
@@ -54,6 +56,7 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
         budget = protocol.budget(settings.areLimitsDocumented(), settings.address());
         line = new RequestLine(budget, clock, protocol.pace().budgetNs());
         pending = new PendingRequests(settings.answerTimeoutNs(), anomalies);
+        failures = new QueryFailures(settings.venue());
         secondLook = new SecondLook(listener);
         life = new SessionLife(protocol, clock, budget, wire, new Owner(listener));
         timeQuestions = new TimeQuestions(protocol.timeQuestion(), clock, budget, fields, wire, anomalies);
@@ -132,8 +135,19 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
 
     /** Asks when there is budget, and at once where there is. */
     public final <T> void ask(long atNs, Use use, int weight, Consumer<VenueAnswer<T>> then, LongConsumer send) {
+        ask(atNs, use, weight, null, then, send);
+    }
+
+    /** The same for an endpoint that may have a rate limit of its own. */
+    public final <T> void ask(
+            long atNs,
+            Use use,
+            int weight,
+            @Nullable EndpointLimit limit,
+            Consumer<VenueAnswer<T>> then,
+            LongConsumer send) {
         at(atNs);
-        line.ask(atNs, life.isUp(), use, weight, then, send);
+        line.ask(atNs, life.isUp(), use, weight, limit, then, send);
     }
 
     @Override
@@ -238,32 +252,32 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
 
     @Override
     public final void openOrders(long atNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
-        queries().openOrders(atNs, shard, orNone(then));
+        queries().openOrders(atNs, shard, orNone(failures.logging(atNs, "open orders", then)));
     }
 
     @Override
     public final void trades(long atNs, VenueShard shard, long fromId, Consumer<VenueAnswer<List<VenueTrade>>> then) {
-        queries().trades(atNs, shard, fromId, orNone(then));
+        queries().trades(atNs, shard, fromId, orNone(failures.logging(atNs, "trades", then)));
     }
 
     @Override
     public final void orders(long atNs, VenueShard shard, long fromId, Consumer<VenueAnswer<List<VenueOrder>>> then) {
-        queries().orders(atNs, shard, fromId, orNone(then));
+        queries().orders(atNs, shard, fromId, orNone(failures.logging(atNs, "order history", then)));
     }
 
     @Override
     public final void bookings(long atNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
-        queries().bookings(atNs, fromNs, then);
+        queries().bookings(atNs, fromNs, failures.logging(atNs, "funding and transfers", then));
     }
 
     @Override
     public final void balances(long atNs, Consumer<VenueAnswer<List<VenueBalance>>> then) {
-        queries().balances(atNs, then);
+        queries().balances(atNs, failures.logging(atNs, "balances", then));
     }
 
     @Override
     public final void positions(long atNs, Consumer<VenueAnswer<List<VenuePosition>>> then) {
-        queries().positions(atNs, then);
+        queries().positions(atNs, failures.logging(atNs, "positions", then));
     }
 
     @Override

@@ -16,7 +16,13 @@ import org.jspecify.annotations.Nullable;
 public final class RequestLine {
     private static final int MOST = 1_000;
 
-    private record Waiting(Use use, int weight, long sinceNs, LongConsumer send, Consumer<String> giveUp) {}
+    private record Waiting(
+            Use use,
+            int weight,
+            @Nullable EndpointLimit limit,
+            long sinceNs,
+            LongConsumer send,
+            Consumer<String> giveUp) {}
 
     private final RequestBudget budget;
     private final VenueClock clock;
@@ -40,14 +46,18 @@ public final class RequestLine {
      * @param giveUp is told why it never went
      */
     public void add(long nowNs, Use use, int weight, LongConsumer send, Consumer<String> giveUp) {
-        final Waiting request = new Waiting(use, weight, nowNs, send, giveUp);
+        add(nowNs, new Waiting(use, weight, null, nowNs, send, giveUp));
+    }
+
+    private void add(long nowNs, Waiting request) {
+        final Use use = request.use;
         final Deque<Waiting> line = use == Use.CANCEL ? cancels : queries;
         final boolean isNext = cancels.isEmpty() && (use == Use.CANCEL || queries.isEmpty());
         if (isNext && go(nowNs, request)) {
             return;
         }
         if (line.size() >= MOST) {
-            giveUp.accept("too many requests wait for budget: nothing was sent");
+            request.giveUp.accept("too many requests wait for budget: nothing was sent");
             return;
         }
         waited++;
@@ -85,12 +95,22 @@ public final class RequestLine {
      * Asks when there is budget, and at once where there is; what never went was not sent.
      *
      * @param nowNs a question that follows from an answer may give the time of the first one: it is asked now all the same
+     * @param limit the endpoint's own rate limit, or null if it has none
      */
     public <T> void ask(
-            long nowNs, boolean isUp, Use use, int weight, Consumer<VenueAnswer<T>> then, LongConsumer send) {
+            long nowNs,
+            boolean isUp,
+            Use use,
+            int weight,
+            @Nullable EndpointLimit limit,
+            Consumer<VenueAnswer<T>> then,
+            LongConsumer send) {
         latestNs = Math.max(latestNs, nowNs);
         if (isUp) {
-            add(latestNs, use, weight, send, why -> then.accept(new VenueAnswer.Unknown<>(why)));
+            add(
+                    latestNs,
+                    new Waiting(
+                            use, weight, limit, latestNs, send, why -> then.accept(new VenueAnswer.Unknown<>(why))));
         } else {
             then.accept(notConnected());
         }
@@ -100,6 +120,12 @@ public final class RequestLine {
         final long venueNs = clock.venueNs(nowNs);
         if (budget.ask(venueNs, request.use, request.weight) != Verdict.NOW) {
             return false;
+        }
+        if (request.limit != null) {
+            if (!request.limit.allows(nowNs)) {
+                return false;
+            }
+            request.limit.count(nowNs);
         }
         budget.spend(venueNs, request.use, request.weight);
         request.send.accept(nowNs);

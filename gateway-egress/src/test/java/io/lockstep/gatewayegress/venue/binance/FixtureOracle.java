@@ -94,21 +94,26 @@ final class FixtureOracle {
                     + o.optString("N", "") + ", isMaker=" + o.getBoolean("m") + ", venueTimeNs=" + ns(o.getLong("T"))
                     + ", origin=" + origin(o.getString("c")) + "]";
             return o.getString("X").equals("FILLED")
-                    ? trade + "; " + order(o.getString("c"), o.getLong("i"), "FILLED")
+                    ? trade + "; " + order(o.getString("c"), o.getLong("i"), "FILLED", o.optString("z", ""))
                     : trade;
         }
         final boolean isCancel =
                 execution.equals("CANCELED") && !o.optString("C", "").isEmpty();
-        return order(o.getString(isCancel ? "C" : "c"), o.getLong("i"), o.getString("X"));
+        return order(o.getString(isCancel ? "C" : "c"), o.getLong("i"), o.getString("X"), o.optString("z", ""));
     }
 
     private static String order(JSONObject order) {
-        return order(order.getString("clientOrderId"), order.getLong("orderId"), order.getString("status"));
+        return order(
+                order.getString("clientOrderId"),
+                order.getLong("orderId"),
+                order.getString("status"),
+                order.optString("executedQty", ""));
     }
 
-    private static String order(String clientOrderId, long orderId, String status) {
+    private static String order(String clientOrderId, long orderId, String status, String executed) {
         return "VenueOrder[clientOrderId=" + clientOrderId + ", venueOrderId=" + orderId + ", status="
-                + STATUS.get(status) + ", origin=" + origin(clientOrderId) + "]";
+                + STATUS.get(status) + ", origin=" + origin(clientOrderId) + ", filledQuantity="
+                + (status.equals("FILLED") ? executed : "") + "]";
     }
 
     private static String origin(String clientOrderId) {

@@ -36,7 +36,7 @@ final class SessionLifeTest {
                         "open ORDERS /ws-fapi/v1",
                         "send ORDERS {\"id\":\"subscription\",\"method\":\"userDataStream.start\","
                                 + "\"params\":{\"apiKey\":\"paper\"}}",
-                        "open USER /private/ws?listenKey=key1",
+                        "open USER /private/ws?listenKey=key1&events=ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/ACCOUNT_CONFIG_UPDATE/listenKeyExpired",
                         "ready");
     }
 
@@ -128,7 +128,10 @@ final class SessionLifeTest {
                         "down");
         venue.say("{\"id\":\"subscription\",\"status\":200,\"result\":{\"listenKey\":\"key2\"}}");
         venue.session.onOpened(venue.nowNs, Channel.USER);
-        assertThat(venue.story.subList(4, 6)).containsExactly("open USER /private/ws?listenKey=key2", "ready");
+        assertThat(venue.story.subList(4, 6))
+                .containsExactly(
+                        "open USER /private/ws?listenKey=key2&events=ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/ACCOUNT_CONFIG_UPDATE/listenKeyExpired",
+                        "ready");
     }
 
     @ParameterizedTest

@@ -59,6 +59,8 @@ final class VenueClient implements AutoCloseable, VenueSession.Listener {
                         "port=0",
                         "http-port=0",
                         "data-dir=" + directory,
+                        "restrictions.usdm-requires-events=true",
+                        "spot-buy-fee-in-base=true",
                         "latency.entry=5ms",
                         "latency.response=5ms")));
         url = URI.create("http://127.0.0.1:" + process.port());

@@ -178,4 +178,38 @@ final class OnPaperTest {
             }
         }
     }
+
+    /** The paper venue enforces 5 requests a second, and each spot trade makes two bills. */
+    @Test
+    void shouldReadAWeekOfManyBillsWithinTheRateLimit() throws Exception {
+        try (PaperOkx paper = new PaperOkx(directory, Venue.OKX_SPOT)) {
+            for (int i = 0; i < 51; i++) {
+                paper.place(i % 2 == 0 ? Side.BUY : Side.SELL, TimeInForce.GTC, false, 0, 20);
+            }
+            paper.await(() -> paper.filledQuantities.size() == 51);
+            final List<VenueBooking> bookings =
+                    paper.get(then -> paper.session().bookings(now(), now() - TimeUnit.DAYS.toNanos(7), then));
+            assertThat(bookings).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldSeeThatAReduceOnlyOrderWasShrunk() throws Exception {
+        try (PaperOkx paper = new PaperOkx(directory, Venue.OKX_SWAP)) {
+            paper.place(Side.BUY, TimeInForce.GTC, false, 0, 20);
+            paper.await(() -> paper.filledQuantities.size() == 1);
+            paper.isReduceOnly = true;
+            paper.place(Side.SELL, TimeInForce.GTC, false, 0, 50);
+            paper.await(() -> paper.filledQuantities.size() == 2);
+            assertThat(paper.filledQuantities).containsExactly("2", "2");
+        }
+    }
+
+    @Test
+    void shouldNameTheQuoteCurrencyWhereTheRegionRequiresIt() throws Exception {
+        try (PaperOkx paper =
+                new PaperOkx(directory, Venue.OKX_SPOT, "restrictions.okx-quote-currencies=[USDC,USDT]")) {
+            assertThat(paper.place(Side.BUY, TimeInForce.GTC, false, 0, 20)).isInstanceOf(VenueAnswer.Ok.class);
+        }
+    }
 }

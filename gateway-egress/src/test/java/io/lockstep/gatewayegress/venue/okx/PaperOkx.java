@@ -65,6 +65,12 @@ final class PaperOkx implements VenueSession.Listener, AutoCloseable {
     /** What the session found that is in no document. */
     final List<String> anomalies = new ArrayList<>();
 
+    /** The executed quantity of each order that was reported as FILLED. */
+    final List<String> filledQuantities = new ArrayList<>();
+
+    /** Applies to the orders that are placed from now on. */
+    boolean isReduceOnly;
+
     final VenueShard shard;
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final HttpClient http = HttpClient.newHttpClient();
@@ -210,7 +216,7 @@ final class PaperOkx implements VenueSession.Listener, AutoCloseable {
                 priceTicks == 0 ? OrderType.MARKET : OrderType.LIMIT,
                 timeInForce,
                 isPostOnly,
-                false,
+                isReduceOnly,
                 priceTicks,
                 lots,
                 nowNs,
@@ -244,6 +250,9 @@ final class PaperOkx implements VenueSession.Listener, AutoCloseable {
     @Override
     public void onOrder(VenueShard of, VenueOrder order, long venueTimeNs) {
         told.add("order " + order.clientOrderId() + " " + order.status());
+        if (order.status() == VenueOrder.Status.FILLED) {
+            filledQuantities.add(order.filledQuantity());
+        }
     }
 
     @Override

@@ -2,8 +2,11 @@ package io.lockstep.venue.exchange;
 
 /**
  * What a trade costs, in parts per million of its notional, in the quote asset; below zero it is paid to the trader.
+ *
+ * @param isSpotBuyFeeInBase whether a spot buy pays its fee in the asset bought instead
  */
-public record Fees(long spotMakerPpm, long spotTakerPpm, long usdmMakerPpm, long usdmTakerPpm) {
+public record Fees(
+        long spotMakerPpm, long spotTakerPpm, long usdmMakerPpm, long usdmTakerPpm, boolean isSpotBuyFeeInBase) {
     private static final long PPM = 1_000_000;
 
     public Fees {
@@ -11,6 +14,15 @@ public record Fees(long spotMakerPpm, long spotTakerPpm, long usdmMakerPpm, long
         requireRatio(spotTakerPpm);
         requireRatio(usdmMakerPpm);
         requireRatio(usdmTakerPpm);
+    }
+
+    /** With all fees in the quote asset. */
+    public Fees(long spotMakerPpm, long spotTakerPpm, long usdmMakerPpm, long usdmTakerPpm) {
+        this(spotMakerPpm, spotTakerPpm, usdmMakerPpm, usdmTakerPpm, false);
+    }
+
+    boolean isInBase(Market market, OrderSide side) {
+        return isSpotBuyFeeInBase && market == Market.SPOT && side == OrderSide.BUY;
     }
 
     private static void requireRatio(long ppm) {
@@ -27,7 +39,7 @@ public record Fees(long spotMakerPpm, long spotTakerPpm, long usdmMakerPpm, long
         return market == Market.SPOT ? spotTakerPpm : usdmTakerPpm;
     }
 
-    /** In 10^-8 of the quote asset, rounded toward zero. */
+    /** In the unit of {@code notionalUnits}, rounded toward zero. */
     long feeUnits(Market market, boolean isMaker, long notionalUnits) {
         final long ppm = isMaker ? makerPpm(market) : takerPpm(market);
         return notionalUnits / PPM * ppm + notionalUnits % PPM * ppm / PPM;

@@ -112,11 +112,17 @@ final class OrderEntry {
 
         // From here on the order is the venue's.
         recorder.takeRecentTrades();
-        final PaperOrder order = terms.equals(asked)
+        final OrderTerms accepted = withinPosition(request, listing, terms);
+        final PaperOrder order = accepted.equals(asked)
                 ? recorder.accept(request.orderId())
-                : recorder.accept(request.orderId(), listing, terms);
+                : recorder.accept(request.orderId(), listing, accepted);
         stops.begin(order);
         return new Outcome.Placed(order, recorder.takeRecentTrades());
+    }
+
+    private OrderTerms withinPosition(Fact.Received request, Listing listing, OrderTerms terms) {
+        final PaperAccount account = terms.mustReduce() ? table.findAccount(request.account()) : null;
+        return account == null ? terms : Reductions.shrunk(account.holding(listing), terms);
     }
 
     /**

@@ -165,9 +165,9 @@ final class OrderRecorder implements PaperBook.Fills {
     @Override
     public void onFill(PaperOrder order, long priceTicks, long lots, boolean isMaker) {
         final Listing listing = order.listing();
-        final long feeUnits = order.isForced()
-                ? 0
-                : fees.feeUnits(listing.market(), isMaker, listing.notionalUnits(priceTicks, lots));
+        final boolean isInBase = fees.isInBase(listing.market(), order.terms().side());
+        final long tradedUnits = isInBase ? listing.baseUnits(lots) : listing.notionalUnits(priceTicks, lots);
+        final long feeUnits = order.isForced() ? 0 : fees.feeUnits(listing.market(), isMaker, tradedUnits);
         final long number = say(new Fact.Filled(
                 time.epochNs(),
                 order.orderId(),
@@ -175,7 +175,7 @@ final class OrderRecorder implements PaperBook.Fills {
                 listing.price(priceTicks),
                 listing.quantity(lots),
                 Decimals.money(feeUnits),
-                listing.rules().quoteAsset(),
+                isInBase ? listing.rules().baseAsset() : listing.rules().quoteAsset(),
                 isMaker));
         final PaperTrade trade = table.latestTrade();
         recentTrades.add(trade);

@@ -3,8 +3,9 @@ package io.lockstep.venue.exchange;
 import java.util.List;
 
 /**
- * Orders that may only make a position smaller: which are refused, and that they expire when nothing is left to reduce. One
- * that is larger than the position is taken, and fills no further than that.
+ * The rules for reduce-only orders. As at Binance and OKX, an order that is larger than the position is shrunk to it, on arrival
+ * and whenever the position gets smaller, and then ends as FILLED with less than was ordered. An order with nothing to reduce is
+ * rejected, or expires.
  */
 final class Reductions implements OrderRecorder.Settling {
     private final PaperMarket market;
@@ -29,6 +30,14 @@ final class Reductions implements OrderRecorder.Settling {
         }
     }
 
+    /** Returns the terms of a new order with its quantity limited to the position, if it is reduce-only. */
+    static OrderTerms shrunk(Holding holding, OrderTerms terms) {
+        final long closableLots = holding.position(terms.positionSide()).closableLots(terms.side());
+        return terms.mustReduce() && closableLots < terms.quantityLots()
+                ? terms.with(terms.priceTicks(), closableLots)
+                : terms;
+    }
+
     /** What of the position no other such order is there for. */
     private static long leftLots(Holding holding, OrderTerms terms) {
         long lots = holding.position(terms.positionSide()).closableLots(terms.side());
@@ -44,10 +53,22 @@ final class Reductions implements OrderRecorder.Settling {
     @Override
     public void settle(Holding holding) {
         for (final PaperOrder order : List.copyOf(holding.open())) {
-            if (order.terms().mustReduce() && order.fillableLots() == 0) {
-                market.book(holding.listing()).remove(order);
-                recorder.expire(order, "REDUCE_ONLY");
+            if (order.fillableLots() < order.leavesLots()) {
+                shrink(holding, order);
             }
         }
+    }
+
+    private void shrink(Holding holding, PaperOrder order) {
+        final long fillableLots = order.fillableLots();
+        if (fillableLots == 0) {
+            market.book(holding.listing()).remove(order);
+            if (holding.trades().getLast().orderId() != order.orderId()) {
+                recorder.expire(order, "REDUCE_ONLY"); // another order closed the position
+                return;
+            }
+        }
+        final OrderTerms terms = order.terms().with(order.terms().priceTicks(), order.filledLots() + fillableLots);
+        recorder.amend(order, terms, order.clientOrderId(), "");
     }
 }

@@ -74,7 +74,7 @@ final class AccountApi {
             case "GET account/account-position-risk" -> account -> List.of(accounts.risk(account, args));
             case "GET account/config" -> account -> List.of(accounts.config(account));
             case "GET account/bills", "GET account/bills-archive" -> account -> bills.rows(account, args);
-            case "GET account/instruments" -> _ -> publicApi.instruments(args);
+            case "GET account/instruments" -> _ -> instruments(args);
             case "GET account/trade-fee" -> _ -> List.of(fees(args));
             case "POST account/set-account-level" -> account -> List.of(setLevel(account, args));
             case "GET trade/orders-pending" -> account -> orders(account, args, true);
@@ -119,6 +119,18 @@ final class AccountApi {
         return state.isEmpty()
                 ? rows
                 : rows.stream().filter(row -> row.text("state").equals(state)).toList();
+    }
+
+    /** The public list, with the quote currencies of the user's region. */
+    private List<Row> instruments(Args args) throws Refusal {
+        final List<Row> rows = publicApi.instruments(args);
+        final List<Instrument> listed = instruments.wanted(args);
+        for (int i = 0; i < rows.size(); i++) {
+            if (listed.get(i).isSpot()) {
+                rows.get(i).object("tradeQuoteCcyList", MarketRows.texts(modes.quoteCurrencies(listed.get(i))));
+            }
+        }
+        return rows;
     }
 
     private List<Row> fills(PaperAccount account, Args args) throws Refusal {

@@ -2,7 +2,10 @@ package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.Listing;
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.Refusal;
+import io.lockstep.venue.server.Restrictions;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32;
 
@@ -15,9 +18,11 @@ final class AccountModes {
     private static final int SEVERAL_CURRENCIES = 3;
 
     private final PaperVenue venue;
+    private final Restrictions restrictions;
     private final Map<String, Integer> levels = new HashMap<>();
 
-    AccountModes(PaperVenue venue) {
+    AccountModes(PaperVenue venue, Restrictions restrictions) {
+        this.restrictions = restrictions;
         this.venue = venue;
     }
 
@@ -27,6 +32,42 @@ final class AccountModes {
 
     void setLevel(String account, int level) {
         levels.put(account, level);
+    }
+
+    /** The key's permissions, as {@code account/config} lists them. */
+    String permissions() {
+        return "read_only" + (restrictions.keyMayWithdraw() ? ",withdraw" : "")
+                + (restrictions.keyMayTrade() ? ",trade" : "");
+    }
+
+    /** The addresses that the key is bound to; empty if it is not bound. */
+    String boundAddresses() {
+        return restrictions.isKeyIpRestricted() ? "127.0.0.1" : "";
+    }
+
+    /** The currencies in which a spot order on this instrument may be paid. */
+    List<String> quoteCurrencies(Instrument instrument) {
+        final List<String> regional = restrictions.okxQuoteCurrencies();
+        return regional.isEmpty() ? List.of(instrument.listing().rules().quoteAsset()) : regional;
+    }
+
+    /** Rejects an order that the key's permissions, the account mode or the user's region do not allow. */
+    void checkOrder(String account, Instrument instrument, Args order) throws Refusal {
+        if (!restrictions.keyMayTrade()) {
+            throw new Refusal(OkxErrors.NO_PERMISSION);
+        }
+        if (!instrument.isSpot()) {
+            if (level(account) < FUTURES) {
+                throw new Refusal(OkxErrors.ACCOUNT_MODE);
+            }
+            return;
+        }
+        final String currency = order.text("tradeQuoteCcy");
+        if (currency.isEmpty()
+                ? !restrictions.okxQuoteCurrencies().isEmpty()
+                : !quoteCurrencies(instrument).contains(currency)) {
+            throw new Refusal(OkxErrors.wrong("tradeQuoteCcy"));
+        }
     }
 
     /** How spot orders must say that they are paid for. */

@@ -177,7 +177,7 @@ final class AccountRows {
                 .put("posMode", modes.positionMode(account.name()))
                 .put("acctStpMode", "cancel_maker")
                 .put("feeType", "1") // fees are always of the quote asset
-                .put("perm", "read_only,trade")
+                .put("perm", modes.permissions())
                 .put("level", "Lv1")
                 .put("type", "0")
                 .put("roleType", "0")
@@ -192,7 +192,8 @@ final class AccountRows {
                 .flag("autoLoan", false)
                 .flag("enableSpotBorrow", false)
                 .flag("spotBorrowAutoRepay", false)
-                .empty("ip label levelTmp spotOffsetType settleCcy")
+                .put("ip", modes.boundAddresses())
+                .empty("label levelTmp spotOffsetType settleCcy")
                 .list("settleCcyList", List.of())
                 .list("spotTraderInsts", List.of())
                 .list("traderInsts", List.of());

@@ -35,6 +35,7 @@ final class OkxErrors {
     static final VenueError WRONG_TIMESTAMP = new VenueError(50112, "Invalid OK-ACCESS-TIMESTAMP.", UNAUTHORISED);
     static final VenueError WRONG_SIGNATURE = new VenueError(50113, "Invalid signature.", UNAUTHORISED);
     static final VenueError UNKNOWN_KEY = ok(50119, "API key doesn't exist");
+    static final VenueError NO_PERMISSION = ok(50120, "This API key doesn't have permission to use this function");
     static final VenueError NO_INSTRUMENT = ok(51001, "Instrument ID, Instrument ID code or Spread ID doesn't exist.");
     static final VenueError NO_ORDER_NAMED = ok(51003, "Either client order ID or order ID is required.");
     static final VenueError ACCOUNT_MODE = ok(51010, "Request unsupported under current account mode");

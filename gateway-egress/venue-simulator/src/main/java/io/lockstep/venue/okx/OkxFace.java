@@ -12,6 +12,7 @@ import io.lockstep.venue.faults.FaultPlan;
 import io.lockstep.venue.server.Connection;
 import io.lockstep.venue.server.EventFaults;
 import io.lockstep.venue.server.Face;
+import io.lockstep.venue.server.Restrictions;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,8 @@ public final class OkxFace implements Face {
 
     private final PaperVenue venue;
     private final Passphrases passphrases;
+    private final Restrictions restrictions;
+    private final EndpointLimits limits = new EndpointLimits();
     private final Sessions sessions;
     private final PublicApi publicApi;
     private final AccountApi accountApi;
@@ -42,11 +45,13 @@ public final class OkxFace implements Face {
      *
      * @param onListener runs when somebody listens to the market
      */
-    public OkxFace(PaperVenue venue, FaultPlan plan, Passphrases passphrases, Runnable onListener) {
+    public OkxFace(
+            PaperVenue venue, FaultPlan plan, Passphrases passphrases, Restrictions restrictions, Runnable onListener) {
+        this.restrictions = restrictions;
         this.venue = venue;
         this.passphrases = passphrases;
         final Instruments instruments = new Instruments(venue.listings().all());
-        final AccountModes modes = new AccountModes(venue);
+        final AccountModes modes = new AccountModes(venue, restrictions);
         final OrderRows orders = new OrderRows(venue, modes);
         final AccountRows accounts = new AccountRows(venue, instruments, modes);
         final MarketRows market = new MarketRows(venue);
@@ -92,6 +97,9 @@ public final class OkxFace implements Face {
         }
         final Asker asker =
                 Asker.of(connection, request, passphrases, venue.time().epochMs());
+        if (restrictions.hasOkxRateLimits()) {
+            limits.admit(asker.apiKey(), name, venue.time().monotonicNs() / 1_000_000);
+        }
         final boolean isPost = request.method().equals("POST");
         final List<Args> body = isPost ? Args.parse(request.body()) : List.of(query);
         final Args first = body.isEmpty() ? Args.NONE : body.getFirst();

@@ -22,6 +22,11 @@ final class OrderRows {
     /** How the exchange calls orders that nobody gave a name. */
     private static final String UNNAMED = "paper-";
 
+    /** Values of amendSource. */
+    private static final String BY_USER = "1";
+
+    private static final String BY_REDUCE_ONLY = "4";
+
     private final PaperVenue venue;
     private final AccountModes modes;
 
@@ -121,7 +126,9 @@ final class OrderRows {
                 .put("msg", "")
                 .put("reqId", "")
                 .put("amendResult", isAmended ? "0" : "")
-                .put("amendSource", isAmended ? "1" : "")
+                .put(
+                        "amendSource",
+                        !isAmended ? "" : execution.cancelClientOrderId().isEmpty() ? BY_REDUCE_ONLY : BY_USER)
                 .put("cancelSource", cancelSource(order, execution.cancelClientOrderId()))
                 .put("notionalUsd", "")
                 .put("lastPx", "")

@@ -126,7 +126,10 @@ final class TradeDesk {
 
     private void read(Asker asker, Kind kind, Instrument instrument, Args order, Parameters parameters) throws Refusal {
         switch (kind) {
-            case PLACE -> OrderWords.place(instrument, order, modes.spotMode(asker.apiKey()), parameters);
+            case PLACE -> {
+                OrderWords.place(instrument, order, modes.spotMode(asker.apiKey()), parameters);
+                modes.checkOrder(asker.apiKey(), instrument, order);
+            }
             case AMEND -> OrderWords.amend(instrument, order, parameters);
             case CANCEL -> OrderWords.name(instrument, order, OkxErrors.NO_ORDER_NAMED, parameters);
         }

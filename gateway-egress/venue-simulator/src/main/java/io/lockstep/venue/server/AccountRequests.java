@@ -13,8 +13,10 @@ final class AccountRequests {
     private final PaperVenue venue;
     private final RateLimits limits;
     private final RequestFaults faults;
+    private final Restrictions restrictions;
 
-    AccountRequests(PaperVenue venue, RateLimits limits, RequestFaults faults) {
+    AccountRequests(PaperVenue venue, RateLimits limits, RequestFaults faults, Restrictions restrictions) {
+        this.restrictions = restrictions;
         this.venue = venue;
         this.limits = limits;
         this.faults = faults;
@@ -23,6 +25,9 @@ final class AccountRequests {
     void ask(AccountApi api, String address, Caller caller, Parameters parameters, Reply reply) {
         final long nowMs = venue.time().epochMs();
         VenueError error = limits.admit(caller.market(), address, api.weight(caller.market()), nowMs);
+        if (error == null && api.changesOrders() && !restrictions.keyMayTrade()) {
+            error = VenueError.API_KEY_REFUSED;
+        }
         if (error == null && api.newOrders() > 0) {
             error = limits.admitOrders(caller.market(), caller.apiKey(), api.newOrders(), nowMs);
             if (error != null && (api == AccountApi.PLACE || api == AccountApi.CANCEL_REPLACE)) {

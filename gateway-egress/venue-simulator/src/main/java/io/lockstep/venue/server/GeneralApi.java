@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** What is the same for every account, and still is told to accounts only. */
 final class GeneralApi {
     private final PaperVenue venue;
+    private final Restrictions restrictions;
 
-    GeneralApi(PaperVenue venue) {
+    GeneralApi(PaperVenue venue, Restrictions restrictions) {
+        this.restrictions = restrictions;
         this.venue = venue;
     }
 
@@ -68,11 +70,19 @@ final class GeneralApi {
      *
      * @return null where the operation is none of these
      */
-    static Json.@Nullable Body ofWallet(String operation) {
+    Json.@Nullable Body ofWallet(String operation) {
         return switch (operation) {
             case "GET asset/assetDetail" -> Json.object(_ -> {});
             case "GET capital/config/getall", "GET margin/allPairs", "GET margin/allAssets", "GET asset/tradeFee" ->
                 CommonJson.EMPTY_LIST;
+            case "GET account/apiRestrictions" ->
+                Json.object(json -> {
+                    json.writeBooleanField("ipRestrict", restrictions.isKeyIpRestricted());
+                    json.writeBooleanField("enableReading", true);
+                    json.writeBooleanField("enableSpotAndMarginTrading", restrictions.keyMayTrade());
+                    json.writeBooleanField("enableFutures", restrictions.keyMayTrade());
+                    json.writeBooleanField("enableWithdrawals", restrictions.keyMayWithdraw());
+                });
             case "GET system/status" ->
                 Json.object(json -> {
                     json.writeNumberField("status", 0);

@@ -34,6 +34,8 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
         if (!request.decoderResult().isSuccess()) {
             refuse(VenueError.ILLEGAL_CHARACTERS);
+        } else if (server.blockedStatus() != 0) {
+            refuse(new VenueError(0, "Service unavailable from a restricted location.", server.blockedStatus()));
         } else if ("websocket".equalsIgnoreCase(request.headers().get(HttpHeaderNames.UPGRADE))) {
             openWebSocket(context, request);
         } else {

@@ -40,14 +40,14 @@ final class RestApi {
             ListenKeyApi listenKeyApi,
             AccountRequests accounts,
             RateLimits limits,
-            FaultPlan faults) {
+            ServerSettings settings) {
         this.venue = venue;
         this.publicApi = publicApi;
         this.listenKeyApi = listenKeyApi;
         this.accounts = accounts;
         this.limits = limits;
-        this.faults = faults;
-        generalApi = new GeneralApi(venue);
+        faults = settings.faults();
+        generalApi = new GeneralApi(venue, settings.restrictions());
     }
 
     void ask(Connection connection, Request request) {
@@ -59,7 +59,7 @@ final class RestApi {
             }
         }
         final Json.Body body = request.path.startsWith(WALLET)
-                ? GeneralApi.ofWallet(request.method + " " + request.path.substring(WALLET.length()))
+                ? generalApi.ofWallet(request.method + " " + request.path.substring(WALLET.length()))
                 : null;
         if (body == null) {
             refuse(connection, VenueError.NO_SUCH_PATH);

@@ -13,4 +13,14 @@ import java.util.Map;
  * @param listenKeyLifeMs how long a listen key is good for, from its last extension
  */
 public record ServerSettings(
-        Map<Market, List<RateLimit>> limits, long connectionLifeNs, long listenKeyLifeMs, FaultPlan faults) {}
+        Map<Market, List<RateLimit>> limits,
+        long connectionLifeNs,
+        long listenKeyLifeMs,
+        FaultPlan faults,
+        Restrictions restrictions) {
+    /** Without restrictions. */
+    public ServerSettings(
+            Map<Market, List<RateLimit>> limits, long connectionLifeNs, long listenKeyLifeMs, FaultPlan faults) {
+        this(limits, connectionLifeNs, listenKeyLifeMs, faults, Restrictions.NONE);
+    }
+}

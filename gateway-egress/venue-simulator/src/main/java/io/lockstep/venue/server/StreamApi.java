@@ -56,6 +56,9 @@ final class StreamApi {
             connection.cut();
             return;
         }
+        if (path.mustBeKey()) {
+            userStreams.limitTo(connection, path.events());
+        }
         path.streams().forEach(name -> subscribe(connection, session, name));
     }
 

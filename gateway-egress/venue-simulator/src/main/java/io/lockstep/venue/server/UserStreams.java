@@ -10,8 +10,11 @@ import io.lockstep.venue.exchange.OrderList;
 import io.lockstep.venue.exchange.PaperAccount;
 import io.lockstep.venue.exchange.PaperIncome;
 import io.lockstep.venue.exchange.PaperVenue;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Who listens to which account. An event travels for the response latency, in order with the answers on its connection. */
@@ -37,10 +40,21 @@ final class UserStreams
     private final PaperVenue venue;
     private final EventFaults faults;
     private final List<Subscription> subscriptions = new ArrayList<>();
+    private final Map<Connection, List<String>> eventTypes = new HashMap<>();
+    private final boolean requiresEvents;
 
-    UserStreams(PaperVenue venue, EventFaults faults) {
+    /** @param requiresEvents whether a stream whose URL lists no event types gets none, instead of all */
+    UserStreams(PaperVenue venue, EventFaults faults, boolean requiresEvents) {
+        this.requiresEvents = requiresEvents;
         this.venue = venue;
         this.faults = faults;
+    }
+
+    /** Limits a connection to the event types that its URL lists. */
+    void limitTo(Connection connection, List<String> types) {
+        if (requiresEvents || !types.isEmpty()) {
+            eventTypes.put(connection, types);
+        }
     }
 
     void subscribe(Connection connection, ListenKeys.Owner owner, Wrapping wrapping, String name) {
@@ -63,11 +77,11 @@ final class UserStreams
         final long nowMs = venue.time().epochMs();
         for (final Subscription each : List.copyOf(subscriptions)) {
             if (each.name.equals(listenKey)) {
-                faults.send(each.connection, null, Json.bytes(wrapped(each, Json.object(json -> {
+                send(each, null, Json.object(json -> {
                     json.writeStringField("e", "listenKeyExpired");
                     json.writeNumberField("E", nowMs);
                     json.writeStringField("listenKey", listenKey);
-                }))));
+                }));
                 subscriptions.remove(each);
             }
         }
@@ -83,6 +97,7 @@ final class UserStreams
 
     void onClosed(Connection connection) {
         subscriptions.removeIf(each -> each.connection == connection);
+        eventTypes.remove(connection);
         faults.onClosed(connection);
     }
 
@@ -131,9 +146,21 @@ final class UserStreams
     private void send(Market market, String account, @Nullable Execution execution, Json.Body event) {
         for (final Subscription each : subscriptions) {
             if (each.market == market && each.account.equals(account)) {
-                faults.send(each.connection, execution, Json.bytes(wrapped(each, event)));
+                send(each, execution, event);
             }
         }
+    }
+
+    private void send(Subscription subscription, @Nullable Execution execution, Json.Body event) {
+        final byte[] text = Json.bytes(wrapped(subscription, event));
+        final List<String> types = eventTypes.get(subscription.connection);
+        if (types == null || isOneOf(types, new String(text, StandardCharsets.UTF_8))) {
+            faults.send(subscription.connection, execution, text);
+        }
+    }
+
+    private static boolean isOneOf(List<String> types, String event) {
+        return types.stream().anyMatch(type -> event.contains("\"e\":\"" + type + "\""));
     }
 
     private static Json.Body wrapped(Subscription subscription, Json.Body event) {

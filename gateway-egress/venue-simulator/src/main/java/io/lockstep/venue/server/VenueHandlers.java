@@ -28,6 +28,7 @@ public final class VenueHandlers {
     private final MarketStreams marketStreams;
     private final RateLimits limits;
     private final Connections webSockets;
+    private final Restrictions restrictions;
     private volatile List<Face> faces = List.of();
 
     /**
@@ -38,19 +39,20 @@ public final class VenueHandlers {
      */
     public VenueHandlers(PaperVenue venue, ServerSettings settings, Mailbox mailbox) {
         this.mailbox = mailbox;
+        restrictions = settings.restrictions();
         final FaultPlan faults = settings.faults();
         final ListenKeys keys = new ListenKeys(settings.listenKeyLifeMs());
         marketStreams = new MarketStreams(faults);
-        userStreams = new UserStreams(venue, new EventFaults(venue, faults));
+        userStreams = new UserStreams(venue, new EventFaults(venue, faults), restrictions.requiresStreamEvents());
         sessions = new WebSocketSessions(venue, userStreams);
         streamApi = new StreamApi(venue, marketStreams, userStreams, keys);
         webSockets = new Connections(venue, faults, settings.connectionLifeNs());
         limits = new RateLimits(settings.limits());
         final RequestFaults requestFaults = new RequestFaults(venue, faults);
-        final AccountRequests accounts = new AccountRequests(venue, limits, requestFaults);
+        final AccountRequests accounts = new AccountRequests(venue, limits, requestFaults, restrictions);
         final PublicApi publicApi = new PublicApi(venue, limits);
         final ListenKeyApi listenKeyApi = new ListenKeyApi(venue, keys, userStreams);
-        restApi = new RestApi(venue, publicApi, listenKeyApi, accounts, limits, faults);
+        restApi = new RestApi(venue, publicApi, listenKeyApi, accounts, limits, settings);
         webSocketApi = new WebSocketApi(venue, publicApi, listenKeyApi, accounts, limits, sessions);
         final DerivedStreams derived = new DerivedStreams(venue, marketStreams);
         venue.listen(execution -> {
@@ -97,6 +99,11 @@ public final class VenueHandlers {
     }
 
     // From Netty's thread
+
+    /** The HTTP status with which every request is rejected, or 0. */
+    int blockedStatus() {
+        return restrictions.blockedStatus();
+    }
 
     /** @return false where there is too much to do: the connection is to be cut */
     boolean onRequest(Connection connection, RestApi.Request request) {

@@ -13,12 +13,19 @@ import org.jspecify.annotations.Nullable;
  * @param streams that are listened to from the beginning; listen keys among them
  * @param mustBeKey whether the one stream is an account's, and nothing else
  * @param hidesLimits of requests: whether answers do not tell the limits unless they are asked for
+ * @param events the event types that the URL of an account's stream lists
  */
 record WebSocketPath(
-        Kind kind, Market market, boolean isCombined, List<String> streams, boolean mustBeKey, boolean hidesLimits) {
+        Kind kind,
+        Market market,
+        boolean isCombined,
+        List<String> streams,
+        boolean mustBeKey,
+        boolean hidesLimits,
+        List<String> events) {
     /** One for streams. */
     WebSocketPath(Market market, boolean isCombined, List<String> streams, boolean mustBeKey) {
-        this(Kind.STREAMS, market, isCombined, streams, mustBeKey, false);
+        this(Kind.STREAMS, market, isCombined, streams, mustBeKey, false, List.of());
     }
 
     enum Kind {
@@ -36,7 +43,7 @@ record WebSocketPath(
         if (path.equals("/ws-api/v3") || path.equals("/ws-fapi/v1")) {
             final Market market = path.equals("/ws-api/v3") ? Market.SPOT : Market.USDM;
             final boolean hidesLimits = first(query, "returnRateLimits").equals("false");
-            return new WebSocketPath(Kind.REQUESTS, market, false, List.of(), false, hidesLimits);
+            return new WebSocketPath(Kind.REQUESTS, market, false, List.of(), false, hidesLimits, List.of());
         }
         for (final String root : USDM_ROOTS) {
             if (path.startsWith(root + "/")) {
@@ -49,7 +56,14 @@ record WebSocketPath(
     private static @Nullable WebSocketPath streams(Market market, String path, QueryStringDecoder query) {
         final String listenKey = first(query, "listenKey");
         if (!listenKey.isEmpty() && (path.equals("/ws") || path.equals("/stream"))) {
-            return new WebSocketPath(market, path.equals("/stream"), List.of(listenKey), true);
+            return new WebSocketPath(
+                    Kind.STREAMS,
+                    market,
+                    path.equals("/stream"),
+                    List.of(listenKey),
+                    true,
+                    false,
+                    names(first(query, "events")));
         }
         if (path.equals("/stream") || path.equals("/stream/")) {
             return new WebSocketPath(market, true, names(first(query, "streams")), false);

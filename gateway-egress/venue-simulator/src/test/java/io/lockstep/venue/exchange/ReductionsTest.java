@@ -49,8 +49,33 @@ final class ReductionsTest {
         floor.placed("a", "BUY", "1", "");
         final PaperOrder order = floor.placed("b", "SELL", "3", "", REDUCE);
         assertThat(order.filledLots()).isEqualTo(1_000);
-        assertThat(order.status()).isEqualTo(OrderStatus.EXPIRED);
+        assertThat(order.status()).isEqualTo(OrderStatus.FILLED);
+        assertThat(order.terms().quantityLots()).isEqualTo(1_000);
         assertThat(floor.lots(PositionSide.BOTH)).isZero();
+    }
+
+    @Test
+    void shouldShrinkARestingOrderWithThePosition() throws Refusal, IOException {
+        floor.placed("a", "BUY", "1", "");
+        final PaperOrder order = floor.placed("b", "SELL", "1", "120.00", REDUCE);
+        floor.placed("c", "SELL", "0.4", "");
+        assertThat(floor.told).endsWith("TRADE c FILLED", "AMENDMENT b NEW");
+        assertThat(order.leavesLots()).isEqualTo(600);
+
+        floor.restart();
+        floor.trade(12_100, 5_000);
+        assertThat(floor.told).endsWith("TRADE b FILLED");
+        assertThat(floor.lots(PositionSide.BOTH)).isZero();
+    }
+
+    @Test
+    void shouldEndAsFilledWithLessWhenOneSweepHitsBothOrders() throws Refusal {
+        floor.placed("a", "BUY", "1", "");
+        floor.placed("b", "SELL", "0.4", "110.00");
+        final PaperOrder order = floor.placed("c", "SELL", "1", "111.00", REDUCE);
+        floor.trade(12_000, 5_000);
+        assertThat(order.status()).isEqualTo(OrderStatus.FILLED);
+        assertThat(order.filledLots()).isEqualTo(600);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.lockstep.venue.exchange.Listings;
 import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.faults.FaultPlan;
+import io.lockstep.venue.server.Restrictions;
 import io.lockstep.venue.server.ServerSettings;
 import io.lockstep.venue.server.VenueHandlers;
 import io.netty.buffer.ByteBuf;
@@ -46,7 +47,7 @@ final class CountdownTest {
                         Long.MAX_VALUE,
                         FaultPlan.none()),
                 mailbox);
-        handlers.add(new OkxFace(venue, FaultPlan.none(), new Passphrases(Map.of()), () -> {}));
+        handlers.add(new OkxFace(venue, FaultPlan.none(), new Passphrases(Map.of()), Restrictions.NONE, () -> {}));
         handlers.serve(channel);
     }
 

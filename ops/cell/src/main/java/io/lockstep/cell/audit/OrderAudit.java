@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the venue wrote down against what the log committed, when a run is over and every order has come to its end.
@@ -44,7 +45,7 @@ public final class OrderAudit {
     private final Map<CommittedOrders.Fill, Long> venueFills = new HashMap<>();
 
     /** What the venue may still trade of each order that it took and did not end, in lots, by its own number. */
-    private final Map<Long, Long> left = new HashMap<>();
+    private final Map<Long, Progress> left = new HashMap<>();
 
     private final CommittedOrders committed;
     private int venueOrders;
@@ -90,6 +91,12 @@ public final class OrderAudit {
         }
     }
 
+    private record Progress(long orderedLots, long filledLots) {
+        static @Nullable Progress ifOpen(long orderedLots, long filledLots) {
+            return orderedLots > filledLots ? new Progress(orderedLots, filledLots) : null;
+        }
+    }
+
     private int quantityExponent(String name) {
         return committed.quantityExponent(ClientOrderId.parse(name).shardId());
     }
@@ -98,13 +105,18 @@ public final class OrderAudit {
         final String name = order.clientOrderId();
         if (line.isAccepted()) {
             accepted.add(name);
-            left.put(order.orderId(), order.quantity(quantityExponent(name)));
+            final long lots = (line.text("quantity").isEmpty() ? order : line).quantity(quantityExponent(name));
+            left.put(order.orderId(), new Progress(lots, 0));
+        } else if (line.isAmended()) {
+            final long lots = line.quantity(quantityExponent(name));
+            left.computeIfPresent(order.orderId(), (_, before) -> Progress.ifOpen(lots, before.filledLots));
         } else if (line.isEnd()) {
             left.remove(order.orderId());
         } else if (line.isFill()) {
             final long lots = line.quantity(quantityExponent(name));
             venueFills.put(new CommittedOrders.Fill(name, line.tradeId()), lots);
-            left.computeIfPresent(order.orderId(), (_, before) -> before > lots ? before - lots : null);
+            left.computeIfPresent(
+                    order.orderId(), (_, before) -> Progress.ifOpen(before.orderedLots, before.filledLots + lots));
         }
     }
 

@@ -38,6 +38,11 @@ public final class VenueLedgerFile {
             return text("fact").equals("accepted");
         }
 
+        /** The order's quantity changed, as when the venue shrinks a reduce-only order. */
+        public boolean isAmended() {
+            return text("fact").equals("amended");
+        }
+
         public boolean isFill() {
             return text("fact").equals("fill");
         }

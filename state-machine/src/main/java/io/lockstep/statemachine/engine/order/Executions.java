@@ -72,10 +72,11 @@ public final class Executions implements Leases.Listener {
         if (report.attempt() != attempt.number) {
             return RejectReason.OUT_OF_SEQUENCE; // an earlier attempt: it has ended
         }
-        final OrderState next = OrderState.next(
-                attempt.state, report.kind(), attempt.quantityLots - attempt.filledLots, attempt.filledLots);
+        final ExecutionKind kind = wasShrunk(attempt, report) ? ExecutionKind.EXPIRED : report.kind();
+        final OrderState next =
+                OrderState.next(attempt.state, kind, attempt.quantityLots - attempt.filledLots, attempt.filledLots);
         if (next == null) {
-            impossible(order, report.kind());
+            impossible(order, kind);
             return RejectReason.IMPOSSIBLE_TRANSITION;
         }
 
@@ -86,8 +87,16 @@ public final class Executions implements Leases.Listener {
         if (report.venueCode() != 0) {
             attempt.venueCode = report.venueCode();
         }
-        enter(order, next, report.kind());
+        enter(order, next, kind);
         return RejectReason.NONE;
+    }
+
+    /** An ACCEPTED with a quantity reports that the venue completed the attempt with that quantity. */
+    private boolean wasShrunk(Attempt attempt, ExecutionReport report) {
+        return report.kind() == ExecutionKind.ACCEPTED
+                && report.quantityLots() > 0
+                && report.quantityLots() < attempt.quantityLots
+                && levels.has(Behaviour.SHRUNK_ATTEMPTS);
     }
 
     /** A fill of an order of ours, or of one that is none of ours. */
