@@ -135,6 +135,7 @@ final class WhatIfCommand implements Callable<Integer> {
             print(WhatIf.of(history, new NewVersion(jar)), out);
             return;
         }
+        new Changes(parameters, limits).warnings().forEach(warning -> System.err.println("warning: " + warning));
         final LogRange range = part.of(history);
         if (grid.isEmpty()) {
             print(WhatIf.of(history, new Changes(parameters, limits), range.from(), range.to(), shown), out);

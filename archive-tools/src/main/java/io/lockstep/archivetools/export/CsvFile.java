@@ -1,5 +1,6 @@
 package io.lockstep.archivetools.export;
 
+import io.lockstep.codecs.Csv;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
@@ -32,8 +33,7 @@ final class CsvFile implements Format.TableFile {
             case BigDecimal number -> number.toPlainString();
             default -> value.toString();
         };
-        final boolean isPlain = text.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
-        return isPlain ? text : '"' + text.replace("\"", "\"\"") + '"';
+        return Csv.field(text);
     }
 
     @Override

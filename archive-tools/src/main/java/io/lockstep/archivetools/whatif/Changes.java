@@ -1,5 +1,6 @@
 package io.lockstep.archivetools.whatif;
 
+import io.lockstep.codecs.Unit;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What is to be otherwise: parameters of strategies, and limits. It stays so, whatever the log sets later. */
@@ -87,13 +89,9 @@ public final class Changes {
             final Parameter parameter = slot.context().parameters().get(i);
             known.add(parameter.name());
             if (parameter.name().equalsIgnoreCase(wanted)) {
-                final long number = NamedValue.parse(
-                        parameter.name(), value, slot.context().shard().instrument());
-                if (number < parameter.min() || number > parameter.max()) {
-                    throw new IllegalArgumentException(
-                            name + " can be " + parameter.min() + " to " + parameter.max() + ", not " + number);
-                }
-                parameter.restore(number);
+                final Unit unit =
+                        Names.unit(parameter.name(), slot.context().shard().instrument());
+                parameter.restore(unit.parse(name, value, parameter.min(), parameter.max()));
                 applied.add(name);
                 return;
             }
@@ -139,21 +137,20 @@ public final class Changes {
         return limit;
     }
 
-    /** A shard's quantities are in its base asset; all others are whole numbers in the unit that the name ends with. */
     private static long value(RiskLimit limit, String value, @Nullable Shard shard) {
-        final String name =
-                limit.name().endsWith("_LOTS") ? "Lots" : limit.name().endsWith("_UNITS") ? "Units" : "";
-        try {
-            final long number = value.equalsIgnoreCase("none")
-                    ? RiskLimit.NONE
-                    : shard == null ? Long.parseLong(value) : NamedValue.parse(name, value, shard.instrument());
-            if (limit.permits(number)) {
-                return number;
-            }
-        } catch (NumberFormatException _) {
-            // said below
+        final Unit unit = shard == null ? Unit.of(limit.name()) : Names.unit(limit.name(), shard.instrument());
+        final long number = value.equalsIgnoreCase("none") ? RiskLimit.NONE : unit.parse(limit.name(), value);
+        if (!limit.permits(number)) {
+            throw new IllegalArgumentException(limit + " cannot be " + value + ": it is negative or too large");
         }
-        throw new IllegalArgumentException(limit + " cannot be " + value);
+        return number;
+    }
+
+    /** Warnings about durations that were given without a unit. */
+    public List<String> warnings() {
+        return Stream.concat(parameters.entrySet().stream(), limits.entrySet().stream())
+                .flatMap(each -> Unit.of(each.getKey()).warning(each.getKey(), each.getValue()).stream())
+                .toList();
     }
 
     /** Those that met nothing of their name. */

@@ -10,6 +10,7 @@ import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.recorded.FollowedMarket;
 import io.lockstep.archivetools.recorded.RecordedLog;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.wire.Names;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -118,7 +119,7 @@ final class WhatIfTest {
                 .hasMessageContaining("[SYMBOL9.spot#7.MAX");
         assertThatThrownBy(() -> limit("SYMBOL3.spot#7.MOST", "1"))
                 .hasMessageContaining("there is no limit MOST, only");
-        assertThatThrownBy(() -> limit("SYMBOL3.spot#7.MAX_ORDER_LOTS", "much")).hasMessageContaining("'much'");
+        assertThatThrownBy(() -> limit("SYMBOL3.spot#7.MAX_ORDER_LOTS", "much")).hasMessageContaining("\"much\"");
     }
 
     /** A value as it is shown is read as that value. */
@@ -135,10 +136,10 @@ final class WhatIfTest {
             for (int i = 0; i < 1_000; i++) {
                 final long value = random.nextLong(1L << random.nextInt(1, 50));
                 final String shown = UnitWords.of(name, value, instrument);
-                assertThat(NamedValue.parse(name, shown, instrument)).as(shown).isEqualTo(value);
+                assertThat(Names.unit(name, instrument).parse(name, shown))
+                        .as(shown)
+                        .isEqualTo(value);
             }
         }
-        assertThat(NamedValue.parse("aNs", "1.5 s", instrument)).isEqualTo(1_500_000_000L);
-        assertThat(NamedValue.parse("aNs", "250ms", instrument)).isEqualTo(250_000_000L);
     }
 }

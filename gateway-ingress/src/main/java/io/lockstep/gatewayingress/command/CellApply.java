@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.InstrumentQueryEncoder;
 import io.lockstep.codecs.log.PositionSide;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
@@ -71,7 +72,7 @@ public final class CellApply {
         final RemovedStrategies removed = new RemovedStrategies(before, cell);
         (prune ? removed.stop(commands) : removed.report()).forEach(line -> notes.add("\n" + line));
         for (CellConfig.Shard shard : known()) {
-            define(shard, instrument(shard));
+            define(shard);
         }
         int strategies = 0;
         int started = 0;
@@ -176,7 +177,7 @@ public final class CellApply {
                 + " there, and something else in the file. Nothing was changed. Is --cell right?");
     }
 
-    private void define(CellConfig.Shard shard, DirectoryReader.Instrument instrument) throws IOException {
+    private void define(CellConfig.Shard shard) throws IOException {
         final ShardDefinedEncoder defined = desk.begin(new ShardDefinedEncoder());
         commands.must(
                 "shard " + shard.id(),
@@ -185,14 +186,17 @@ public final class CellApply {
                         .instrumentId(shard.instrumentId())
                         .positionSide(PositionSide.NET)));
         final CellConfig.Limits limits = shard.limits();
+        final long maxOrderLots = value(shard, "MAX_ORDER_LOTS", limits.maxOrder());
+        final long maxNotionalUnits = value(shard, "MAX_ORDER_NOTIONAL_UNITS", limits.maxOrderNotional());
+        final long maxPositionLots = value(shard, "MAX_POSITION_LOTS", limits.maxPosition());
         final RiskLimitsSetEncoder set = desk.begin(new RiskLimitsSetEncoder());
         commands.must(
                 "limits of shard " + shard.id(),
                 desk.carryOut(set.shardId(shard.id())
-                        .maxOrderLots(Commands.number(limits.maxOrder(), instrument.quantityExponent()))
-                        .maxOrderNotionalUnits(Commands.number(limits.maxOrderNotional(), Commands.UNIT_EXPONENT))
+                        .maxOrderLots(maxOrderLots)
+                        .maxOrderNotionalUnits(maxNotionalUnits)
                         .priceCollarPpm(limits.priceCollarPpm())
-                        .maxPositionLots(Commands.number(limits.maxPosition(), instrument.quantityExponent()))
+                        .maxPositionLots(maxPositionLots)
                         .maxOrdersPerWindow(limits.maxOrders())
                         .windowNs(limits.windowNs())
                         .staleAfterNs(limits.staleAfterNs())
@@ -218,10 +222,9 @@ public final class CellApply {
                 StrategyState.STOPPED,
                 kind,
                 strategy.name());
-        final DirectoryReader.Instrument instrument = instrument(cell.shard(strategy.shardId()));
+
         for (Map.Entry<String, String> parameter : strategy.parameters().entrySet()) {
-            final long value =
-                    ParameterValue.parse(parameter.getKey(), parameter.getValue(), instrument.quantityExponent());
+            final long value = value(cell.shard(strategy.shardId()), parameter.getKey(), parameter.getValue());
             commands.set(inLog, parameter.getKey(), value);
         }
         if (!strategy.start()) {
@@ -232,6 +235,18 @@ public final class CellApply {
             commands.must("start " + strategy.name(), reason);
         }
         return reason == RejectReason.NONE;
+    }
+
+    /** Reads a limit or a parameter of a shard that is defined. Only an amount that names its asset needs a query of the assets. */
+    private long value(CellConfig.Shard shard, String name, String text) throws IOException {
+        Unit unit = Unit.of(name, Unit.amount(instrument(shard).quantityExponent(), ""), "");
+        if (unit.kind() == Unit.Kind.AMOUNT && text.chars().anyMatch(Character::isLetter)) {
+            unit = new Commands(desk, instrumentTimeoutNs)
+                    .directory()
+                    .shard(Integer.toString(shard.id()))
+                    .unit(name);
+        }
+        return commands.parse(unit, name + " on shard " + shard.id(), text, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
     private static String why(String kind) {

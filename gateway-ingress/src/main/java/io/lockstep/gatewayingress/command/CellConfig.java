@@ -1,6 +1,8 @@
 package io.lockstep.gatewayingress.command;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueType;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.process.ConfigFiles;
 import java.nio.file.Path;
@@ -8,14 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The cell: what all members must share, in people's numbers; {@code ops/config/cell.conf} says what each means. Quantities
- * and money are decimal text, durations nanoseconds, parameters as in {@link ParameterValue}.
+ * and money are decimal text, durations nanoseconds, parameters as {@link Unit} reads them.
  */
 public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies) {
     /** In place of a number where a strategy has one leg only. */
     public static final int NO_SHARD = 65_535;
+
+    private static final Logger LOG = LoggerFactory.getLogger(CellConfig.class);
 
     /** What is traded, and its number. */
     public record Instrument(int id, Venue venue, String symbol) {}
@@ -37,7 +43,7 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
     /**
      * What trades.
      *
-     * @param parameters by name: decimal text where the name ends with Lots, whole numbers otherwise
+     * @param parameters by name, each with or without a unit
      */
     public record Strategy(
             int id,
@@ -82,18 +88,30 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
                 new Limits(
                         limits.getString("max-order"),
                         limits.getString("max-order-notional"),
-                        limits.getLong("price-collar-ppm"),
+                        ppm(limits, "price-collar-ppm"),
                         limits.getString("max-position"),
                         limits.getLong("max-orders"),
-                        limits.getDuration("window").toNanos(),
-                        limits.getDuration("stale-after").toNanos(),
-                        limits.getDuration("place-within").toNanos()));
+                        durationNs(limits, "window"),
+                        durationNs(limits, "stale-after"),
+                        durationNs(limits, "place-within")));
+    }
+
+    private static long ppm(Config config, String path) {
+        return config.getValue(path).valueType() == ConfigValueType.NUMBER
+                ? config.getLong(path)
+                : Unit.PPM.parse(path, config.getString(path));
+    }
+
+    private static long durationNs(Config config, String path) {
+        Unit.MILLISECONDS.warning(path, config.getString(path)).ifPresent(LOG::warn);
+        return config.getDuration(path).toNanos();
     }
 
     private static Strategy strategy(Config config) {
         final Config given = config.getConfig("parameters");
         final Map<String, String> parameters = new TreeMap<>();
         given.root().keySet().forEach(name -> parameters.put(name, given.getString(name)));
+        parameters.forEach((name, value) -> Unit.of(name).warning(name, value).ifPresent(LOG::warn));
         return new Strategy(
                 config.getInt("id"),
                 config.getString("name"),

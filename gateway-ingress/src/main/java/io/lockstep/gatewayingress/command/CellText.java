@@ -48,8 +48,8 @@ final class CellText {
             text.append(String.format(
                     "%n  %-22s %-14s usually %s",
                     parameter.name(),
-                    ParameterValue.text(parameter.name(), parameter.value(), shard),
-                    ParameterValue.text(parameter.name(), parameter.standard(), shard)));
+                    shard.unit(parameter.name()).format(parameter.value()),
+                    shard.unit(parameter.name()).format(parameter.standard())));
         }
         return text.toString();
     }

@@ -79,7 +79,12 @@ public final class CommandMain {
 
     private static int run(OperatorConfig operatorConfig, Action action) {
         try (OperatorDesk desk = new OperatorDesk(operatorConfig)) {
-            System.out.println(action.run(desk, new Commands(desk, operatorConfig.timeoutNs())));
+            final Commands commands = new Commands(desk, operatorConfig.timeoutNs());
+            try {
+                System.out.println(action.run(desk, commands));
+            } finally {
+                commands.warnings().forEach(warning -> System.err.println("lockstep command: warning: " + warning));
+            }
             return 0;
         } catch (IOException | IllegalArgumentException e) {
             System.err.println("lockstep command: " + e.getMessage());
@@ -147,7 +152,9 @@ public final class CommandMain {
             @Parameters(paramLabel = "PARAMETER", description = "For example halfSpreadPpm.") String parameter,
             @Parameters(
                             paramLabel = "VALUE",
-                            description = "For …Lots in the base asset; for …Ns like 2s; for …Ppm like 500 or 0.05%%.")
+                            description =
+                                    "With its unit: 0.01BTC, 500ms, 0.05%% or 5bp. Without one, …Lots is in the base asset,"
+                                            + " …Ns in nanoseconds and …Ppm in parts per million.")
                     String value) {
         return run((desk, commands) -> commands.set(strategy, parameter, value));
     }
@@ -201,8 +208,8 @@ public final class CommandMain {
             @Parameters(
                             paramLabel = "VALUE",
                             description =
-                                    "Of …_UNITS an amount, such as 500 or 0.5; of the others a whole number: of …_NS"
-                                            + " nanoseconds, of …_PPM parts per million. The word none removes the limit.")
+                                    "An amount for …_UNITS (500), a duration for …_NS (500ms; nanoseconds without a unit), a ratio"
+                                            + " for …_PPM (50%%), otherwise a whole number. The word none removes the limit.")
                     String value,
             @ArgGroup @Nullable TradingScope scope) {
         return run((desk, commands) ->
@@ -264,16 +271,19 @@ public final class CommandMain {
             mixinStandardHelpOptions = true,
             version = Release.NAME,
             name = "submit",
-            description = "Submits an order. It must pass the risk checks. Without a price it is a market order.")
+            description =
+                    "Submits an order, subject to the risk checks. Without --price and --type it is a market order.")
     int submit(
             @Option(
                             names = "--shard",
                             required = true,
                             paramLabel = "SHARD",
-                            description = "Where: its name (BTCUSDT.spot#0) or number.")
+                            description = "The shard, by name (BTCUSDT.spot#0) or number.")
                     String shard,
             @Parameters(paramLabel = "SIDE", description = "${COMPLETION-CANDIDATES}") BuyOrSell side,
-            @Parameters(paramLabel = "QUANTITY", description = "In the base asset; of OKX's derivatives in contracts.")
+            @Parameters(
+                            paramLabel = "QUANTITY",
+                            description = "In the base asset, or in contracts for OKX derivatives.")
                     String quantity,
             @Mixin OrderOptions options) {
         options.check();
@@ -284,14 +294,14 @@ public final class CommandMain {
             mixinStandardHelpOptions = true,
             version = Release.NAME,
             name = "amend",
-            description = "Changes an order. If it is at the venue, it is cancelled there and placed again.")
+            description = "Amends an open order. An order at the venue is cancelled and replaced.")
     int amend(
             @Parameters(paramLabel = "ORDER", description = "Its number.") long order,
             @Option(
                             names = "--shard",
                             required = true,
                             paramLabel = "SHARD",
-                            description = "Where it is: name or number.")
+                            description = "The order's shard, by name or number.")
                     String shard,
             @Option(names = "--price", paramLabel = "PRICE", description = "In the quote asset.") @Nullable
                     String price,
@@ -301,7 +311,11 @@ public final class CommandMain {
                             description = "In the base asset, including what was filled.")
                     @Nullable
                     String quantity,
-            @Option(names = "--trigger", paramLabel = "PRICE", description = "The price it waits for.") @Nullable
+            @Option(
+                            names = "--trigger",
+                            paramLabel = "PRICE",
+                            description = "New trigger price of a stop or take-profit order.")
+                    @Nullable
                     String trigger) {
         return run((desk, commands) -> commands.amend(order, shard, price, quantity, trigger));
     }

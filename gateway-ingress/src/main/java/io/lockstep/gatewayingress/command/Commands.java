@@ -1,7 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.PlainOrder;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.AmendOrderEncoder;
 import io.lockstep.codecs.log.CancelAllEncoder;
 import io.lockstep.codecs.log.CancelOrderEncoder;
@@ -22,6 +22,7 @@ import io.lockstep.codecs.log.TradingStateSetEncoder;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.process.ProcessClock;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * an {@link IOException}.
  */
 public final class Commands {
-    static final int UNIT_EXPONENT = -8;
+
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** So long a member may take to report a checkpoint. */
@@ -41,12 +42,19 @@ public final class Commands {
 
     private final Desk desk;
     private final long patienceNs;
+    private final List<String> warnings = new ArrayList<>();
     private @Nullable Directory directory;
 
     /** @param patienceNs how long a feed may take to define instruments, and members to say what their build knows */
     public Commands(Desk desk, long patienceNs) {
         this.desk = desk;
         this.patienceNs = patienceNs;
+    }
+
+    /** For a cell whose directory is already known. */
+    Commands(Desk desk, Directory directory) {
+        this(desk, REPORTS_NS);
+        this.directory = directory;
     }
 
     long patienceNs() {
@@ -79,20 +87,20 @@ public final class Commands {
         return directory;
     }
 
-    /** @param value as in {@link ParameterValue} */
+    /** Warnings about the values of the commands so far. */
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /** @param value with or without a unit, as {@link Unit} reads it */
     public String set(String strategyName, String parameter, String value) throws IOException {
         final Directory.Strategy strategy = directory().strategy(strategyName);
         final Directory.Shard shard = directory().shard(Integer.toString(strategy.shardId()));
         final DirectoryReader.Parameter before = parameter(strategy, parameter);
-        final long number = ParameterValue.parse(before.name(), value, shard.quantityExponent());
-        if (number < before.min() || number > before.max()) {
-            throw new IOException(before.name() + " of " + strategy.name() + " must be between "
-                    + ParameterValue.text(before.name(), before.min(), shard) + " and "
-                    + ParameterValue.text(before.name(), before.max(), shard));
-        }
+        final Unit unit = shard.unit(before.name());
+        final long number = parse(unit, before.name() + " of " + strategy.name(), value, before.min(), before.max());
         set(strategy, before.name(), number);
-        return strategy.name() + ": " + before.name() + " " + ParameterValue.text(before.name(), before.value(), shard)
-                + " → " + ParameterValue.text(before.name(), number, shard);
+        return strategy.name() + ": " + before.name() + " " + unit.format(before.value()) + " → " + unit.format(number);
     }
 
     void set(Directory.Strategy strategy, String parameter, long value) throws IOException {
@@ -169,27 +177,22 @@ public final class Commands {
     /** One order by itself. */
     String submit(String shardName, Side side, String quantity, OrderOptions wanted) throws IOException {
         final Directory.Shard shard = directory().shard(shardName);
+        final long lots = positive(shard.quantities(), "the quantity", quantity);
+        final long priceTicks = positive(shard.prices(), "--price", wanted.price);
+        final long triggerTicks =
+                positive(shard.prices(), wanted.stop == null ? "--take-profit" : "--stop", wanted.trigger());
+        final long displayLots = positive(shard.quantities(), "--show", wanted.show);
         final SubmitOrdersEncoder submit = desk.begin(new SubmitOrdersEncoder());
-        final SubmitOrdersEncoder.LegsEncoder leg = PlainOrder.encode(
-                submit,
-                shard.id(),
-                side,
-                wanted.type(),
-                wanted.timeInForce(),
-                optional(wanted.price, shard.priceExponent()),
-                number(quantity, shard.quantityExponent()));
-        leg.triggerBy(wanted.triggeredBy())
-                .triggerTicks(optional(wanted.trigger(), shard.priceExponent()))
-                .trailingPpm(wanted.trailPpm)
+        PlainOrder.encode(submit, shard.id(), side, wanted.type(), wanted.timeInForce(), priceTicks, lots)
+                .triggerBy(wanted.triggeredBy())
+                .triggerTicks(triggerTicks)
+                .trailingPpm(wanted.trailingPpm())
                 .algorithm(wanted.algorithm())
-                .displayLots(optional(wanted.show, shard.quantityExponent()))
-                .durationNs(TimeUnit.SECONDS.toNanos(wanted.twapSeconds))
+                .displayLots(displayLots)
+                .durationNs(wanted.twapNs())
                 .slices(wanted.slices)
                 .retries(wanted.retries)
-                .expiresNs(
-                        wanted.forSeconds == 0
-                                ? 0
-                                : ProcessClock.epochNs() + TimeUnit.SECONDS.toNanos(wanted.forSeconds))
+                .expiresNs(wanted.lifetimeNs() == 0 ? 0 : ProcessClock.epochNs() + wanted.lifetimeNs())
                 .target(shard.digest())
                 .flags()
                 .clear()
@@ -197,8 +200,9 @@ public final class Commands {
                 .reduceOnly(wanted.reduceOnly);
         must("order", desk.carryOut(submit));
         final Long order = desk.latestOrder();
-        return (order == null ? "an order" : "order " + order) + " submitted: " + side + " " + quantity + " "
-                + shard.quantityUnit() + " on " + shard.name() + wanted.text(shard.quoteAsset());
+        return (order == null ? "an order" : "order " + order) + " submitted: " + side + " "
+                + shard.quantities().format(lots) + " on " + shard.name()
+                + wanted.text(shard.prices(), priceTicks, triggerTicks);
     }
 
     /** Changes an order; null leaves what is. */
@@ -206,15 +210,24 @@ public final class Commands {
             long orderId, String shardName, @Nullable String price, @Nullable String quantity, @Nullable String trigger)
             throws IOException {
         final Directory.Shard shard = directory().shard(shardName);
+        if (price == null && quantity == null && trigger == null) {
+            throw new IOException("nothing to amend: give --price, --quantity or --trigger");
+        }
+        final long priceTicks = positive(shard.prices(), "--price", price);
+        final long lots = positive(shard.quantities(), "--quantity", quantity);
+        final long triggerTicks = positive(shard.prices(), "--trigger", trigger);
         final AmendOrderEncoder amend = desk.begin(new AmendOrderEncoder());
         must(
                 "amendment of order " + orderId + " on " + shard.name(),
                 desk.carryOut(amend.orderId(orderId)
-                        .priceTicks(optional(price, shard.priceExponent()))
-                        .quantityLots(optional(quantity, shard.quantityExponent()))
-                        .triggerTicks(optional(trigger, shard.priceExponent()))
+                        .priceTicks(priceTicks)
+                        .quantityLots(lots)
+                        .triggerTicks(triggerTicks)
                         .target(shard.digest())));
-        return "order " + orderId + " on " + shard.name() + ": amended";
+        return "order " + orderId + " on " + shard.name() + ": amended"
+                + (price == null ? "" : ", price " + shard.prices().format(priceTicks))
+                + (quantity == null ? "" : ", quantity " + shard.quantities().format(lots))
+                + (trigger == null ? "" : ", trigger " + shard.prices().format(triggerTicks));
     }
 
     /** Cancels every open order of the cell. */
@@ -232,8 +245,9 @@ public final class Commands {
         return target.name() + ": all open orders are being cancelled";
     }
 
-    private static long optional(@Nullable String text, int exponent) throws IOException {
-        return text == null ? 0 : number(text, exponent);
+    /** Messages use 0 for a value that was not given, so a given 0 must not reach them. */
+    private long positive(Unit unit, String name, @Nullable String text) throws IOException {
+        return text == null ? 0 : parse(unit, name, text, 1, Long.MAX_VALUE);
     }
 
     public String cancel(long orderId) throws IOException {
@@ -245,20 +259,20 @@ public final class Commands {
     /**
      * Sets a limit of a scope.
      *
-     * @param value decimal text of the reporting asset where the limit's name ends with UNITS, a whole number otherwise;
-     *     null is no limit
+     * @param value with or without a unit, as {@link Unit} reads it; null removes the limit
      */
     String limit(RiskLimit limit, @Nullable String value, Directory.Target target) throws IOException {
-        final int exponent = limit.name().endsWith("UNITS") ? UNIT_EXPONENT : 0;
+        final Unit unit = Unit.of(limit.name());
+        final long number = value == null ? -1 : parse(unit, limit.name(), value, -1, Long.MAX_VALUE);
         final RiskLimitSetEncoder set = desk.begin(new RiskLimitSetEncoder());
         must(
                 limit + " of " + target.name(),
                 desk.carryOut(set.limitKind(limit)
-                        .value(value == null ? -1 : number(value, exponent))
+                        .value(number)
                         .scopeKind(target.scope())
                         .scopeId(target.id())
                         .target(target.digest())));
-        return target.name() + ": " + limit + " is " + (value == null ? "none" : value);
+        return target.name() + ": " + limit + " is " + (number == -1 ? "none" : unit.format(number));
     }
 
     /** Consents to a change of somebody else's that waits, or drops one. */
@@ -298,13 +312,14 @@ public final class Commands {
         return "behaviour level " + before + " → " + level;
     }
 
-    static long number(String text, int exponent) throws IOException {
-        final long number = Decimals.parse(text, exponent);
-        if (number == Decimals.INVALID) {
-            throw new IOException(text + " is not a plain decimal number such as 0.05, or has more than "
-                    + Math.max(0, -exponent) + " decimals");
+    /** Reads a value within bounds, and records a warning if it is a duration without a unit. */
+    long parse(Unit unit, String name, String text, long min, long max) throws IOException {
+        unit.warning(name, text).ifPresent(warnings::add);
+        try {
+            return unit.parse(name, text, min, max);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
         }
-        return number;
     }
 
     /** Settings stand before the command's name: behind it they are unknown. */

@@ -2,6 +2,7 @@ package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.ShardName;
 import io.lockstep.codecs.TargetDigest;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.StrategyState;
@@ -41,6 +42,20 @@ record Directory(List<Shard> shards, List<Strategy> strategies, int level, int k
         /** What its quantities count. */
         String quantityUnit() {
             return venue == Venue.OKX_SWAP || venue == Venue.OKX_FUTURES ? "contracts" : baseAsset;
+        }
+
+        Unit prices() {
+            return Unit.amount(priceExponent, quoteAsset);
+        }
+
+        Unit quantities() {
+            return Unit.amount(quantityExponent, quantityUnit());
+        }
+
+        /** The unit of a strategy parameter. Inverse contracts, which are quoted in USD, settle in the base asset. */
+        Unit unit(String parameter) {
+            final boolean isInverse = quantityUnit().equals("contracts") && quoteAsset.equals("USD");
+            return Unit.of(parameter, quantities(), isInverse ? baseAsset : quoteAsset);
         }
 
         long digest() {

@@ -51,9 +51,9 @@ class DirectoryTest {
 
     @Test
     void shouldPrintParametersInTheUnitsThatPeopleWrite() {
-        assertThat(ParameterValue.text("quantityLots", 2_000, SPOT)).isEqualTo("0.02 BTC");
-        assertThat(ParameterValue.text("quantityLots", 100_000, SPOT)).isEqualTo("1 BTC");
-        assertThat(ParameterValue.text("cooldownNs", 1_500_000_000, SPOT)).isEqualTo("1500 ms");
-        assertThat(ParameterValue.text("halfSpreadPpm", 20, SPOT)).isEqualTo("20 ppm");
+        assertThat(SPOT.unit("quantityLots").format(2_000)).isEqualTo("0.02 BTC");
+        assertThat(SPOT.unit("quantityLots").format(100_000)).isEqualTo("1 BTC");
+        assertThat(SPOT.unit("cooldownNs").format(1_500_000_000)).isEqualTo("1500 ms");
+        assertThat(SPOT.unit("halfSpreadPpm").format(20)).isEqualTo("20 ppm");
     }
 }

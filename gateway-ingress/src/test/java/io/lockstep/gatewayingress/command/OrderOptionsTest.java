@@ -40,6 +40,14 @@ class OrderOptionsTest {
         "--price 9 --ioc --for-seconds 5, --ioc and --for-seconds",
         "--price 9 --ioc --fok, --ioc and --fok",
         "--price 9 --show 1 --twap-seconds 60, --show and --twap-seconds",
+        "--trail-ppm 0, --trail-ppm must be positive",
+        "--price 9 --for-seconds 0, --for-seconds must be positive",
+        "--price 9 --for-seconds=-5, --for-seconds must be positive",
+        "--twap-seconds 0, --twap-seconds must be positive",
+        "--twap-seconds 60 --slices 65537, --slices and --retries must be between",
+        "--type LIMIT, --type LIMIT takes --price",
+        "--type MARKET --price 9, describe a LIMIT order",
+        "--type STOP_LIMIT --stop 9, takes --stop and --price",
     })
     void shouldNotPassOverAnOption(String arguments, String named) {
         assertThat(submit(arguments)).isEqualTo(2);
@@ -53,6 +61,8 @@ class OrderOptionsTest {
                 "--stop 9 --price 8 --reduce-only",
                 "--take-profit 11 --trigger-by MARK",
                 "--trail-ppm 500",
+                "--trail-ppm 0.5% --type TRAILING_STOP",
+                "--type LIMIT --price 9 --for-seconds 5min",
                 "--price 9 --twap-seconds 60 --for-seconds 90",
                 "--price 9 --show 1 --post-only"
             })

@@ -3,7 +3,7 @@ package io.lockstep.gatewayingress.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import java.io.IOException;
+import io.lockstep.codecs.Unit;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,9 +32,9 @@ final class ParameterFuzzTest {
     void shouldBeANumberOrSayWhatIsWrong(byte[] input) {
         final String[] words = new String(input, StandardCharsets.UTF_8).split(" ", 2);
         try {
-            ParameterValue.parse(words[0], words[words.length - 1], QUANTITY_EXPONENT);
-        } catch (IOException e) {
-            assertThat(e.getMessage()).startsWith("\"").contains("\" is ");
+            Unit.of(words[0], Unit.amount(QUANTITY_EXPONENT, "BTC"), "USDT").parse(words[0], words[words.length - 1]);
+        } catch (IllegalArgumentException e) {
+            assertThat(e.getMessage()).startsWith(words[0] + " must be ").contains(", but is \"");
         }
     }
 }

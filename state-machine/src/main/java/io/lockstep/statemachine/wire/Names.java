@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.Unit;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
@@ -89,6 +90,12 @@ public final class Names {
         return instrument.contractUnits() == ONE
                 ? asset
                 : "contracts of " + Decimals.plain(instrument.contractUnits(), Instrument.UNIT_EXPONENT) + " " + asset;
+    }
+
+    /** The unit of a strategy parameter, or of a limit, that applies to an instrument. */
+    public static Unit unit(String name, Instrument instrument) {
+        return Unit.of(
+                name, Unit.amount(instrument.quantityExponent(), quantityUnit(instrument)), instrument.settleAsset());
     }
 
     public String asset(int assetId) {

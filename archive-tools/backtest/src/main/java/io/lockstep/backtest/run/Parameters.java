@@ -4,6 +4,7 @@ import io.lockstep.archivetools.UnitWords;
 import io.lockstep.backtest.cell.Cell;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.Unit;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -27,6 +28,7 @@ final class Parameters {
     private final Cell cell;
     private final List<Of> strategies;
     private final Set<Parameter> set = new HashSet<>();
+    private final Set<String> warnings = new TreeSet<>();
 
     Parameters(Cell cell, List<Of> strategies) {
         this.cell = cell;
@@ -51,6 +53,7 @@ final class Parameters {
                 final Parameter parameter = find(strategy.context, name.substring(dot + 1));
                 if (parameter != null) {
                     cell.commands().set(strategy.name, parameter.name(), value);
+                    Unit.of(parameter.name()).warning(parameter.name(), value).ifPresent(warnings::add);
                     set.add(parameter);
                     isFound = true;
                 }
@@ -61,6 +64,11 @@ final class Parameters {
             strategies.forEach(each -> all(each.context).forEach(parameter -> names.add(parameter.name())));
             throw new IOException("there is no parameter " + name + ", only " + String.join(", ", names));
         }
+    }
+
+    /** Warnings about durations that were set without a unit. */
+    Set<String> warnings() {
+        return warnings;
     }
 
     private static List<Parameter> all(StrategyContext context) {

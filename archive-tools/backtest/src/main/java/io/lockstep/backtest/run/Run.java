@@ -101,6 +101,7 @@ final class Run {
         for (final Map.Entry<String, String> parameter : plan.parameters().entrySet()) {
             parameters.set(parameter.getKey(), parameter.getValue());
         }
+        notes.addAll(parameters.warnings());
     }
 
     /** The capital in the asset that money is counted in. */
