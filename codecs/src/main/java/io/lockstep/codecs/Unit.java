@@ -58,6 +58,11 @@ public record Unit(Kind kind, int exponent, String symbol) {
         return new Unit(Kind.AMOUNT, exponent, asset);
     }
 
+    /** An amount of an asset, counted in 10^-8. */
+    public static Unit money(String asset) {
+        return amount(MONEY_EXPONENT, asset);
+    }
+
     /**
      * The unit that a name ends with, in either style: {@code cooldownNs} or {@code WINDOW_NS}.
      *
@@ -68,7 +73,7 @@ public record Unit(Kind kind, int exponent, String symbol) {
         if (endsWith(name, "Lots")) {
             return lots;
         } else if (endsWith(name, "Units")) {
-            return amount(MONEY_EXPONENT, moneyAsset);
+            return money(moneyAsset);
         } else if (endsWith(name, "Ns")) {
             return NANOSECONDS;
         }

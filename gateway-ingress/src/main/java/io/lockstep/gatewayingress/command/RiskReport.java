@@ -1,6 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.Scope;
@@ -160,8 +160,7 @@ final class RiskReport {
             return "trading becomes " + change.state();
         }
         if (change.limits().isEmpty()) {
-            return change.kind() + " " + Decimals.plain(change.amountUnits(), Commands.UNIT_EXPONENT) + " "
-                    + change.asset();
+            return change.kind() + " " + Unit.money(change.asset()).format(change.amountUnits());
         }
         return change.limits().entrySet().stream()
                 .map(limit -> limit.getKey() + " becomes "
@@ -174,16 +173,7 @@ final class RiskReport {
         if (value < 0) {
             return "none";
         }
-        return switch (limit.name().substring(limit.name().lastIndexOf('_') + 1)) {
-            case "UNITS" -> Decimals.plain(value, Commands.UNIT_EXPONENT);
-            case "LOTS" ->
-                shard == null
-                        ? value + " lots"
-                        : Decimals.plain(value, shard.quantityExponent()) + " " + shard.quantityUnit();
-            case "NS" -> Decimals.plain(value, -6) + " ms";
-            case "PPM" -> value + " ppm";
-            default -> Long.toString(value);
-        };
+        return (shard == null ? Unit.of(limit.name()) : Unit.of(limit.name(), shard.quantities(), "")).format(value);
     }
 
     private String name(Scope kind, int id) {
