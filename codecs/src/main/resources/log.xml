@@ -337,6 +337,7 @@
         <field name="origin" id="1" type="origin"/>
         <field name="instrumentId" id="2" type="InstrumentId"/>
         <field name="state" id="3" type="FeedState"/>
+        <field name="marketOrigin" id="4" type="MarketOrigin" sinceVersion="3" description="Any unlisted value means UNKNOWN."/>
     </sbe:message>
 
     <sbe:message name="MarkPrice" id="34" description="What a derivative is valued at, and what funding it will pay.">
@@ -363,6 +364,7 @@
         <field name="origin" id="1" type="origin"/>
         <field name="accountId" id="2" type="AccountId"/>
         <field name="gatewayId" id="3" type="GatewayId"/>
+        <field name="environment" id="4" type="VenueEnvironment" sinceVersion="3" description="Any unlisted value means UNKNOWN."/>
     </sbe:message>
 
     <sbe:message name="LeaseRenew" id="41" description="The holder lives. Answer: LeaseRenewed, or LeaseRefused when it is no longer the holder.">
@@ -370,6 +372,7 @@
         <field name="accountId" id="2" type="AccountId"/>
         <field name="epoch" id="3" type="Epoch"/>
         <field name="acknowledgedSequence" id="4" type="Sequence" description="Outbox entries up to here are in the gateway's hands."/>
+        <field name="environment" id="5" type="VenueEnvironment" sinceVersion="3" description="Repeated, so that a cell records it as soon as it is raised to level 6."/>
     </sbe:message>
 
     <sbe:message name="LeaseRelease" id="42" description="The holder stops in good order.">

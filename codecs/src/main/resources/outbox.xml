@@ -95,6 +95,7 @@
             <validValue name="NUMBER_FORGOTTEN">62</validValue>
             <validValue name="OTHER_TARGET">63</validValue>
             <validValue name="LEVEL_UNKNOWN">64</validValue>
+            <validValue name="PRICES_NOT_LIVE">65</validValue>
         </enum>
         <enum name="StateCause" encodingType="uint8" description="Why a trading state changed.">
             <validValue name="COMMAND">1</validValue>
@@ -197,6 +198,7 @@
         <field name="scopeId" id="2" type="ScopeId"/>
         <field name="state" id="3" type="TradingState"/>
         <field name="cause" id="4" type="StateCause" description="The null value if the scope is active or the cause was not recorded."/>
+        <field name="nonLiveOrigin" id="6" type="MarketOrigin" description="Of a live shard whose prices are not the exchange's; otherwise the null value."/>
         <group name="limits" id="5" dimensionType="groupSizeEncoding" description="The limits that are set.">
             <field name="limitKind" id="1" type="RiskLimit"/>
             <field name="value" id="2" type="int64" description="-1 is none."/>
@@ -460,6 +462,16 @@
 
     <sbe:message name="LevelChanged" id="47" description="From here on the engine decides as this level says.">
         <field name="level" id="1" type="Level"/>
+    </sbe:message>
+
+    <sbe:message name="MarketOriginChanged" id="53" description="Where the prices of an instrument come from.">
+        <field name="instrumentId" id="1" type="InstrumentId"/>
+        <field name="marketOrigin" id="2" type="MarketOrigin"/>
+    </sbe:message>
+
+    <sbe:message name="EnvironmentChanged" id="54" description="Where the orders of an account go.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="environment" id="2" type="VenueEnvironment"/>
     </sbe:message>
 
     <sbe:message name="Checkpoint" id="41" description="The hash chain here; members compare it.">

@@ -216,6 +216,14 @@
         <field name="cause" id="1" type="uint8" description="As StateCause in outbox.xml."/>
     </sbe:message>
 
+    <sbe:message name="MarketOriginRow" id="31" sinceVersion="3" description="Of the latest instrument, if it is known.">
+        <field name="marketOrigin" id="1" type="MarketOrigin"/>
+    </sbe:message>
+
+    <sbe:message name="EnvironmentRow" id="32" sinceVersion="3" description="Of the latest account, if it is known.">
+        <field name="environment" id="1" type="VenueEnvironment"/>
+    </sbe:message>
+
     <sbe:message name="RateRow" id="9" description="When something last happened in the latest scope, oldest first; 0 is none yet.">
         <field name="rate" id="1" type="Rate"/>
         <group name="times" id="2" dimensionType="groupSizeEncoding">

@@ -154,6 +154,20 @@
         <validValue name="SYNCHRONISING" description="A gap, or no snapshot yet: quotes and trades are good, depth is not.">2</validValue>
         <validValue name="STALE" description="Nothing is known: connection lost, silent or lying.">3</validValue>
     </enum>
+    <enum name="MarketOrigin" encodingType="uint8" description="What a feed is connected to.">
+        <validValue name="UNKNOWN">1</validValue>
+        <validValue name="SYNTHETIC">2</validValue>
+        <validValue name="RECORDING">3</validValue>
+        <validValue name="PAPER_VENUE">4</validValue>
+        <validValue name="TESTNET">5</validValue>
+        <validValue name="EXCHANGE">6</validValue>
+    </enum>
+    <enum name="VenueEnvironment" encodingType="uint8" description="What an order gateway is connected to.">
+        <validValue name="UNKNOWN">1</validValue>
+        <validValue name="PAPER">2</validValue>
+        <validValue name="TESTNET">3</validValue>
+        <validValue name="LIVE">4</validValue>
+    </enum>
     <enum name="ExecutionKind" encodingType="uint8" description="What became of an attempt.">
         <validValue name="ACCEPTED" description="The venue has it.">1</validValue>
         <validValue name="FILL" description="A trade: price, quantity and fee are its own, not cumulative.">2</validValue>

@@ -4,10 +4,14 @@ import io.lockstep.codecs.outbox.AnomalyDecoder;
 import io.lockstep.codecs.outbox.AnomalyKind;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.DifferenceFoundDecoder;
+import io.lockstep.codecs.outbox.EnvironmentChangedDecoder;
+import io.lockstep.codecs.outbox.MarketOriginChangedDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.RiskScope;
@@ -42,6 +46,7 @@ final class AlertLog implements OutputSink {
     private final AnomalyDecoder anomaly = new AnomalyDecoder();
     private final DifferenceFoundDecoder difference = new DifferenceFoundDecoder();
     private final LongHashSet ordersInDoubt = new LongHashSet();
+    private final Map<Integer, MarketOrigin> shardsWithoutLivePrices = new HashMap<>();
 
     /** The last reported amount of each wallet or position: the gateway repeats its comparison while a difference lasts. */
     private final Map<List<Integer>, Long> differences = new HashMap<>();
@@ -74,6 +79,7 @@ final class AlertLog implements OutputSink {
                         RUNBOOK);
             }
         }
+        reviewPrices(current);
         for (int id = 0; id < current.strategies().end(); id++) {
             final StrategySlot strategy = current.strategies().find(id);
             if (strategy != null && strategy.state() == StrategyState.FAULTED) {
@@ -104,6 +110,10 @@ final class AlertLog implements OutputSink {
                     onAttempt(current, attempt.wrapAndApplyHeader(buffer, offset, header));
                 case AnomalyDecoder.TEMPLATE_ID -> onAnomaly(current, buffer, offset);
                 case DifferenceFoundDecoder.TEMPLATE_ID -> onDifference(current, buffer, offset);
+                case MarketOriginChangedDecoder.TEMPLATE_ID, EnvironmentChangedDecoder.TEMPLATE_ID -> {
+                    log.info("{}", text(current, buffer, offset));
+                    reviewPrices(current);
+                }
                 default -> {} // routine
             }
         }
@@ -117,6 +127,22 @@ final class AlertLog implements OutputSink {
             log.info("trading ACTIVE on {}", scope);
         } else {
             log.warn("trading {} on {}, cause {}. {}", event.state(), scope, event.cause(), RUNBOOK);
+        }
+    }
+
+    private void reviewPrices(EngineState current) {
+        for (int id = 0; id < current.shards().end(); id++) {
+            final Shard shard = current.shards().find(id);
+            if (shard == null || !shard.lacksLivePrices()) {
+                shardsWithoutLivePrices.remove(id);
+            } else if (shardsWithoutLivePrices.put(id, shard.book().origin())
+                    != shard.book().origin()) {
+                log.warn(
+                        "trading REDUCING on {}, cause PRICES_NOT_LIVE (origin {}). {}",
+                        new Names(current).shard(id),
+                        shard.book().origin(),
+                        RUNBOOK);
+            }
         }
     }
 

@@ -1,10 +1,12 @@
 package io.lockstep.clusternode;
 
+import static io.lockstep.clusternode.TradingGauge.ACCOUNT_ENVIRONMENT;
 import static io.lockstep.clusternode.TradingGauge.ACCOUNT_LEASED;
 import static io.lockstep.clusternode.TradingGauge.LIMIT;
 import static io.lockstep.clusternode.TradingGauge.LIMIT_USED;
 import static io.lockstep.clusternode.TradingGauge.LOG_TIME_SECONDS;
 import static io.lockstep.clusternode.TradingGauge.MARKET_DATA_AGE_SECONDS;
+import static io.lockstep.clusternode.TradingGauge.MARKET_DATA_ORIGIN;
 import static io.lockstep.clusternode.TradingGauge.MARKET_DATA_STATE;
 import static io.lockstep.clusternode.TradingGauge.ORDERS_IN_DOUBT;
 import static io.lockstep.clusternode.TradingGauge.PENDING_APPROVALS;
@@ -85,12 +87,11 @@ final class EngineSample {
 
     private void scope(RiskScope scope) {
         final String name = names.scope(scope.kind().name(), scope.id());
-        final boolean isDiskLow =
-                scope.kind() == Scope.TOTAL && state.scopes().atMost().isNarrowerThan(scope.state());
-        final TradingState current = isDiskLow ? state.scopes().atMost() : scope.state();
+        final String imposed = scope.state() == TradingState.ACTIVE ? imposedRestriction(scope) : null;
+        final TradingState current = imposed == null ? scope.state() : TradingState.REDUCING;
         addStates(TRADING_STATE, name, current);
         if (current != TradingState.ACTIVE) {
-            add(TRADING_RESTRICTION, 1, name, current.name(), isDiskLow ? "LOW_DISK_SPACE" : cause(scope));
+            add(TRADING_RESTRICTION, 1, name, current.name(), imposed == null ? cause(scope) : imposed);
         }
         final boolean isOperators = scope.kind() == Scope.STRATEGY && scope.id() == SyntheticOrder.NO_STRATEGY;
         if (!isOperators) { // that scope covers all shards, so its PnL would repeat the total
@@ -103,6 +104,15 @@ final class EngineSample {
                 addKnown(LIMIT_USED, use.of(scope, limit), exponent, name, limit.name());
             }
         }
+    }
+
+    /** Why a scope only reduces although its own state is ACTIVE; null if it is not restricted. */
+    private @Nullable String imposedRestriction(RiskScope scope) {
+        return switch (scope.kind()) {
+            case TOTAL -> state.scopes().atMost() == TradingState.ACTIVE ? null : "LOW_DISK_SPACE";
+            case SHARD -> state.shards().get(scope.id()).lacksLivePrices() ? "PRICES_NOT_LIVE" : null;
+            case ACCOUNT, STRATEGY -> null;
+        };
     }
 
     /** Prometheus uses base units: seconds, ratios and whole assets. */
@@ -150,6 +160,7 @@ final class EngineSample {
 
     private void account(Account account) {
         add(ACCOUNT_LEASED, account.isLeased() ? 1 : 0, Integer.toString(account.accountId()));
+        addStates(ACCOUNT_ENVIRONMENT, Integer.toString(account.accountId()), account.environment());
     }
 
     private void strategy(StrategySlot strategy) {
@@ -159,6 +170,7 @@ final class EngineSample {
     private void book(Book book) {
         final String name = names.instrument(book.instrument().instrumentId());
         addStates(MARKET_DATA_STATE, name, book.feedState());
+        addStates(MARKET_DATA_ORIGIN, name, book.origin());
         if (book.updatedNs() != 0) {
             add(MARKET_DATA_AGE_SECONDS, (state.clock().nowNs() - book.updatedNs()) / NS_PER_SECOND, name);
         }

@@ -17,6 +17,8 @@ enum TradingGauge {
     LIMIT_USED("Current use of a risk limit, in the unit of lockstep_limit", "scope", "limit"),
     ORDERS_IN_DOUBT("Orders whose outcome at the venue is unknown", "shard"),
     ACCOUNT_LEASED("1 while a gateway holds the account's lease", "account"),
+    ACCOUNT_ENVIRONMENT("1 for what the account's gateway is connected to, 0 for the others", "account", "environment"),
+    MARKET_DATA_ORIGIN("1 for where an instrument's prices come from, 0 for the others", "instrument", "origin"),
     MARKET_DATA_STATE("1 for the current state of an instrument's book, 0 for the others", "instrument", "state"),
     MARKET_DATA_AGE_SECONDS("Time since a feed last updated or confirmed an instrument's book", "instrument"),
     LOG_TIME_SECONDS("Log time of the state that the trading gauges describe, since 1970");

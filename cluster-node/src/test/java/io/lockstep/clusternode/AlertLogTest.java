@@ -3,6 +3,7 @@ package io.lockstep.clusternode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.ExecutionKind;
+import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.TradingState;
@@ -117,5 +118,18 @@ final class AlertLogTest {
                                 .isEqualTo("WARN trading is still HALTED on BTCUSDT.spot#0, cause COMMAND" + SEE),
                         line -> assertThat(line).startsWith("WARN strategy mine is still FAULTED, cause java.lang."),
                         line -> assertThat(line).isEqualTo("WARN order 1 is still IN_DOUBT on BTCUSDT.spot#0"));
+    }
+
+    @Test
+    void shouldLogALiveAccountOnOtherPricesOnce() {
+        alerts.endReplay(engine.state());
+        engine.goLive(MarketOrigin.RECORDING);
+        engine.goLive(MarketOrigin.RECORDING);
+
+        assertThat(lines())
+                .containsExactly(
+                        "INFO prices of BTCUSDT.spot come from RECORDING",
+                        "INFO account 0 is LIVE",
+                        "WARN trading REDUCING on BTCUSDT.spot#0, cause PRICES_NOT_LIVE (origin RECORDING)" + SEE);
     }
 }

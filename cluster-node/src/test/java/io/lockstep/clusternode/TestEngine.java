@@ -14,6 +14,7 @@ import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.Liquidity;
+import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.OriginEncoder;
@@ -33,6 +34,7 @@ import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.log.TradingState;
 import io.lockstep.codecs.log.TradingStateSetEncoder;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
@@ -233,5 +235,10 @@ final class TestEngine {
     private void deliver(int session, MessageEncoderFlyweight encoder) {
         host.onMessage(
                 ++position, timeNs, session, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength());
+    }
+
+    void goLive(MarketOrigin prices) {
+        send(FEED, begin(new FeedStatusEncoder()).state(FeedState.SYNCED).marketOrigin(prices));
+        send(GATEWAY, begin(new LeaseRequestEncoder()).gatewayId(7).environment(VenueEnvironment.LIVE));
     }
 }

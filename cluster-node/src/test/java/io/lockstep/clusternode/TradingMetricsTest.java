@@ -2,6 +2,7 @@ package io.lockstep.clusternode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.TradingState;
@@ -128,5 +129,17 @@ final class TradingMetricsTest {
         engine.trading(Scope.TOTAL, TradingState.HALTED);
 
         assertThat(lines(metrics.collect())).contains("lockstep_trading_state[everything, HALTED] 0.0");
+    }
+
+    @Test
+    void shouldExportALiveAccountOnOtherPricesAsReducing() {
+        engine.goLive(MarketOrigin.SYNTHETIC);
+
+        assertThat(samples())
+                .contains(
+                        "lockstep_account_environment[0, LIVE] 1.0",
+                        "lockstep_market_data_origin[BTCUSDT.spot, SYNTHETIC] 1.0",
+                        "lockstep_trading_state[BTCUSDT.spot#0, REDUCING] 1.0",
+                        "lockstep_trading_restriction[BTCUSDT.spot#0, REDUCING, PRICES_NOT_LIVE] 1.0");
     }
 }

@@ -5,34 +5,34 @@ import java.io.Console;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Real money is traded only where somebody has said so twice: on the command line, and in words. */
+/** Live trading needs two confirmations: a command-line flag and a typed phrase. A setting can replace each. */
 final class LiveConsent {
     static final String WORDS = "trade real money";
 
     private LiveConsent() {}
 
     /**
-     * Whether it may start.
+     * Checks whether the gateway may start.
      *
-     * @param isAsked whether the command line says {@code --live}
-     * @param typed asks a person to type {@link #WORDS}; null where there is nobody to ask
-     * @return null where it may; otherwise why not, and what to do
+     * @param isAsked whether the command line has {@code --live}
+     * @param typed asks a person to type {@link #WORDS}; null without a terminal
+     * @return null if it may start; otherwise the reason and the remedy
      */
     static @Nullable String refusal(GatewayConfig config, boolean isAsked, Supplier<@Nullable String> typed) {
         if (config.environment() != Environment.LIVE) {
             return null;
         }
-        if (!isAsked) {
-            return "venue-environment is LIVE, but --live was not given: real money is traded only with it";
+        if (!isAsked && !config.liveWithoutFlag()) {
+            return "venue-environment is LIVE, but --live is missing. Add --live, or for a service set live-without-flag = true";
         }
         if (config.mayTradeRealMoney()) {
             return null;
         }
         final String answer = typed.get();
         if (answer == null) {
-            return "--live needs a terminal to confirm at, or the setting i-understand-this-trades-real-money = true";
+            return "live trading needs a confirmation at a terminal, or the setting i-understand-this-trades-real-money = true";
         }
-        return answer.strip().equals(WORDS) ? null : "not confirmed: nothing is traded";
+        return answer.strip().equals(WORDS) ? null : "live trading was not confirmed: type exactly \"" + WORDS + "\"";
     }
 
     @SuppressWarnings("SystemConsoleNull") // whether there may be none differs from Java to Java
@@ -40,6 +40,6 @@ final class LiveConsent {
         final Console console = System.console();
         return console == null || !console.isTerminal()
                 ? null
-                : console.readLine("This gateway will trade real money. To go on, type: %s%n> ", WORDS);
+                : console.readLine("This gateway will trade real money. To continue, type: %s%n> ", WORDS);
     }
 }

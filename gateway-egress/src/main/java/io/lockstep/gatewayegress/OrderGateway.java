@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress;
 
 import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.gatewayegress.account.AccountGateway;
 import io.lockstep.gatewayegress.account.GatewayStatistics;
@@ -127,7 +128,16 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                 statistics,
                 listener -> sessions.open(account, key, recording.of(account.id()), listener));
         final Election election = elections.of(account.id());
-        return new Account(election, new OutboxReader(account.id(), config.id(), election, writer, gateway), gateway);
+        return new Account(
+                election,
+                new OutboxReader(
+                        account.id(),
+                        config.id(),
+                        VenueEnvironment.valueOf(config.environment().name()),
+                        election,
+                        writer,
+                        gateway),
+                gateway);
     }
 
     @Override

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.gatewayegress.venue.protocol.VenueHosts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class LiveConsentTest {
     private static final String KEYS = "accounts=[{id=0,venue=BINANCE_SPOT,api-key-file=a,key-file=b},"
@@ -92,5 +96,25 @@ final class LiveConsentTest {
         assertThatThrownBy(() ->
                         config("venue-environment=TESTNET", "accounts=[{id=0,venue=OKX_SWAP,api-key=a,key-file=b}]"))
                 .hasMessageContaining("passphrase-file");
+    }
+
+    @Test
+    void thePackagedServiceGoesLiveWithTheSettingsThatItsFileDocuments(@TempDir Path directory) throws IOException {
+        final String packaged = Files.readString(Path.of("../ops/package/etc/gateway.conf"));
+        final Path enabled =
+                Files.writeString(directory.resolve("gateway.conf"), packaged.replace("# gateway.", "gateway."));
+
+        final GatewayConfig config = GatewayConfig.load(enabled, List.of(KEYS));
+
+        assertThat(config.environment()).isEqualTo(GatewayConfig.Environment.LIVE);
+        assertThat(LiveConsent.refusal(config, false, () -> null)).isNull();
+    }
+
+    @Test
+    void theSettingForTheFlagDoesNotReplaceTheConfirmation() {
+        assertThat(LiveConsent.refusal(
+                        config("venue-environment=LIVE", KEYS, "live-without-flag=true"), false, () -> null))
+                .contains("i-understand-this-trades-real-money");
+        assertThat(config("live-without-flag=true").environment()).isEqualTo(GatewayConfig.Environment.PAPER);
     }
 }

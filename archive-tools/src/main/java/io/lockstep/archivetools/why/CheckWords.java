@@ -56,8 +56,15 @@ public final class CheckWords {
             case LIQUIDATION_DISTANCE -> Unit.PPM;
             case IN_DOUBT, OPEN_ORDERS -> Unit.COUNT;
             case TRADING_STATE -> Unit.STATE;
-            case LIMITS_SET, GATEWAY, INSTRUMENT_OPEN, REDUCING, PRICE_BAND, ORDER_RATE, REDUCE_ONLY, DUPLICATE ->
-                Unit.YES_NO;
+            case LIMITS_SET,
+                    GATEWAY,
+                    INSTRUMENT_OPEN,
+                    REDUCING,
+                    LIVE_PRICES,
+                    PRICE_BAND,
+                    ORDER_RATE,
+                    REDUCE_ONLY,
+                    DUPLICATE -> Unit.YES_NO;
         };
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.benchmarks;
 import com.sun.management.ThreadMXBean;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.cell.ChildProcess;
+import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.account.AccountGateway;
@@ -106,7 +107,7 @@ final class GatewayBench implements AutoCloseable {
                         session -> new NettyVenueWire(group, hosts, Trust.ofThisMachine(), mailbox, session),
                         recording.of(0),
                         listener));
-        outbox = new OutboxReader(0, 1, Election.ALWAYS, writer, gateway);
+        outbox = new OutboxReader(0, 1, VenueEnvironment.PAPER, Election.ALWAYS, writer, gateway);
     }
 
     private static int freePort() throws IOException {

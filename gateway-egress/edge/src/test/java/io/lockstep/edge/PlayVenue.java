@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.LeaseGrantedDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
@@ -76,8 +77,10 @@ final class PlayVenue {
     void lease() {
         renewedNs = cell.nowNs();
         for (int accountId = 0; accountId < 2; accountId++) {
-            writer.commit(
-                    writer.begin(new LeaseRequestEncoder()).accountId(accountId).gatewayId(1));
+            writer.commit(writer.begin(new LeaseRequestEncoder())
+                    .accountId(accountId)
+                    .gatewayId(1)
+                    .environment(VenueEnvironment.PAPER));
         }
         cell.send(writer, ingress);
     }

@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.LeaseReleaseEncoder;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.OutboxResumeEncoder;
+import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.LeaseGrantedDecoder;
 import io.lockstep.codecs.outbox.LeaseOrderDecoder;
@@ -62,6 +63,7 @@ public final class OutboxReader {
 
     private final int accountId;
     private final int gatewayId;
+    private final VenueEnvironment environment;
     private final Election election;
     private final LogWriter writer;
     private final Listener listener;
@@ -85,7 +87,14 @@ public final class OutboxReader {
     private long resumeAskedNs;
     private long resumes;
 
-    public OutboxReader(int accountId, int gatewayId, Election election, LogWriter writer, Listener listener) {
+    public OutboxReader(
+            int accountId,
+            int gatewayId,
+            VenueEnvironment environment,
+            Election election,
+            LogWriter writer,
+            Listener listener) {
+        this.environment = environment;
         this.accountId = accountId;
         this.gatewayId = gatewayId;
         this.election = election;
@@ -122,8 +131,10 @@ public final class OutboxReader {
             // A question that has not come through is sent again by the writer; each that does is granted anew.
             if (election.mayAsk() && nowNs - askedNs > ASK_NS && writer.acknowledged() >= asked) {
                 askedNs = nowNs;
-                asked = writer.commit(
-                        writer.begin(leaseRequest).accountId(accountId).gatewayId(gatewayId));
+                asked = writer.commit(writer.begin(leaseRequest)
+                        .accountId(accountId)
+                        .gatewayId(gatewayId)
+                        .environment(environment));
             }
             return;
         }
@@ -133,8 +144,11 @@ public final class OutboxReader {
         }
         if (nowNs - renewAskedNs > RENEW_NS) {
             renewAskedNs = nowNs;
-            writer.commit(
-                    writer.begin(leaseRenew).accountId(accountId).epoch(epoch).acknowledgedSequence(taken));
+            writer.commit(writer.begin(leaseRenew)
+                    .accountId(accountId)
+                    .environment(environment)
+                    .epoch(epoch)
+                    .acknowledgedSequence(taken));
         }
         loseUnrenewed(nowNs);
     }

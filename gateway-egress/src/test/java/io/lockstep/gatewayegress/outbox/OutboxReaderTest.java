@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.LeaseGrantedEncoder;
 import io.lockstep.codecs.outbox.LeaseRenewedEncoder;
 import io.lockstep.codecs.outbox.LeaseShardEncoder;
@@ -21,7 +22,8 @@ final class OutboxReaderTest {
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(600);
 
     private final LogWriter writer = new LogWriter(10, 1, 64 * 1024);
-    private final OutboxReader reader = new OutboxReader(1, 1, Election.ALWAYS, writer, new Ignoring());
+    private final OutboxReader reader =
+            new OutboxReader(1, 1, VenueEnvironment.LIVE, Election.ALWAYS, writer, new Ignoring());
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private long nowNs = STEP_NS;

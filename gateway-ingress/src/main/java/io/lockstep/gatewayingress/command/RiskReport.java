@@ -2,6 +2,7 @@ package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.RiskStatusQueryEncoder;
+import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.Scope;
 import io.lockstep.codecs.outbox.StateCause;
@@ -96,6 +97,14 @@ final class RiskReport {
         if (status.isDiskSpaceLow()) {
             lines.add("everything: REDUCING, cause LOW_DISK_SPACE");
             lines.add("  to resume: free disk space on the members");
+        }
+        for (ScopeStatus scope : status.scopes()) {
+            if (scope.nonLiveOrigin() != MarketOrigin.NULL_VAL) {
+                lines.add(name(scope.kind(), scope.id()) + ": REDUCING, cause PRICES_NOT_LIVE (origin "
+                        + scope.nonLiveOrigin() + ")");
+                lines.add(
+                        "  to resume: stop all feeds of the instrument, then start only those whose source is the exchange");
+            }
         }
         for (ScopeStatus scope : status.restricted()) {
             lines.add(name(scope.kind(), scope.id()) + ": " + scope.state() + ", cause "

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.outbox.ChangeKind;
+import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.Scope;
 import io.lockstep.codecs.outbox.StateCause;
@@ -15,8 +16,19 @@ import java.util.Map;
  * @param isDiskSpaceLow whether full disks restrict all trading to reducing orders
  */
 record RiskStatus(List<ScopeStatus> scopes, List<Change> changes, boolean isDiskSpaceLow) {
-    /** @param cause {@code NULL_VAL} if the log does not record it */
-    record ScopeStatus(Scope kind, int id, TradingState state, StateCause cause, Map<RiskLimit, Long> limits) {}
+    /**
+     * One scope.
+     *
+     * @param cause {@code NULL_VAL} if the log does not record it
+     * @param nonLiveOrigin {@code NULL_VAL} unless it is a live shard whose prices are not the exchange's
+     */
+    record ScopeStatus(
+            Scope kind,
+            int id,
+            TradingState state,
+            StateCause cause,
+            MarketOrigin nonLiveOrigin,
+            Map<RiskLimit, Long> limits) {}
 
     /**
      * A change that awaits approval.

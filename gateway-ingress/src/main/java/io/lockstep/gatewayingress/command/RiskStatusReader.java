@@ -36,7 +36,7 @@ final class RiskStatusReader {
     private void onScope(ScopeInfoDecoder m) {
         final Map<RiskLimit, Long> limits = new EnumMap<>(RiskLimit.class);
         m.limits().forEach(limit -> limits.put(limit.limitKind(), limit.value()));
-        scopes.add(new ScopeStatus(m.scopeKind(), m.scopeId(), m.state(), m.cause(), limits));
+        scopes.add(new ScopeStatus(m.scopeKind(), m.scopeId(), m.state(), m.cause(), m.nonLiveOrigin(), limits));
     }
 
     private void onChange(ChangeInfoDecoder m) {

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /** Opens a feed by what its source is called: {@code synthetic}, {@code file:…}, or what is live. */
 public final class FeedFactory {
     private static final Logger LOG = LoggerFactory.getLogger(FeedFactory.class);
-    private static final String SYNTHETIC = "synthetic";
+    static final String SYNTHETIC = "synthetic";
     private static final String FILE = "file:";
     private static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(1);
 

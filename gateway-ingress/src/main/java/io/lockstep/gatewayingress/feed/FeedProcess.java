@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.feed;
 
 import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.Pulse;
@@ -46,7 +47,8 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         final Principals.Principal principal =
                 Principals.read(config.principals()).require(config.principal());
         writer = new LogWriter(config.sourceId(), WriterId.draw(), config.windowLength());
-        market = new MarketDataWriter(writer);
+        final MarketOrigin origin = FeedOrigin.of(config, keys);
+        market = new MarketDataWriter(writer, origin);
         final Bell bell = new Bell();
         final SettledMarket settled = new SettledMarket(market);
         opened = FeedFactory.open(config, keys, settled, this, bell);
@@ -65,8 +67,9 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
                 writer::isConnected);
         statusServer.livesWhile(pulse::isFelt);
         LOG.info(
-                "feed of {} runs, status at http://{}:{}/status",
+                "feed of {} (origin {}) runs, status at http://{}:{}/status",
                 config.source(),
+                origin,
                 config.httpHost(),
                 statusServer.port());
     }

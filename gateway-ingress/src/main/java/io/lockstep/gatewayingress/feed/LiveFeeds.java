@@ -84,17 +84,17 @@ public final class LiveFeeds {
         return isOf(OKX, source) == Dialect.VENUES.contains(venue);
     }
 
-    private static LiveSettings settings(Plan plan) {
-        final String source = plan.source;
+    /** The addresses that a live source connects to. */
+    static LiveSettings settings(String source, LiveSettings live) {
         final String address = source.startsWith(HTTP) ? source : source.substring(source.indexOf(':') + 1);
-        return address.equals(source) && !source.startsWith(HTTP) ? plan.live : plan.live.at(address);
+        return address.equals(source) && !source.startsWith(HTTP) ? live : live.at(address);
     }
 
     /** @throws IOException that says what is wrong with the source; then nothing stays open */
     public static Opened open(Plan plan) throws IOException {
         final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         try {
-            final LiveSettings settings = settings(plan);
+            final LiveSettings settings = settings(plan.source, plan.live);
             final LiveStream.Place place =
                     new LiveStream.Place(group, settings.open(group), new Mailbox(MAILBOX, plan.bell::ring));
             return isOf(OKX, plan.source) ? openOkx(plan, settings, place) : openBinance(plan, settings, place);

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.MarkPriceEncoder;
+import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.TradeEncoder;
@@ -27,6 +28,7 @@ public final class MarketDataWriter implements MarketData {
     private static final int RESERVED_MESSAGES = 8;
 
     private final LogWriter writer;
+    private final MarketOrigin origin;
     private final Int2ObjectHashMap<PendingMarket> pending = new Int2ObjectHashMap<>();
     private final DepthLevels levels = new DepthLevels();
     private final BestQuoteEncoder bestQuote = new BestQuoteEncoder();
@@ -58,7 +60,14 @@ public final class MarketDataWriter implements MarketData {
         void onState(long sequence, int instrumentId);
     }
 
+    /** For backtests and benchmarks, which have no live account. */
     public MarketDataWriter(LogWriter writer) {
+        this(writer, MarketOrigin.UNKNOWN);
+    }
+
+    /** @param origin recorded in the log with each state of a book */
+    MarketDataWriter(LogWriter writer, MarketOrigin origin) {
+        this.origin = origin;
         this.writer = writer;
     }
 
@@ -310,8 +319,10 @@ public final class MarketDataWriter implements MarketData {
 
     private void writeState(int instrumentId, FeedState state) {
         states.onState(
-                writer.commit(
-                        writer.begin(feedStatus).instrumentId(instrumentId).state(state)),
+                writer.commit(writer.begin(feedStatus)
+                        .instrumentId(instrumentId)
+                        .state(state)
+                        .marketOrigin(origin)),
                 instrumentId);
     }
 

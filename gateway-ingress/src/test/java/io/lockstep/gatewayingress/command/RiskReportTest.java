@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.outbox.ChangeKind;
+import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.Scope;
@@ -29,7 +30,7 @@ final class RiskReportTest {
     }
 
     private static ScopeStatus halted(Scope kind, int id, StateCause cause) {
-        return new ScopeStatus(kind, id, TradingState.HALTED, cause, Map.of());
+        return new ScopeStatus(kind, id, TradingState.HALTED, cause, MarketOrigin.NULL_VAL, Map.of());
     }
 
     @Test
@@ -91,7 +92,13 @@ final class RiskReportTest {
                 2, "bob", ChangeKind.ADJUSTMENT, Scope.ACCOUNT, 0, TradingState.NULL_VAL, Map.of(), -50_000_000, "BTC");
 
         final String text = report(
-                        List.of(new ScopeStatus(Scope.SHARD, 3, TradingState.ACTIVE, StateCause.NULL_VAL, limits)),
+                        List.of(new ScopeStatus(
+                                Scope.SHARD,
+                                3,
+                                TradingState.ACTIVE,
+                                StateCause.NULL_VAL,
+                                MarketOrigin.NULL_VAL,
+                                limits)),
                         remove,
                         correct)
                 .all();
@@ -104,5 +111,14 @@ final class RiskReportTest {
                         "DAILY_LOSS_UNITS 50\n",
                         "change 1, requested by alice: everything: OPEN_ORDERS becomes none",
                         "change 2, requested by bob: account 0: ADJUSTMENT -0.5 BTC");
+    }
+
+    @Test
+    void shouldReportALiveShardOnOtherPrices() {
+        final ScopeStatus shard = new ScopeStatus(
+                Scope.SHARD, 3, TradingState.ACTIVE, StateCause.NULL_VAL, MarketOrigin.SYNTHETIC, Map.of());
+
+        assertThat(report(List.of(shard)).remaining())
+                .contains("BTCUSDT.spot#0: REDUCING, cause PRICES_NOT_LIVE (origin SYNTHETIC)");
     }
 }

@@ -31,7 +31,8 @@ public interface Answers {
     void directoryEnd(long sessionId, int shardCount, int strategyCount, Levels levels);
 
     /** Every scope that is restricted or limited, every pending change, and their counts. */
-    void riskStatus(long sessionId, RiskScopes scopes, Slots<PendingChange> pending, Assets assets);
+    void riskStatus(
+            long sessionId, RiskScopes scopes, Slots<Shard> shards, Slots<PendingChange> pending, Assets assets);
 
     void parameterInfo(long sessionId, int strategyId, int index, int count, Parameter parameter);
 

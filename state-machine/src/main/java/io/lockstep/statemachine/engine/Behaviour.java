@@ -103,7 +103,11 @@ public enum Behaviour {
     RECORDED_HALT_CAUSES(
             6,
             "The engine records why a scope is halted or reducing, and reports the cause to `command show`.",
-            "The cause was only an event in the log, so it was lost with the next snapshot.");
+            "The cause was only an event in the log, so it was lost with the next snapshot."),
+    LIVE_PRICES_FOR_LIVE_ACCOUNTS(
+            6,
+            "The engine records what feeds and gateways are connected to. A live account takes no new risk on prices that do not come from the exchange.",
+            "A live gateway traded real money on the prices of a synthetic market or the paper venue.");
 
     private final int level;
     private final String what;

@@ -196,7 +196,7 @@ final class CommandHandler implements CommandInputs {
         if (!levels.isKnownToAll(Behaviour.RECORDED_HALT_CAUSES.level())) {
             return RejectReason.MALFORMED;
         }
-        out.riskStatus(sessionId, scopes, changes.pending(), assets);
+        out.riskStatus(sessionId, scopes, shards, changes.pending(), assets);
         return RejectReason.NONE;
     }
 

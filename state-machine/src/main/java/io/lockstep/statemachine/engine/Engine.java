@@ -86,7 +86,7 @@ public final class Engine implements Inputs {
         final Bookkeeper bookkeeper = new Bookkeeper(ledger, out);
         final Executions executions =
                 new Executions(limits, assets, orders, desk, bookkeeper, supervision, out, strategies, levels);
-        leases = new Leases(clock, timers, accounts, shards, orders, outbox, out, executions);
+        leases = new Leases(clock, timers, accounts, shards, orders, outbox, levels, out, executions);
         lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, levels);
         changes = new ChangeDesk(limits, levels, sessions, scopes, supervision, lossReview, bookkeeper, out);
 

@@ -59,5 +59,9 @@ public interface Events {
 
     void leaseChanged(Account account);
 
+    void marketOriginChanged(Book book);
+
+    void environmentChanged(Account account);
+
     void anomaly(AnomalyKind kind, int shardId, long orderId, long first, long second);
 }

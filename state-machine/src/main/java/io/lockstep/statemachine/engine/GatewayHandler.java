@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.order.Executions;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.Supervision;
 
@@ -37,13 +38,14 @@ final class GatewayHandler implements GatewayInputs {
     }
 
     @Override
-    public RejectReason onLeaseRequest(long sessionId, int accountId, int gatewayId) {
-        return leases.request(sessionId, accountId, gatewayId);
+    public RejectReason onLeaseRequest(long sessionId, int accountId, int gatewayId, VenueEnvironment environment) {
+        return leases.request(sessionId, accountId, gatewayId, environment);
     }
 
     @Override
-    public RejectReason onLeaseRenew(long sessionId, int accountId, long epoch, long acknowledgedSequence) {
-        return leases.renew(sessionId, accountId, epoch, acknowledgedSequence);
+    public RejectReason onLeaseRenew(
+            long sessionId, int accountId, long epoch, long acknowledgedSequence, VenueEnvironment environment) {
+        return leases.renew(sessionId, accountId, epoch, acknowledgedSequence, environment);
     }
 
     @Override

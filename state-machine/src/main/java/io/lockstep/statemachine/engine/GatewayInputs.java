@@ -1,12 +1,14 @@
 package io.lockstep.statemachine.engine;
 
 import io.lockstep.statemachine.engine.order.ExecutionReport;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 
 /** What order gateways say. Amounts are signed: negative went out. */
 public interface GatewayInputs {
-    RejectReason onLeaseRequest(long sessionId, int accountId, int gatewayId);
+    RejectReason onLeaseRequest(long sessionId, int accountId, int gatewayId, VenueEnvironment environment);
 
-    RejectReason onLeaseRenew(long sessionId, int accountId, long epoch, long acknowledgedSequence);
+    RejectReason onLeaseRenew(
+            long sessionId, int accountId, long epoch, long acknowledgedSequence, VenueEnvironment environment);
 
     RejectReason onLeaseRelease(long sessionId, int accountId, long epoch);
 

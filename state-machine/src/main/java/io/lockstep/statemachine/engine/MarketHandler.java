@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Books;
 import io.lockstep.statemachine.engine.market.DepthUpdate;
 import io.lockstep.statemachine.engine.market.FeedState;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TriggerBy;
@@ -152,10 +153,13 @@ final class MarketHandler implements MarketInputs {
     }
 
     @Override
-    public RejectReason onFeedState(int sourceId, int instrumentId, FeedState state) {
+    public RejectReason onFeedState(int sourceId, int instrumentId, FeedState state, MarketOrigin origin) {
         final Book book = books.find(instrumentId);
         if (book == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        if (levels.has(Behaviour.LIVE_PRICES_FOR_LIVE_ACCOUNTS) && book.onOrigin(sourceId, state, origin)) {
+            out.marketOriginChanged(book);
         }
         final FeedState known = mayBeSeveral() ? book.hear(sourceId, state, clock.nowNs()) : state;
         if (known == null) {

@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine;
 
 import io.lockstep.statemachine.engine.market.DepthUpdate;
 import io.lockstep.statemachine.engine.market.FeedState;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.Side;
 
 /** What feeds say: {@code sourceId} is which, {@code receiveTimeNs} when it read it, by its own clock. */
@@ -53,5 +54,5 @@ public interface MarketInputs {
     RejectReason onCalculationResult(long receiveTimeNs, int strategyId, int calculationIndex, long value);
 
     /** How well the feed knows an instrument's market; refused where it should begin anew. */
-    RejectReason onFeedState(int sourceId, int instrumentId, FeedState state);
+    RejectReason onFeedState(int sourceId, int instrumentId, FeedState state, MarketOrigin origin);
 }

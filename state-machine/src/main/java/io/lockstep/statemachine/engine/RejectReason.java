@@ -71,7 +71,8 @@ public enum RejectReason {
     NUMBER_TAKEN("another process of the same source has used this number; not applied"),
     NUMBER_FORGOTTEN("unknown whether it was applied: too many processes have written for this source since"),
     OTHER_TARGET("in this cell the number belongs to something with another name"),
-    LEVEL_UNKNOWN("a member's build does not know the behaviour level, or has not reported yet");
+    LEVEL_UNKNOWN("a member's build does not know the behaviour level, or has not reported yet"),
+    PRICES_NOT_LIVE("the account is live, but the prices do not come from the exchange: only reducing orders pass");
 
     private final String meaning;
 

@@ -5,7 +5,9 @@ import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.ledger.ShardAccounts;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.Exposure;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RecentOrders;
@@ -64,6 +66,11 @@ public final class Shard {
     /** Where its fills are posted. */
     public ShardAccounts accounts() {
         return accounts;
+    }
+
+    /** Whether its account trades real money while its prices are not the exchange's. It then takes no new risk. */
+    public boolean lacksLivePrices() {
+        return account.environment() == VenueEnvironment.LIVE && book.origin() != MarketOrigin.EXCHANGE;
     }
 
     public Position position() {

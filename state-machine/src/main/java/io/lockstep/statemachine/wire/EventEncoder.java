@@ -10,11 +10,14 @@ import io.lockstep.codecs.outbox.ChangeProposedEncoder;
 import io.lockstep.codecs.outbox.ChangeResolvedEncoder;
 import io.lockstep.codecs.outbox.CheckpointEncoder;
 import io.lockstep.codecs.outbox.DifferenceFoundEncoder;
+import io.lockstep.codecs.outbox.EnvironmentChangedEncoder;
 import io.lockstep.codecs.outbox.FeedChangedEncoder;
 import io.lockstep.codecs.outbox.FeedState;
 import io.lockstep.codecs.outbox.FillAppliedEncoder;
 import io.lockstep.codecs.outbox.LeaseChangedEncoder;
 import io.lockstep.codecs.outbox.LevelChangedEncoder;
+import io.lockstep.codecs.outbox.MarketOrigin;
+import io.lockstep.codecs.outbox.MarketOriginChangedEncoder;
 import io.lockstep.codecs.outbox.MessageHeaderEncoder;
 import io.lockstep.codecs.outbox.OrderChangedEncoder;
 import io.lockstep.codecs.outbox.ParameterChangedEncoder;
@@ -28,6 +31,7 @@ import io.lockstep.codecs.outbox.StrategyChangedEncoder;
 import io.lockstep.codecs.outbox.StrategyState;
 import io.lockstep.codecs.outbox.TradingState;
 import io.lockstep.codecs.outbox.TradingStateChangedEncoder;
+import io.lockstep.codecs.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.AnomalyKind;
 import io.lockstep.statemachine.engine.Events;
 import io.lockstep.statemachine.engine.RejectReason;
@@ -68,6 +72,8 @@ abstract class EventEncoder implements Events {
     private final ParameterChangedEncoder parameterChanged = new ParameterChangedEncoder();
     private final FeedChangedEncoder feedChanged = new FeedChangedEncoder();
     private final LeaseChangedEncoder leaseChanged = new LeaseChangedEncoder();
+    private final MarketOriginChangedEncoder marketOriginChanged = new MarketOriginChangedEncoder();
+    private final EnvironmentChangedEncoder environmentChanged = new EnvironmentChangedEncoder();
     private final AnomalyEncoder anomaly = new AnomalyEncoder();
     private final CheckpointEncoder checkpoint = new CheckpointEncoder();
     private final TradingStateChangedEncoder tradingStateChanged = new TradingStateChangedEncoder();
@@ -298,6 +304,24 @@ abstract class EventEncoder implements Events {
                 .gatewayId(account.holderGatewayId())
                 .epoch(account.epoch());
         say(OutputSink.EVENT, leaseChanged.encodedLength());
+    }
+
+    @Override
+    public void marketOriginChanged(Book book) {
+        marketOriginChanged
+                .wrapAndApplyHeader(buffer, 0, header)
+                .instrumentId(book.instrument().instrumentId())
+                .marketOrigin(MarketOrigin.get(code(book.origin())));
+        say(OutputSink.EVENT, marketOriginChanged.encodedLength());
+    }
+
+    @Override
+    public void environmentChanged(Account account) {
+        environmentChanged
+                .wrapAndApplyHeader(buffer, 0, header)
+                .accountId(account.accountId())
+                .environment(VenueEnvironment.get(code(account.environment())));
+        say(OutputSink.EVENT, environmentChanged.encodedLength());
     }
 
     @Override

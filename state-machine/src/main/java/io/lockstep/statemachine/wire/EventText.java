@@ -9,11 +9,13 @@ import io.lockstep.codecs.outbox.ChangeProposedDecoder;
 import io.lockstep.codecs.outbox.ChangeResolvedDecoder;
 import io.lockstep.codecs.outbox.CheckpointDecoder;
 import io.lockstep.codecs.outbox.DifferenceFoundDecoder;
+import io.lockstep.codecs.outbox.EnvironmentChangedDecoder;
 import io.lockstep.codecs.outbox.FeedChangedDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.FillOrigin;
 import io.lockstep.codecs.outbox.LeaseChangedDecoder;
 import io.lockstep.codecs.outbox.LevelChangedDecoder;
+import io.lockstep.codecs.outbox.MarketOriginChangedDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.codecs.outbox.ParameterChangedDecoder;
@@ -148,6 +150,16 @@ final class EventText {
                 final var m = new LeaseChangedDecoder().wrapAndApplyHeader(buffer, offset, header);
                 final String holder = m.gatewayId() == Names.NONE ? "nobody" : "gateway " + m.gatewayId();
                 yield other("LeaseChanged", "account " + m.accountId() + " held by " + holder + " epoch " + m.epoch());
+            }
+            case MarketOriginChangedDecoder.TEMPLATE_ID -> {
+                final var m = new MarketOriginChangedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield other(
+                        "MarketOriginChanged",
+                        "prices of " + names.instrument(m.instrumentId()) + " come from " + m.marketOrigin());
+            }
+            case EnvironmentChangedDecoder.TEMPLATE_ID -> {
+                final var m = new EnvironmentChangedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield other("EnvironmentChanged", "account " + m.accountId() + " is " + m.environment());
             }
             case LevelChangedDecoder.TEMPLATE_ID -> {
                 final var m = new LevelChangedDecoder().wrapAndApplyHeader(buffer, offset, header);

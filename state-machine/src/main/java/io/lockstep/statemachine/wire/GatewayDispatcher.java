@@ -12,10 +12,13 @@ import io.lockstep.codecs.log.PositionReportDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.statemachine.engine.GatewayInputs;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import org.agrona.DirectBuffer;
 
 /** Messages that order gateways write. */
 final class GatewayDispatcher {
+    private static final VenueEnvironment[] ENVIRONMENTS = VenueEnvironment.values();
+
     private final GatewayInputs inputs;
     private final LeaseRequestDecoder leaseRequest = new LeaseRequestDecoder();
     private final LeaseRenewDecoder leaseRenew = new LeaseRenewDecoder();
@@ -39,13 +42,13 @@ final class GatewayDispatcher {
                         ? inputs.onExecutionReport(sessionId, executionReport)
                         : RejectReason.MALFORMED;
             case LeaseRequestDecoder.TEMPLATE_ID ->
-                blockLength < LeaseRequestDecoder.BLOCK_LENGTH
+                blockLength < LeaseRequestDecoder.environmentEncodingOffset()
                         ? RejectReason.MALFORMED
-                        : onLeaseRequest(sessionId, leaseRequest.wrap(buffer, body, blockLength, version));
+                        : onLeaseRequest(sessionId, leaseRequest.wrap(buffer, body, blockLength, version), blockLength);
             case LeaseRenewDecoder.TEMPLATE_ID ->
-                blockLength < LeaseRenewDecoder.BLOCK_LENGTH
+                blockLength < LeaseRenewDecoder.environmentEncodingOffset()
                         ? RejectReason.MALFORMED
-                        : onLeaseRenew(sessionId, leaseRenew.wrap(buffer, body, blockLength, version));
+                        : onLeaseRenew(sessionId, leaseRenew.wrap(buffer, body, blockLength, version), blockLength);
             case LeaseReleaseDecoder.TEMPLATE_ID ->
                 blockLength < LeaseReleaseDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
@@ -89,12 +92,19 @@ final class GatewayDispatcher {
         return inputs.onGateClosed(sessionId, message.accountId(), message.epoch());
     }
 
-    private RejectReason onLeaseRequest(long sessionId, LeaseRequestDecoder message) {
-        return inputs.onLeaseRequest(sessionId, message.accountId(), message.gatewayId());
+    private RejectReason onLeaseRequest(long sessionId, LeaseRequestDecoder message, int blockLength) {
+        final VenueEnvironment environment = blockLength < LeaseRequestDecoder.BLOCK_LENGTH
+                ? VenueEnvironment.UNKNOWN
+                : WireEnums.orFirst(ENVIRONMENTS, message.environmentRaw());
+        return inputs.onLeaseRequest(sessionId, message.accountId(), message.gatewayId(), environment);
     }
 
-    private RejectReason onLeaseRenew(long sessionId, LeaseRenewDecoder message) {
-        return inputs.onLeaseRenew(sessionId, message.accountId(), message.epoch(), message.acknowledgedSequence());
+    private RejectReason onLeaseRenew(long sessionId, LeaseRenewDecoder message, int blockLength) {
+        final VenueEnvironment environment = blockLength < LeaseRenewDecoder.BLOCK_LENGTH
+                ? VenueEnvironment.UNKNOWN
+                : WireEnums.orFirst(ENVIRONMENTS, message.environmentRaw());
+        return inputs.onLeaseRenew(
+                sessionId, message.accountId(), message.epoch(), message.acknowledgedSequence(), environment);
     }
 
     private RejectReason onLeaseRelease(long sessionId, LeaseReleaseDecoder message) {

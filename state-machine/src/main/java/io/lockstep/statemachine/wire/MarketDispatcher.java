@@ -9,6 +9,7 @@ import io.lockstep.codecs.log.TradeDecoder;
 import io.lockstep.statemachine.engine.MarketInputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.FeedState;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.Side;
 import org.agrona.DirectBuffer;
 
@@ -16,6 +17,7 @@ import org.agrona.DirectBuffer;
 final class MarketDispatcher {
     private static final Side[] SIDES = Side.values();
     private static final FeedState[] FEED_STATES = FeedState.values();
+    private static final MarketOrigin[] ORIGINS = MarketOrigin.values();
 
     private final MarketInputs inputs;
     private final BestQuoteDecoder bestQuote = new BestQuoteDecoder();
@@ -53,9 +55,9 @@ final class MarketDispatcher {
                         ? RejectReason.MALFORMED
                         : onCalculation(calculation.wrap(buffer, body, blockLength, version));
             case FeedStatusDecoder.TEMPLATE_ID ->
-                blockLength < FeedStatusDecoder.BLOCK_LENGTH
+                blockLength < FeedStatusDecoder.marketOriginEncodingOffset()
                         ? RejectReason.MALFORMED
-                        : onFeedStatus(sourceId, feedStatus.wrap(buffer, body, blockLength, version));
+                        : onFeedStatus(sourceId, feedStatus.wrap(buffer, body, blockLength, version), blockLength);
             default -> RejectReason.MALFORMED;
         };
     }
@@ -102,8 +104,13 @@ final class MarketDispatcher {
                 result.receiveTimeNs(), result.strategyId(), result.calculationIndex(), result.value());
     }
 
-    private RejectReason onFeedStatus(int sourceId, FeedStatusDecoder status) {
+    private RejectReason onFeedStatus(int sourceId, FeedStatusDecoder status, int blockLength) {
+        final MarketOrigin origin = blockLength < FeedStatusDecoder.BLOCK_LENGTH
+                ? MarketOrigin.UNKNOWN
+                : WireEnums.orFirst(ORIGINS, status.marketOriginRaw());
         final FeedState state = WireEnums.of(FEED_STATES, status.stateRaw());
-        return state == null ? RejectReason.INVALID_VALUE : inputs.onFeedState(sourceId, status.instrumentId(), state);
+        return state == null
+                ? RejectReason.INVALID_VALUE
+                : inputs.onFeedState(sourceId, status.instrumentId(), state, origin);
     }
 }

@@ -13,6 +13,8 @@ import io.lockstep.codecs.snapshot.InstrumentKind;
 import io.lockstep.codecs.snapshot.InstrumentRowDecoder;
 import io.lockstep.codecs.snapshot.InstrumentRowEncoder;
 import io.lockstep.codecs.snapshot.InstrumentStatus;
+import io.lockstep.codecs.snapshot.MarketOriginRowDecoder;
+import io.lockstep.codecs.snapshot.MarketOriginRowEncoder;
 import io.lockstep.codecs.snapshot.Venue;
 import io.lockstep.statemachine.engine.Engine;
 import io.lockstep.statemachine.engine.EngineState;
@@ -22,6 +24,7 @@ import io.lockstep.statemachine.engine.market.DepthSide;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.Side;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +46,7 @@ final class MarketTables {
                     instrument(book);
                     feeds(book.feeds());
                     brackets(book.brackets());
+                    origin(book.origin());
                     depth(book.bids(), io.lockstep.codecs.snapshot.Side.BUY);
                     depth(book.asks(), io.lockstep.codecs.snapshot.Side.SELL);
                 }
@@ -115,6 +119,13 @@ final class MarketTables {
                         .heardNs(feed.heardNs());
             }
             rows.done(row);
+        }
+
+        private void origin(MarketOrigin origin) {
+            if (origin != MarketOrigin.UNKNOWN) {
+                rows.done(rows.begin(new MarketOriginRowEncoder())
+                        .marketOrigin(io.lockstep.codecs.snapshot.MarketOrigin.get(code(origin))));
+            }
         }
 
         private void brackets(MarginBrackets brackets) {
@@ -192,6 +203,11 @@ final class MarketTables {
                         group.isDoubted() != 0,
                         group.heardNs());
             }
+            return row.encodedLength();
+        }
+
+        int origin(MarketOriginRowDecoder row) {
+            SnapshotReader.latest(book).restoreOrigin(require(MarketOrigin.values(), row.marketOriginRaw()));
             return row.encodedLength();
         }
 

@@ -143,8 +143,9 @@ public final class OutputEncoder extends EventEncoder implements Outputs {
     }
 
     @Override
-    public void riskStatus(long sessionId, RiskScopes scopes, Slots<PendingChange> pending, Assets assets) {
-        riskStatus.write(sessionId, scopes, pending, assets);
+    public void riskStatus(
+            long sessionId, RiskScopes scopes, Slots<Shard> shards, Slots<PendingChange> pending, Assets assets) {
+        riskStatus.write(sessionId, scopes, shards, pending, assets);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static io.lockstep.statemachine.wire.LogLine.other;
 
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.outbox.ChangeInfoDecoder;
+import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.RiskStatusEndDecoder;
 import io.lockstep.codecs.outbox.ScopeInfoDecoder;
@@ -43,7 +44,9 @@ final class RiskStatusText {
 
     private String scope(ScopeInfoDecoder m) {
         return names.scope(m.scopeKind().name(), m.scopeId()) + " is " + m.state()
-                + (m.cause() == StateCause.NULL_VAL ? "" : " because " + m.cause()) + ", "
+                + (m.cause() == StateCause.NULL_VAL ? "" : " because " + m.cause())
+                + (m.nonLiveOrigin() == MarketOrigin.NULL_VAL ? "" : ", live on prices from " + m.nonLiveOrigin())
+                + ", "
                 + m.limits().count() + " limits";
     }
 

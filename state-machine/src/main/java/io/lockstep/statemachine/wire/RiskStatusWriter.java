@@ -4,10 +4,12 @@ import static io.lockstep.statemachine.wire.WireEnums.code;
 
 import io.lockstep.codecs.outbox.ChangeInfoEncoder;
 import io.lockstep.codecs.outbox.ChangeKind;
+import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.RiskStatusEndEncoder;
 import io.lockstep.codecs.outbox.Scope;
 import io.lockstep.codecs.outbox.ScopeInfoEncoder;
 import io.lockstep.codecs.outbox.StateCause;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.risk.PendingChange;
@@ -15,6 +17,7 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.TradingState;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes the response to a risk status query. */
 final class RiskStatusWriter {
@@ -29,13 +32,14 @@ final class RiskStatusWriter {
         this.out = out;
     }
 
-    void write(long sessionId, RiskScopes scopes, Slots<PendingChange> pending, Assets assets) {
+    void write(long sessionId, RiskScopes scopes, Slots<Shard> shards, Slots<PendingChange> pending, Assets assets) {
         final Slots<RiskScope> all = scopes.all();
         int scopeCount = 0;
         for (int i = 0; i < all.end(); i++) {
             final RiskScope scope = all.get(i);
             if (scope.state() != TradingState.ACTIVE || limitCount(scope) > 0) {
-                scope(sessionId, scope);
+                final boolean isShard = scope.kind() == io.lockstep.statemachine.engine.risk.Scope.SHARD;
+                scope(sessionId, scope, isShard ? shards.get(scope.id()) : null);
                 scopeCount++;
             }
         }
@@ -57,7 +61,7 @@ final class RiskStatusWriter {
         return count;
     }
 
-    private void scope(long sessionId, RiskScope scope) {
+    private void scope(long sessionId, RiskScope scope, @Nullable Shard shard) {
         final var cause = scope.cause();
         final ScopeInfoEncoder.LimitsEncoder limits = scopeInfo
                 .wrapAndApplyHeader(out.buffer, 0, out.header)
@@ -65,6 +69,10 @@ final class RiskStatusWriter {
                 .scopeId(scope.id())
                 .state(onWire(scope.state()))
                 .cause(cause == null ? StateCause.NULL_VAL : StateCause.get(code(cause)))
+                .nonLiveOrigin(
+                        shard != null && shard.lacksLivePrices()
+                                ? MarketOrigin.get(code(shard.book().origin()))
+                                : MarketOrigin.NULL_VAL)
                 .limitsCount(limitCount(scope));
         for (RiskLimit limit : LIMITS) {
             if (scope.limits().has(limit)) {

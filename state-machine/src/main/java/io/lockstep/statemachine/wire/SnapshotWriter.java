@@ -4,6 +4,7 @@ import static io.lockstep.statemachine.wire.WireEnums.code;
 
 import io.lockstep.codecs.snapshot.AccountRowEncoder;
 import io.lockstep.codecs.snapshot.DiskRowEncoder;
+import io.lockstep.codecs.snapshot.EnvironmentRowEncoder;
 import io.lockstep.codecs.snapshot.LimitRowEncoder;
 import io.lockstep.codecs.snapshot.MarginMode;
 import io.lockstep.codecs.snapshot.MemberRowEncoder;
@@ -26,6 +27,7 @@ import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.SeenIds;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.risk.RecentOrders;
 import io.lockstep.statemachine.engine.session.Refusals;
@@ -174,6 +176,11 @@ public final class SnapshotWriter {
                         .lastSequence(account.lastSequence())
                         .acknowledgedSequence(account.acknowledgedSequence()));
                 transactionIds(account);
+                if (account.environment() != VenueEnvironment.UNKNOWN) {
+                    rows.done(rows.begin(new EnvironmentRowEncoder())
+                            .environment(
+                                    io.lockstep.codecs.snapshot.VenueEnvironment.get(code(account.environment()))));
+                }
             }
         }
     }

@@ -19,6 +19,16 @@ final class WireEnums {
         return code >= 1 && code <= values.length ? values[code - 1] : null;
     }
 
+    /**
+     * Decodes a field that a later schema version appended. Older builds ignore it, so no value may cause a rejection.
+     *
+     * @return the first constant if the field is absent or its value is not listed
+     */
+    static <E extends Enum<E>> E orFirst(E[] values, int code) {
+        final E value = of(values, code);
+        return value == null ? values[0] : value;
+    }
+
     /** Where only our own bytes are read: a number that means nothing is corruption. */
     static <E extends Enum<E>> E require(E[] values, int code) {
         final E value = of(values, code);

@@ -14,11 +14,13 @@ import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.Liquidity;
+import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.PositionSide;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.session.Role;
@@ -225,17 +227,20 @@ public final class StoryWorld {
                         as(FEED),
                         log.begin(log.feedStatus)
                                 .instrumentId(Integer.parseInt(w[1]))
-                                .state(FeedState.valueOf(w[2])));
+                                .state(FeedState.valueOf(w[2]))
+                                .marketOrigin(word(w, MarketOrigin.values(), MarketOrigin.UNKNOWN)));
             case "lease" ->
                 log.send(
                         as(GATEWAY),
                         log.begin(log.leaseRequest)
                                 .accountId(Integer.parseInt(w[1]))
-                                .gatewayId(Integer.parseInt(w[2])));
+                                .gatewayId(Integer.parseInt(w[2]))
+                                .environment(word(w, VenueEnvironment.values(), VenueEnvironment.UNKNOWN)));
             case "renew" ->
                 log.send(
                         as(GATEWAY),
                         log.begin(log.leaseRenew)
+                                .environment(word(w, VenueEnvironment.values(), VenueEnvironment.UNKNOWN))
                                 .accountId(Integer.parseInt(w[1]))
                                 .epoch(Long.parseLong(w[2]))
                                 .acknowledgedSequence(Long.parseLong(w[3])));

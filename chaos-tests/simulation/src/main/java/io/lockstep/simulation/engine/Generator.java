@@ -6,6 +6,8 @@ import io.lockstep.simulation.model.Model;
 import io.lockstep.simulation.model.ModelAccount;
 import io.lockstep.simulation.model.ModelInstrument;
 import io.lockstep.statemachine.engine.market.FeedState;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.session.Role;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -99,7 +101,7 @@ final class Generator {
             case 8 -> lease();
             case 9 -> reports.booking();
             case 10 -> chance.oneIn(6) ? changes.limit() : changes.heal();
-            default -> chance.oneIn(2) ? changes.rare() : changes.define();
+            default -> chance.oneIn(40) ? new Input.RiskStatus() : chance.oneIn(2) ? changes.rare() : changes.define();
         };
     }
 
@@ -112,7 +114,7 @@ final class Generator {
         final ModelInstrument instrument = model.world().instruments.get(id);
         final long middle = id < middles.length ? middles[id] : 100;
         if (instrument != null && instrument.feed == FeedState.STALE && chance.oneIn(2)) {
-            return new Input.Feed(id, FeedState.SYNCED);
+            return new Input.Feed(id, FeedState.SYNCED, origin());
         }
         return switch (chance.weighted(60, 25, 12, 3, 12)) {
             case 0 -> quote(id, middle);
@@ -127,8 +129,17 @@ final class Generator {
                         chance.odd(middle, 0),
                         chance.odd(100_000, 10_000_000_000L),
                         chance.odd(0, 0));
-            default -> new Input.Feed(id, chance.of(FeedState.values()));
+            default -> new Input.Feed(id, chance.of(FeedState.values()), origin());
         };
+    }
+
+    /** Mostly the exchange, so that live accounts trade. */
+    private MarketOrigin origin() {
+        return chance.oneIn(15) ? chance.of(MarketOrigin.values()) : MarketOrigin.EXCHANGE;
+    }
+
+    private VenueEnvironment environment() {
+        return chance.of(VenueEnvironment.values());
     }
 
     /** Some sizes tell strategies to misbehave, though seldom. */
@@ -180,11 +191,13 @@ final class Generator {
         final ModelAccount account = model.world().accounts.get(id);
         final long epoch = account == null ? 1 : account.epoch;
         if (account == null || !account.isLeased()) {
-            return new Input.Lease(id, chance.oneIn(3) ? 8 : 7);
+            return new Input.Lease(id, chance.oneIn(3) ? 8 : 7, environment());
         }
         return switch (chance.weighted(80, 6, 2, 6)) {
-            case 0 -> new Input.Renew(id, chance.odd(epoch, epoch), chance.odd(account.requests, account.requests));
-            case 1 -> new Input.Lease(id, chance.oneIn(2) ? 8 : 7);
+            case 0 ->
+                new Input.Renew(
+                        id, chance.odd(epoch, epoch), chance.odd(account.requests, account.requests), environment());
+            case 1 -> new Input.Lease(id, chance.oneIn(2) ? 8 : 7, environment());
             case 2 -> new Input.Release(id, chance.odd(epoch, epoch));
             default -> new Input.Resume(id, chance.odd(epoch, epoch), chance.odd(account.requests, account.requests));
         };

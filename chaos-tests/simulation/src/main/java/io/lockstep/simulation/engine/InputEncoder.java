@@ -19,6 +19,7 @@ import io.lockstep.codecs.log.ReportingAssetSetEncoder;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
+import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.ShardDefinedEncoder;
 import io.lockstep.codecs.log.ShardMarginSetEncoder;
@@ -165,6 +166,7 @@ final class InputEncoder {
                         .strategyId(m.strategy())
                         .action(StrategyAction.get(code(m.action())))
                         .target(TargetDigest.strategy("another cell's"));
+            case Input.RiskStatus m -> begin(new RiskStatusQueryEncoder());
             case Input.RaiseLevel m -> begin(new LevelRaisedEncoder()).level(m.level());
             default -> throw new IllegalStateException("no message for " + input);
         };

@@ -20,10 +20,12 @@ import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.InstrumentKind;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.market.InstrumentTerms;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.market.Venue;
 import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.FillOrigin;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +66,10 @@ final class ReportDecoder {
             }
             case FeedStatusDecoder.TEMPLATE_ID -> {
                 final FeedStatusDecoder m = decoder.of(feed, buffer);
-                yield new Input.Feed(m.instrumentId(), constant(FeedState.values(), m.stateRaw()));
+                yield new Input.Feed(
+                        m.instrumentId(),
+                        constant(FeedState.values(), m.stateRaw()),
+                        orUnknown(MarketOrigin.values(), m.marketOriginRaw()));
             }
             case InstrumentDefinedDecoder.TEMPLATE_ID -> define(decoder.of(instrument, buffer));
             default -> ofGateway(templateId, buffer);
@@ -103,11 +108,16 @@ final class ReportDecoder {
             case ExecutionReportDecoder.TEMPLATE_ID -> report(decoder.of(report, buffer));
             case LeaseRequestDecoder.TEMPLATE_ID -> {
                 final LeaseRequestDecoder m = decoder.of(lease, buffer);
-                yield new Input.Lease(m.accountId(), m.gatewayId());
+                yield new Input.Lease(
+                        m.accountId(), m.gatewayId(), orUnknown(VenueEnvironment.values(), m.environmentRaw()));
             }
             case LeaseRenewDecoder.TEMPLATE_ID -> {
                 final LeaseRenewDecoder m = decoder.of(renew, buffer);
-                yield new Input.Renew(m.accountId(), m.epoch(), m.acknowledgedSequence());
+                yield new Input.Renew(
+                        m.accountId(),
+                        m.epoch(),
+                        m.acknowledgedSequence(),
+                        orUnknown(VenueEnvironment.values(), m.environmentRaw()));
             }
             case LeaseReleaseDecoder.TEMPLATE_ID -> {
                 final LeaseReleaseDecoder m = decoder.of(release, buffer);
@@ -159,5 +169,9 @@ final class ReportDecoder {
                 m.feeUnits(),
                 m.feeAsset(),
                 constant(FillOrigin.values(), m.fillOriginRaw()));
+    }
+
+    private static <E> E orUnknown(E[] values, int code) {
+        return values[code >= 1 && code <= values.length ? code - 1 : 0];
     }
 }

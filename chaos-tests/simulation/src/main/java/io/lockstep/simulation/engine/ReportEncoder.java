@@ -19,12 +19,14 @@ import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.MarkPriceEncoder;
+import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.OutboxResumeEncoder;
 import io.lockstep.codecs.log.PositionReportEncoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.codecs.log.TransferReportEncoder;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.simulation.model.Input;
 import io.lockstep.statemachine.engine.market.InstrumentTerms;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -68,7 +70,8 @@ final class ReportEncoder {
             case Input.Feed m ->
                 encoder.begin(new FeedStatusEncoder())
                         .instrumentId(m.instrument())
-                        .state(FeedState.get(code(m.state())));
+                        .state(FeedState.get(code(m.state())))
+                        .marketOrigin(MarketOrigin.get(code(m.origin())));
             case Input.Define m -> define(m.terms());
         };
     }
@@ -117,9 +120,13 @@ final class ReportEncoder {
         return switch (input) {
             case Input.Report m -> report(m);
             case Input.Lease m ->
-                encoder.begin(new LeaseRequestEncoder()).accountId(m.account()).gatewayId(m.gateway());
+                encoder.begin(new LeaseRequestEncoder())
+                        .accountId(m.account())
+                        .gatewayId(m.gateway())
+                        .environment(VenueEnvironment.get(code(m.environment())));
             case Input.Renew m ->
                 encoder.begin(new LeaseRenewEncoder())
+                        .environment(VenueEnvironment.get(code(m.environment())))
                         .accountId(m.account())
                         .epoch(m.epoch())
                         .acknowledgedSequence(m.acknowledged());

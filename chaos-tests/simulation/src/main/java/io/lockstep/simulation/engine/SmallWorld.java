@@ -7,7 +7,9 @@ import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.InstrumentKind;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.market.InstrumentTerms;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.market.Venue;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.session.Role;
 import java.util.ArrayList;
@@ -51,7 +53,7 @@ final class SmallWorld {
         open(events, OTHER_OPERATOR, Role.OPERATOR, "two");
         for (int id = 0; id < INSTRUMENTS; id++) {
             events.add(new Input.Define(terms(id, chance)));
-            events.add(new Input.Feed(id, FeedState.SYNCED));
+            events.add(new Input.Feed(id, FeedState.SYNCED, MarketOrigin.EXCHANGE));
             events.add(new Input.Quote(id, 1, MIDDLES[id] - 5, 50, MIDDLES[id] + 5, 50));
         }
         for (int id = 0; id < SHARDS; id++) {
@@ -62,7 +64,7 @@ final class SmallWorld {
             }
         }
         for (int id = 0; id < ACCOUNTS; id++) {
-            events.add(new Input.Lease(id, 7));
+            events.add(new Input.Lease(id, 7, VenueEnvironment.PAPER));
         }
         if (chance.below(3) > 0) {
             events.add(new Input.ReportIn("USDT"));

@@ -50,6 +50,7 @@ final class StateComparison {
         for (ModelAccount expected : model.accounts.values()) {
             final Account account = engine.state().accounts().get(expected.id);
             differences.equal("epoch", "account " + expected.id, account.epoch(), expected.epoch);
+            differences.equal("environment", "account " + expected.id, account.environment(), expected.environment);
             differences.equal("holder", "account " + expected.id, account.holderSessionId(), expected.holder());
             differences.equal("requests", "account " + expected.id, account.lastSequence(), expected.requests);
         }
@@ -140,6 +141,7 @@ final class StateComparison {
             return;
         }
         differences.equal("feed", named, book.feedState(), expected.feed);
+        differences.equal("origin", named, book.origin(), expected.origin);
         differences.equal("bid", named, book.bidTicks(), expected.bid);
         differences.equal("ask", named, book.askTicks(), expected.ask);
         differences.equal("last trade", named, book.lastTradeTicks(), expected.lastTrade);

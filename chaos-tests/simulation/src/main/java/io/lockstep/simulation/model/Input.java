@@ -3,6 +3,7 @@ package io.lockstep.simulation.model;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.InstrumentTerms;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.FillOrigin;
@@ -11,6 +12,7 @@ import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.order.TriggerBy;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.Scope;
@@ -58,7 +60,7 @@ public sealed interface Input {
 
     record Mark(int instrument, long mark, long index, long fundingPpb, long next) implements OfFeed {}
 
-    record Feed(int instrument, FeedState state) implements OfFeed {}
+    record Feed(int instrument, FeedState state, MarketOrigin origin) implements OfFeed {}
 
     record Define(InstrumentTerms terms) implements OfFeed {}
 
@@ -96,6 +98,8 @@ public sealed interface Input {
     record SetMargin(int shard, MarginMode mode, int leverage) implements Input {}
 
     record ReportIn(String asset) implements Input {}
+
+    record RiskStatus() implements Input {}
 
     record Query(int instrument) implements Input {
         @Override
@@ -153,9 +157,9 @@ public sealed interface Input {
 
     record CancelAll(Scope scope, int id) implements Input {}
 
-    record Lease(int account, int gateway) implements OfGateway {}
+    record Lease(int account, int gateway, VenueEnvironment environment) implements OfGateway {}
 
-    record Renew(int account, long epoch, long acknowledged) implements OfGateway {}
+    record Renew(int account, long epoch, long acknowledged, VenueEnvironment environment) implements OfGateway {}
 
     record Release(int account, long epoch) implements OfGateway {}
 

@@ -262,6 +262,7 @@ public final class Model {
         account.epoch++;
         account.holder = session;
         account.gateway = lease.gateway();
+        account.report(lease.environment());
         account.expiry = world.schedule(world.nowNs + LEASE_NS, Alarm.Kind.LEASE_ENDS, account.id);
         return RejectReason.NONE;
     }
@@ -274,6 +275,7 @@ public final class Model {
         if (!account.isHeldBy(session, renew.epoch())) {
             return RejectReason.NOT_LEASE_HOLDER;
         }
+        account.report(renew.environment());
         world.unschedule(account.expiry);
         account.expiry = world.schedule(world.nowNs + LEASE_NS, Alarm.Kind.LEASE_ENDS, account.id);
         return RejectReason.NONE;
@@ -334,6 +336,7 @@ public final class Model {
                 world.strategies.containsKey(command.strategy())
                         ? RejectReason.OTHER_TARGET
                         : RejectReason.UNKNOWN_STRATEGY;
+            case Input.RiskStatus query -> RejectReason.NONE;
             case Input.RaiseLevel raise -> raiseLevel(raise.level());
             case Input.SetTiers set -> setTiers(set);
             case Input.SetMargin set -> setMargin(set);

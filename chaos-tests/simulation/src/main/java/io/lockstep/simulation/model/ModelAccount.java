@@ -1,5 +1,6 @@
 package io.lockstep.simulation.model;
 
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class ModelAccount {
     public final int id;
     public long epoch;
+    public VenueEnvironment environment = VenueEnvironment.UNKNOWN;
     /** Whose session acts for it; null is nobody's. */
     @Nullable
     Integer holder;
@@ -29,6 +31,10 @@ public final class ModelAccount {
     /** Whose session acts for it; -1 is nobody's. */
     public int holder() {
         return holder == null ? -1 : holder;
+    }
+
+    void report(VenueEnvironment reported) {
+        environment = reported == VenueEnvironment.UNKNOWN ? environment : reported;
     }
 
     public boolean isLeased() {

@@ -5,6 +5,7 @@ import static io.lockstep.simulation.model.Amounts.whole;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.InstrumentKind;
 import io.lockstep.statemachine.engine.market.InstrumentTerms;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import java.math.BigDecimal;
@@ -21,6 +22,7 @@ public final class ModelInstrument {
 
     InstrumentTerms rules;
     public FeedState feed = FeedState.STALE;
+    public MarketOrigin origin = MarketOrigin.UNKNOWN;
     int source = -1;
     long toldNs;
     long sequence;

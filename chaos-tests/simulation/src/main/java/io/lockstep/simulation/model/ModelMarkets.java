@@ -3,6 +3,7 @@ package io.lockstep.simulation.model;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.InstrumentTerms;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ final class ModelMarkets {
             }
             case Input.Feed feed -> {
                 final ModelInstrument instrument = world.instruments.get(feed.instrument());
-                yield instrument == null ? RejectReason.UNKNOWN_INSTRUMENT : feed(instrument, source, feed.state());
+                yield instrument == null ? RejectReason.UNKNOWN_INSTRUMENT : status(instrument, source, feed);
             }
         };
     }
@@ -179,6 +180,23 @@ final class ModelMarkets {
         instrument.markedNs = world.nowNs;
         orders.onPrice(instrument, TriggerBy.MARK);
         return RejectReason.NONE;
+    }
+
+    /** With the one feed of this world, the origin is replaced when the book is rebuilt; otherwise it is only learnt or made worse. */
+    private RejectReason status(ModelInstrument instrument, int source, Input.Feed feed) {
+        final boolean isRebuilt = instrument.feed == FeedState.STALE || feed.state() != FeedState.SYNCED;
+        if (isRebuilt && feed.origin() != instrument.origin) {
+            instrument.origin = feed.origin();
+            instrument.sequence = 0;
+            instrument.bid = 0;
+            instrument.ask = 0;
+            instrument.lastTrade = 0;
+            instrument.mark = 0;
+        } else if (feed.origin() != MarketOrigin.UNKNOWN
+                && List.of(MarketOrigin.UNKNOWN, MarketOrigin.EXCHANGE).contains(instrument.origin)) {
+            instrument.origin = feed.origin();
+        }
+        return feed(instrument, source, feed.state());
     }
 
     /** When a feed loses its market, the venue's numbering begins anew. */

@@ -9,8 +9,10 @@ import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
+import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TimeInForce;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.math.BigInteger;
@@ -135,6 +137,11 @@ final class ModelRisk {
         final boolean reduces = reduces(wish);
         if (state != TradingState.ACTIVE && !reduces) {
             return RejectReason.REDUCING;
+        }
+        if (shard.account.environment == VenueEnvironment.LIVE
+                && shard.instrument.origin != MarketOrigin.EXCHANGE
+                && !reduces) {
+            return RejectReason.PRICES_NOT_LIVE;
         }
         if (world.inDoubt(shard) > 0 && !reduces) {
             return RejectReason.SHARD_IN_DOUBT;

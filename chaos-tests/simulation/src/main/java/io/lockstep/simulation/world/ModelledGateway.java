@@ -2,6 +2,7 @@ package io.lockstep.simulation.world;
 
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.gatewayegress.account.AccountGateway;
@@ -121,7 +122,10 @@ public final class ModelledGateway implements ClusterLink.Listener {
                         WireJournal.NONE,
                         listener));
         final Election election = around.elections.apply(account);
-        return new Account(election, new OutboxReader(account, place.id, election, writer, gateway), gateway);
+        return new Account(
+                election,
+                new OutboxReader(account, place.id, VenueEnvironment.PAPER, election, writer, gateway),
+                gateway);
     }
 
     private ModelledWire wire(VenueWire.Listener session, SplittableRandom random) {

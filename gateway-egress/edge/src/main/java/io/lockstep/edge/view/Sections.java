@@ -20,7 +20,7 @@ public final class Sections {
     private final Profits profits;
     private final Members members;
 
-    /** @param mode PAPER or LIVE: what the cell trades with */
+    /** @param mode the setting of that name; see {@link Badge} */
     public Sections(Replica replica, CellHistory history, Members members, String mode) {
         this.replica = replica;
         this.mode = mode;
@@ -72,7 +72,7 @@ public final class Sections {
     /** What one wants to see at a glance. */
     private void summary(JsonGenerator json, EngineState state, Names names) throws IOException {
         json.writeStartObject();
-        json.writeStringField("mode", mode);
+        json.writeStringField("mode", Badge.of(state, mode).name());
         json.writeStringField("trading", state.scopes().total().state().name());
         json.writeStringField("diskSpace", state.disks().ofMajority().name());
         json.writeNumberField("openOrders", state.orders().openCount());

@@ -14,6 +14,7 @@ public final class Book {
 
     private Instrument instrument;
     private FeedState feedState = FeedState.STALE;
+    private MarketOrigin origin = MarketOrigin.UNKNOWN;
     private int sourceId = -1;
     private long updatedNs;
 
@@ -63,6 +64,38 @@ public final class Book {
             depthSequence = 0;
         }
         return feeds.state();
+    }
+
+    /**
+     * A feed reports what it is connected to, before its state is applied. A feed that rebuilds the book alone sets the origin, and the
+     * prices of another origin are dropped. Otherwise the book may hold a mix, so the origin never improves.
+     *
+     * @return whether the origin changed
+     */
+    public boolean onOrigin(int source, FeedState state, MarketOrigin reported) {
+        if (reported == origin) {
+            return false;
+        }
+        final boolean isAlone = feeds.size() == (feeds.has(source) ? 1 : 0);
+        if (feedState == FeedState.STALE || (isAlone && state != FeedState.SYNCED)) {
+            setTop(0, 0, 0, 0, 0);
+            lastTradeTicks = 0;
+            restoreMark(0, 0, 0, 0, 0);
+        } else if (reported == MarketOrigin.UNKNOWN
+                || (origin != MarketOrigin.UNKNOWN && origin != MarketOrigin.EXCHANGE)) {
+            return false;
+        }
+        origin = reported;
+        return true;
+    }
+
+    /** Where its prices come from. */
+    public MarketOrigin origin() {
+        return origin;
+    }
+
+    public void restoreOrigin(MarketOrigin newOrigin) {
+        origin = newOrigin;
     }
 
     /** The feeds' word on the instrument. A change to anything but SYNCED starts the venue's numbering anew. */

@@ -14,6 +14,7 @@ public final class Account {
 
     private final int accountId;
     private final SeenIds transactionIds = new SeenIds();
+    VenueEnvironment environment = VenueEnvironment.UNKNOWN;
     int shardCount;
 
     long epoch;
@@ -44,6 +45,15 @@ public final class Account {
     /** The venue's bookings that were applied. */
     public SeenIds transactionIds() {
         return transactionIds;
+    }
+
+    /** As the last gateway that held its lease reported it. */
+    public VenueEnvironment environment() {
+        return environment;
+    }
+
+    public void restoreEnvironment(VenueEnvironment newEnvironment) {
+        environment = newEnvironment;
     }
 
     public void addShard() {

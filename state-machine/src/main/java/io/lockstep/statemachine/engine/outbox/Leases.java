@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.outbox;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
@@ -31,6 +33,7 @@ public final class Leases {
     private final Slots<Shard> shards;
     private final SyntheticOrders orders;
     private final Outbox outbox;
+    private final Levels levels;
     private final Outputs out;
     private final Listener listener;
 
@@ -41,8 +44,10 @@ public final class Leases {
             Slots<Shard> shards,
             SyntheticOrders orders,
             Outbox outbox,
+            Levels levels,
             Outputs out,
             Listener listener) {
+        this.levels = levels;
         this.clock = clock;
         this.timers = timers;
         this.accounts = accounts;
@@ -53,7 +58,7 @@ public final class Leases {
         this.listener = listener;
     }
 
-    public RejectReason request(long sessionId, int accountId, int gatewayId) {
+    public RejectReason request(long sessionId, int accountId, int gatewayId, VenueEnvironment environment) {
         final Account account = accounts.find(accountId);
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
@@ -75,6 +80,7 @@ public final class Leases {
         account.expiresNs = clock.nowNs() + DURATION_NS;
         account.expiryTimerId = timerId;
         account.acknowledgedSequence = 0;
+        recordEnvironment(account, environment);
         out.leaseChanged(account);
         out.leaseGranted(account, onBook(account, false));
         tellShards(account);
@@ -83,7 +89,8 @@ public final class Leases {
         return RejectReason.NONE;
     }
 
-    public RejectReason renew(long sessionId, int accountId, long epoch, long acknowledgedSequence) {
+    public RejectReason renew(
+            long sessionId, int accountId, long epoch, long acknowledgedSequence, VenueEnvironment environment) {
         final Account account = accounts.find(accountId);
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
@@ -101,8 +108,18 @@ public final class Leases {
         account.expiryTimerId = timerId;
         account.expiresNs = clock.nowNs() + DURATION_NS;
         acknowledge(account, acknowledgedSequence);
+        recordEnvironment(account, environment);
         out.leaseRenewed(account);
         return RejectReason.NONE;
+    }
+
+    /** A gateway of an older build reports nothing, and must not make a live account look harmless. */
+    private void recordEnvironment(Account account, VenueEnvironment environment) {
+        final boolean isNew = environment != VenueEnvironment.UNKNOWN && environment != account.environment;
+        if (isNew && levels.has(Behaviour.LIVE_PRICES_FOR_LIVE_ACCOUNTS)) {
+            account.environment = environment;
+            out.environmentChanged(account);
+        }
     }
 
     public RejectReason release(long sessionId, int accountId, long epoch) {

@@ -10,6 +10,7 @@ public enum Check {
     GATEWAY("a gateway holds the account's lease"),
     INSTRUMENT_OPEN("the venue takes orders on the instrument, and it has not expired"),
     REDUCING("trading is not restricted to reducing positions, or the order reduces one"),
+    LIVE_PRICES("a live account's prices come from the exchange, or the order only reduces; shown only if they do not"),
     IN_DOUBT("no attempt of the shard is in doubt, or the order only reduces"),
     BOOK_AGE_NS("the market data is fresh"),
     PRICE_STEP("the price is a multiple of the instrument's step"),

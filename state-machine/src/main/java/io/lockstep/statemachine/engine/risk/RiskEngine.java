@@ -117,6 +117,8 @@ public final class RiskEngine {
             return RejectReason.NONE; // an order that reduces it may pass
         } else if (state == TradingState.REDUCING) {
             return RejectReason.REDUCING;
+        } else if (shard.lacksLivePrices()) {
+            return RejectReason.PRICES_NOT_LIVE;
         }
         return shard.inDoubt() == 0 ? RejectReason.NONE : RejectReason.SHARD_IN_DOUBT;
     }
@@ -172,6 +174,9 @@ public final class RiskEngine {
         final boolean reduces = order.reduces();
         if (!checks.flag(Check.REDUCING, reduces || state == TradingState.ACTIVE)) {
             return RejectReason.REDUCING;
+        }
+        if (shard.lacksLivePrices() && !checks.flag(Check.LIVE_PRICES, reduces)) {
+            return RejectReason.PRICES_NOT_LIVE;
         }
         return checks.show(Check.IN_DOUBT, shard.inDoubt(), 0, reduces || shard.inDoubt() == 0)
                 ? RejectReason.NONE
