@@ -40,6 +40,7 @@
     <!-- Agrona and SBE are the ones that Aeron 1.51.0 names; never another pair. -->
     <agrona.version>2.4.1</agrona.version>
     <sbe.version>1.38.1</sbe.version>
+    <arrow.version>19.0.0</arrow.version>
     <commons-io.version>2.20.0</commons-io.version>
     <config.version>1.4.9</config.version>
     <curator.version>5.9.0</curator.version>
@@ -126,6 +127,7 @@
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
+      <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-format</artifactId><version>${arrow.version}</version></dependency>
       <dependency><groupId>dev.hardwood</groupId><artifactId>hardwood-core</artifactId><version>${hardwood.version}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId><version>${netty.version}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId><version>${netty.version}</version></dependency>

@@ -17,6 +17,7 @@ import io.lockstep.backtest.run.Plan;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.codecs.Release;
 import io.lockstep.marketfiles.MarketFiles;
+import io.lockstep.marketfiles.command.ReadArguments;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -53,6 +54,9 @@ public final class BacktestMain implements Callable<Integer> {
     @Mixin
     private final Arguments arguments = new Arguments();
 
+    @Mixin
+    private final ReadArguments reading = new ReadArguments();
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -84,7 +88,8 @@ public final class BacktestMain implements Callable<Integer> {
     private int run() throws IOException {
         final Grid grid = Grid.of(arguments.parameters);
         final Backtest.Span span = Setup.span(arguments);
-        final PastMarket market = Sources.open(arguments.sources, arguments.symbols, span.fromNs(), span.toNs());
+        final PastMarket market =
+                Sources.open(arguments.sources, arguments.symbols, span.fromNs(), span.toNs(), reading.options());
         final Plan plan = Setup.plan(arguments, grid.fixed(), market);
         if (grid.size() > 1) {
             return search(market, plan, grid, span);

@@ -1,6 +1,8 @@
 package io.lockstep.marketfiles;
 
 import io.lockstep.marketfiles.packed.PackedFile;
+import io.lockstep.marketfiles.text.TextFile;
+import io.lockstep.marketfiles.text.TextTable;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -10,20 +12,36 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the files that somebody names: one by one, by a folder, or by a pattern. */
 final class FileList {
     /** What may be market data, in a folder that has other files too. */
-    private static final List<String> ENDS =
-            List.of(".csv", ".tsv", ".txt", ".gz", ".zip", ".zst", ".parquet", PackedFile.SUFFIX);
+    private static final List<String> ENDS = List.of(
+            ".csv",
+            ".tsv",
+            ".txt",
+            ".gz",
+            ".zip",
+            ".zst",
+            ".parquet",
+            ".feather",
+            ".arrow",
+            ".json",
+            ".jsonl",
+            ".ndjson",
+            PackedFile.SUFFIX);
 
     /**
-     * Binance's candles of marks, indices and premiums, which look like those of trades. In a folder that has trades too they are not
-     * meant.
+     * Files that look like traded prices but are not, and are skipped in a folder that has others: mark, index and premium candles of
+     * Binance and Freqtrade, and Tardis's liquidations, which its trades already contain.
      */
-    private static final Pattern VALUATIONS = Pattern.compile("(?:markPrice|indexPrice|premiumIndex)Klines");
+    private static final Pattern NOT_TRADED = Pattern.compile(
+            "(?:markPrice|indexPrice|premiumIndex)Klines|-\\d+\\w-(?:mark|index|premiumIndex)\\.|_liquidations_\\d{4}-");
+
+    private static final Pattern JSON = Pattern.compile("(?i).*\\.(?:json|jsonl|ndjson)(?:\\.gz|\\.zst)?");
 
     private FileList() {}
 
@@ -46,7 +64,7 @@ final class FileList {
         final boolean isPattern = name.matches(".*[*?\\[{].*");
         final List<Path> matching = isPattern ? matching(name) : List.of();
         if (matching.isEmpty()) {
-            throw new NoSuchFileException(name, null, isPattern ? "no file has such a name" : "there is no such file");
+            throw new NoSuchFileException(name, null, isPattern ? "no file matches this pattern" : "no such file");
         }
         return matching;
     }
@@ -54,12 +72,12 @@ final class FileList {
     /** An empty name would be the working directory. */
     private static Path path(String name) throws NoSuchFileException {
         if (name.isBlank()) {
-            throw new NoSuchFileException("''", null, "the name of a file is empty");
+            throw new NoSuchFileException("''", null, "the file name is empty");
         }
         try {
             return Path.of(name);
         } catch (InvalidPathException e) {
-            throw new NoSuchFileException(name, null, "no file can have such a name here: " + e.getReason());
+            throw new NoSuchFileException(name, null, "invalid file name: " + e.getReason());
         }
     }
 
@@ -69,14 +87,32 @@ final class FileList {
                     files.filter(FileList::mayBeMarketData).sorted().toList();
             if (found.isEmpty()) {
                 throw new NoSuchFileException(
-                        folder.toString(), null, "no file in it ends with " + String.join(", ", ENDS));
+                        folder.toString(), null, "the folder has no file that ends with " + String.join(", ", ENDS));
             }
-            final List<Path> traded = found.stream()
-                    .filter(file -> !VALUATIONS
+            return preferring(
+                    preferring(found, file -> !isOtherJson(file)),
+                    file -> !NOT_TRADED
                             .matcher(folder.relativize(file).toString())
-                            .find())
-                    .toList();
-            return traded.isEmpty() ? found : traded;
+                            .find());
+        }
+    }
+
+    /** The files that pass a test, or all if none does. */
+    private static List<Path> preferring(List<Path> files, Predicate<Path> test) {
+        final List<Path> passing = files.stream().filter(test).toList();
+        return passing.isEmpty() ? files : passing;
+    }
+
+    /** Data folders also hold JSON that is not market data: manifests, settings and reports. */
+    private static boolean isOtherJson(Path file) {
+        final String name = String.valueOf(file.getFileName());
+        if (!JSON.matcher(name).matches() || TextTable.isFreqtradeName(name)) {
+            return false;
+        }
+        try {
+            return TextFile.in(file).stream().noneMatch(TextTable::isTable);
+        } catch (IOException e) {
+            return false; // reported when the file is opened
         }
     }
 

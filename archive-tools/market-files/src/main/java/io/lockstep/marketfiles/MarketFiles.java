@@ -35,10 +35,9 @@ public final class MarketFiles {
     public static String message(IOException e) {
         final String message = String.valueOf(e.getMessage());
         return switch (e) {
-            case NoSuchFileException missing when missing.getReason() == null -> message + ": there is no such file";
-            case AccessDeniedException denied
-            when denied.getReason() == null -> message + ": it may not be read or written";
-            case FileAlreadyExistsException existing when existing.getReason() == null -> message + " exists already";
+            case NoSuchFileException missing when missing.getReason() == null -> message + ": no such file";
+            case AccessDeniedException denied when denied.getReason() == null -> message + ": permission denied";
+            case FileAlreadyExistsException existing when existing.getReason() == null -> message + " already exists";
             default -> message;
         };
     }
@@ -80,7 +79,7 @@ public final class MarketFiles {
         }
         final List<MarketFile> tables = new ArrayList<>();
         for (final TextFile file : TextFile.in(path)) {
-            tables.add(TextTable.find(file, options));
+            tables.addAll(TextTable.find(file, options));
         }
         return tables;
     }

@@ -38,7 +38,7 @@ final class SavedAgainTest {
             } catch (IOException e) {
                 refused++;
                 final String message = String.valueOf(e.getMessage());
-                if (!message.contains("say --") && !message.contains("does a number have a comma")) {
+                if (!message.contains("add --") && !message.contains("numbers that contain a comma")) {
                     wrong.add(way.getKey() + ": " + message);
                 }
             }

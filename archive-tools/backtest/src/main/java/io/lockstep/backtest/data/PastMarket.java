@@ -14,6 +14,11 @@ public interface PastMarket {
     /** What people should know of it: where the rules are from, and how rough it is. */
     List<String> notes();
 
+    /** Rows that the last finished playback skipped or repaired. */
+    default List<String> warnings() {
+        return List.of();
+    }
+
     /** How long the market's news may be ago before prices count as too old: longer than the usual pause between two. */
     long pauseNs();
 

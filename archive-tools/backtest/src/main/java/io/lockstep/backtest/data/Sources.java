@@ -3,6 +3,7 @@ package io.lockstep.backtest.data;
 import io.lockstep.archivetools.MemberDirectories;
 import io.lockstep.gatewayingress.feed.file.RecordingName;
 import io.lockstep.marketfiles.MarketFiles;
+import io.lockstep.marketfiles.text.TextOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,22 +20,40 @@ public final class Sources {
      * @param symbols what of it is wanted, as BTCUSDT, BTCUSDT.spot or BTCUSDT.usdm; all where there is none
      * @param fromNs of a cell's log nothing is read from long before
      * @param toNs a cell's log tells what the cell was like then
-     * @throws IOException that says what is missing, or cannot be read
+     * @param options for reading tables
+     * @throws IOException if data is missing or cannot be read
      */
-    public static PastMarket open(List<String> sources, List<String> symbols, long fromNs, long toNs)
+    public static PastMarket open(
+            List<String> sources, List<String> symbols, long fromNs, long toNs, TextOptions options)
             throws IOException {
         if (sources.size() == 1
                 && !sources.getFirst().isBlank()
                 && MemberDirectories.isAny(Path.of(sources.getFirst()))) {
+            refuseOptions(options, "the log of a cell");
             return LoggedMarket.of(Path.of(sources.getFirst()), symbols, fromNs, toNs);
         }
         final List<Path> files = MarketFiles.paths(sources);
         final List<Path> recordings = files.stream().filter(RecordedMarket::is).toList();
         final List<Path> others =
                 files.stream().filter(file -> !recordings.contains(file)).toList();
-        return recordings.stream().allMatch(RecordingName::isExchangeInfo)
-                ? TableMarket.of(others, symbols)
-                : RecordedMarket.of(recordings, others.size(), symbols);
+        if (recordings.stream().allMatch(RecordingName::isExchangeInfo)) {
+            return TableMarket.of(others, symbols, options);
+        }
+        refuseOptions(options, "WebSocket recordings");
+        return RecordedMarket.of(recordings, others.size(), symbols);
+    }
+
+    private static void refuseOptions(TextOptions options, String source) throws IOException {
+        if (!options.equals(TextOptions.NONE)) {
+            throw new IOException("reading options such as --columns, --market and --zone apply to tables, not to "
+                    + source + ": remove them");
+        }
+    }
+
+    /** Without reading options. */
+    public static PastMarket open(List<String> sources, List<String> symbols, long fromNs, long toNs)
+            throws IOException {
+        return open(sources, symbols, fromNs, toNs, TextOptions.NONE);
     }
 
     /** All that there is, of all times. */

@@ -11,6 +11,7 @@ import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketFile;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import io.lockstep.marketfiles.text.TextOptions;
+import io.lockstep.marketfiles.text.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Market data in tables: trades, quotes, books or candles. What they do not tell is assumed, and a note says so. */
@@ -33,6 +35,7 @@ final class TableMarket implements PastMarket {
     private final List<FeedInstrument> instruments = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private long pauseNs = LEAST_PAUSE_NS;
+    private volatile List<String> warnings = List.of();
 
     private TableMarket(List<MarketFile> files) {
         this.files = files;
@@ -42,16 +45,12 @@ final class TableMarket implements PastMarket {
      * @param symbols what of it is wanted; all where there is none
      * @throws IOException that says which file cannot be read or understood, and why
      */
-    static TableMarket of(List<Path> paths, List<String> symbols) throws IOException {
-        final List<MarketFile> files = new ArrayList<>();
-        for (final Path path : paths) {
-            files.addAll(MarketFiles.find(path, TextOptions.NONE));
-        }
+    static TableMarket of(List<Path> paths, List<String> symbols, TextOptions options) throws IOException {
+        final List<MarketFile> found = find(paths, options);
+        final List<MarketFile> files =
+                isUnnamed(found, symbols) ? find(paths, named(symbols.getFirst(), options)) : found;
         final TableMarket market = new TableMarket(files);
-        final List<SourceInstrument> all;
-        try (EventSource source = MarketFiles.merge(files)) {
-            all = source.instruments();
-        }
+        final List<SourceInstrument> all = instrumentsOf(files);
         final Map<Integer, Sample> samples = new HashMap<>();
         for (final MarketFile file : files) {
             Sample.of(file, all).forEach((place, sample) -> samples.merge(place, sample, Sample::and));
@@ -60,11 +59,55 @@ final class TableMarket implements PastMarket {
             market.add(all.get(place), samples.get(place), paths, symbols);
         }
         if (market.instruments.isEmpty()) {
-            throw new IOException("there is nothing of " + String.join(", ", symbols) + " that could be traded, only "
-                    + String.join(
-                            ", ", all.stream().map(SourceInstrument::symbol).toList()));
+            throw new IOException(nothingToTrade(all, symbols));
         }
         return market;
+    }
+
+    private static List<MarketFile> find(List<Path> paths, TextOptions options) throws IOException {
+        final List<MarketFile> files = new ArrayList<>();
+        for (final Path path : paths) {
+            files.addAll(MarketFiles.find(path, options));
+        }
+        return files;
+    }
+
+    private static List<SourceInstrument> instrumentsOf(List<MarketFile> files) throws IOException {
+        try (EventSource source = MarketFiles.merge(files)) {
+            return source.instruments();
+        }
+    }
+
+    /** Whether {@code --symbol} names the data instead of selecting from it: the files hold one instrument, and name no pair. */
+    private static boolean isUnnamed(List<MarketFile> files, List<String> symbols) throws IOException {
+        return symbols.size() == 1
+                && instrumentsOf(files).size() == 1
+                && files.stream().allMatch(file -> file instanceof TextTable table && table.ownSymbol() == null);
+    }
+
+    private static TextOptions named(String symbol, TextOptions options) {
+        final String name = symbol.replaceFirst("(?i)\\.(?:spot|usdm)$", "");
+        final boolean isSpot = symbol.substring(name.length()).equalsIgnoreCase(".spot");
+        return (isSpot ? options.withMarket(Market.SPOT) : options).withSymbol(name);
+    }
+
+    private static String nothingToTrade(List<SourceInstrument> all, List<String> symbols) {
+        final List<SourceInstrument> wanted = all.stream()
+                .filter(each -> Sources.isWanted(each.symbol(), each.market() == Market.SPOT, symbols))
+                .toList();
+        if (wanted.isEmpty()) {
+            return "no data for " + String.join(", ", symbols) + ": set --symbol to one of " + names(all);
+        }
+        return wanted.stream().allMatch(each -> each.market() == Market.INVERSE)
+                ? "inverse contracts cannot be backtested (" + names(wanted) + "): use spot or linear (USD-M) data"
+                : "the files have no prices for " + names(wanted)
+                        + ": add candles, trades, quotes or order books to --source";
+    }
+
+    private static String names(List<SourceInstrument> instruments) {
+        return instruments.stream()
+                .map(each -> each.symbol() + (each.market() == Market.SPOT ? ".spot" : ""))
+                .collect(Collectors.joining(", "));
     }
 
     /** @param sample null where the files have nothing of it */
@@ -92,17 +135,18 @@ final class TableMarket implements PastMarket {
 
     private void note(SourceInstrument source, Sample sample, RecordingRules.@Nullable Found listed) {
         if (source.market() == Market.UNKNOWN) {
-            notes.add("the files do not say in which market " + source.symbol()
-                    + " is traded: it is taken for a perpetual (for spot: ./lockstep data convert --market spot)");
+            notes.add("the files name no market for " + source.symbol()
+                    + ": assuming a linear perpetual (for spot, add --market spot)");
         }
         if (listed == null) {
-            notes.add("no venue's list has " + source.symbol() + ": its prices and quantities are as fine as the data");
+            notes.add("no trading rules are known for " + source.symbol()
+                    + ": tick and lot sizes are inferred from the data");
         }
         if (sample.hasCandles()) {
             notes.add(
                     "fills on candles follow an assumed price path, adverse extreme first: see ops/docs/backtest-model.md");
         } else if (!sample.hasQuotes() && !sample.hasDepth()) {
-            notes.add("bid and ask of " + source.symbol() + " are guessed from its trades");
+            notes.add("bid and ask of " + source.symbol() + " are estimated from trades");
         }
     }
 
@@ -117,6 +161,11 @@ final class TableMarket implements PastMarket {
     }
 
     @Override
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    @Override
     public long pauseNs() {
         return pauseNs;
     }
@@ -125,6 +174,7 @@ final class TableMarket implements PastMarket {
     public Playback play(MarketData to) {
         final List<@Nullable TableInstrument> playing = new ArrayList<>();
         makers.forEach(maker -> playing.add(maker.apply(to)));
-        return new TablePlayback(MarketFiles.merge(files), new TableEvents(playing));
+        return new TablePlayback(
+                new TradableEvents(MarketFiles.merge(files), found -> warnings = found), new TableEvents(playing));
     }
 }

@@ -7,17 +7,26 @@ import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import java.util.List;
 
-/** Rules for an instrument that no venue's list has: as fine as its data, without a least value. */
+/** Infers the tick and lot size of an instrument without known trading rules from its data. There is no minimum notional. */
 final class TableRules {
-    /** The longer ones before those that they end with. */
+    /** An asset precedes those that are a suffix of it. */
     private static final List<String> QUOTE_ASSETS =
             List.of("FDUSD", "USDT", "USDC", "BUSD", "TUSD", "USD", "EUR", "GBP", "JPY", "TRY", "BTC", "ETH", "BNB");
 
     private static final String USUAL_ASSET = "USDT";
-    private static final long MOST_LOTS = 1_000_000_000_000L;
+    private static final long MAX_LOTS = 1_000_000_000_000L;
 
-    /** Of a price: a few round ones at the beginning do not make it rough. */
-    private static final int LEAST_DIGITS = 5;
+    /** Significant digits of a price: a few round prices at the start must not make the tick coarse. */
+    private static final int MIN_DIGITS = 5;
+
+    /** Further digits are the noise of a float, as in 94419.7578125. */
+    private static final int MAX_DIGITS = 8;
+
+    /** A lot is worth less than 1000 of the quote asset, and at least 10^-6, which is 100 units of money. */
+    private static final int MAX_LOT_VALUE_DIGITS = 3;
+
+    private static final int MIN_LOT_VALUE_DIGITS = -5;
+    private static final int MAX_LOT_EXPONENT = 8;
 
     private TableRules() {}
 
@@ -36,22 +45,30 @@ final class TableRules {
                 symbol,
                 symbol.substring(0, symbol.length() - quoteAsset.length()),
                 settleAsset,
-                instrument.priceExponent() + Math.min(zeros(sample.priceStep()), digits(sample.price()) - LEAST_DIGITS),
+                priceExponent(instrument, sample),
                 quantityExponent(instrument, sample),
                 1,
                 1,
                 1,
-                MOST_LOTS,
+                MAX_LOTS,
                 0,
                 isSpot ? FeedTerms.spot(settleAsset) : FeedTerms.perpetual(settleAsset));
     }
 
+    /** The step of the sampled prices, within the limits on significant digits. */
+    private static int priceExponent(SourceInstrument instrument, Sample sample) {
+        final int digits = digits(sample.price());
+        return instrument.priceExponent()
+                + Math.clamp(zeros(sample.priceStep()), digits - MAX_DIGITS, digits - MIN_DIGITS);
+    }
+
+    /** The step of the sampled quantities, unless a lot of that size would be worth too much to trade or too little to count. */
     private static int quantityExponent(SourceInstrument instrument, Sample sample) {
-        if (sample.quantityStep() > 0) {
-            return Math.min(0, instrument.quantityExponent() + zeros(sample.quantityStep()));
-        }
-        final int digits = digits(sample.price()) + instrument.priceExponent();
-        return -Math.max(0, digits); // a lot is worth about as much as one of the quote asset
+        final int priceDigits = digits(sample.price()) + instrument.priceExponent();
+        final int ofData = Math.min(0, instrument.quantityExponent() + zeros(sample.quantityStep()));
+        final boolean isUsable = sample.quantityStep() > 0 && priceDigits + ofData <= MAX_LOT_VALUE_DIGITS;
+        final int exponent = isUsable ? ofData : -Math.max(0, priceDigits); // otherwise a lot is worth less than 1
+        return Math.clamp(Math.max(exponent, MIN_LOT_VALUE_DIGITS - priceDigits), -MAX_LOT_EXPONENT, MAX_LOT_EXPONENT);
     }
 
     private static int digits(long number) {

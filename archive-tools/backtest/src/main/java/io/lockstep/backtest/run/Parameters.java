@@ -22,6 +22,9 @@ final class Parameters {
     private static final int PART_OF_CAPITAL = 100;
     private static final int MOST_ORDERS = 10;
 
+    /** Without a minimum notional, a default quantity below this fraction of the capital is dust, such as one SHIB. */
+    private static final int DUST_PARTS = 100_000;
+
     /** A strategy in the cell. */
     record Of(int id, String name, StrategyContext context) {}
 
@@ -106,7 +109,9 @@ final class Parameters {
         final Instrument instrument = strategy.context.shard().instrument();
         final long priceTicks = strategy.context.shard().book().twiceMidTicks() / 2;
         final Parameter quantity = find(strategy.context, "quantityLots");
-        if (quantity == null || set.contains(quantity) || isAllowed(instrument, priceTicks, quantity.get())) {
+        if (quantity == null
+                || set.contains(quantity)
+                || isUsable(instrument, priceTicks, quantity.get(), capitalUnits)) {
             return null;
         }
         final long step = instrument.quantityStepLots();
@@ -122,9 +127,10 @@ final class Parameters {
                 + UnitWords.of(quantity.name(), lots, instrument) + ", about 1 % of the capital";
     }
 
-    private static boolean isAllowed(Instrument instrument, long priceTicks, long lots) {
-        return lots >= instrument.minQuantityLots()
-                && instrument.notionalUnits(priceTicks, lots) >= instrument.minNotionalUnits();
+    private static boolean isUsable(Instrument instrument, long priceTicks, long lots, long capitalUnits) {
+        final long minUnits =
+                instrument.minNotionalUnits() > 0 ? instrument.minNotionalUnits() : capitalUnits / DUST_PARTS;
+        return lots >= instrument.minQuantityLots() && instrument.notionalUnits(priceTicks, lots) >= minUnits;
     }
 
     private static long lots(Instrument instrument, long priceTicks, long units) {

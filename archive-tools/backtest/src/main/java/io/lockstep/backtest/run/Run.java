@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** One plan on its way through a market: a cell, and what is written down of it. */
 final class Run {
@@ -52,6 +53,7 @@ final class Run {
     private final Map<Shard, Series> prices = new TreeMap<>((a, b) -> Integer.compare(a.shardId(), b.shardId()));
     private final List<String> notes = new ArrayList<>();
     private final List<Parameters.Of> toStart = new ArrayList<>();
+    private final Supplier<List<String>> warnings;
     private long startedNs;
     private long sampledNs;
     private long nowNs;
@@ -67,6 +69,7 @@ final class Run {
         this.fromNs = fromNs;
         longGapNs = Math.max(LONG_GAP_NS, 2 * market.pauseNs());
         notes.addAll(market.notes());
+        warnings = market::warnings;
         cell = cells.open(
                 startNs,
                 new PaperCell.Settings(
@@ -219,6 +222,7 @@ final class Run {
         cell.advance(nowNs + SETTLED_NS);
         sample();
         recorder.trades().finish();
+        notes.addAll(warnings.get());
         if (gaps > 0) {
             notes.add("the data has " + (gaps == 1 ? "a gap of " : gaps + " gaps of up to ")
                     + UnitWords.duration(longestGapNs)

@@ -48,7 +48,7 @@ final class TableMarketTest {
         final PastMarket market = market("XYZ-trades.csv", "time,price,quantity,side\n1704067200000,1.25,3,sell\n");
         assertThat(Heard.of(market))
                 .containsExactly("00:00:00Z", "0 SYNCED", "0 SELL 3@12500", "0 quote 3@12500 3@12501");
-        assertThat(market.notes()).anyMatch(note -> note.contains("bid and ask of XYZ are guessed from its trades"));
+        assertThat(market.notes()).anyMatch(note -> note.contains("bid and ask of XYZ are estimated from trades"));
     }
 
     /** The last trade is often much smaller than what stands in the book. */
@@ -197,8 +197,8 @@ final class TableMarketTest {
 
     @Test
     void shouldSayWhatThereIsWhereNothingIsWanted() throws IOException {
-        Files.writeString(folder.resolve("XYZ-trades.csv"), "time,price,quantity\n1704067200000,1,1\n");
+        Files.writeString(folder.resolve("ETHUSDT-trades.csv"), "time,price,quantity\n1704067200000,1,1\n");
         assertThatThrownBy(() -> Sources.open(List.of(folder.toString()), List.of("BTCUSDT")))
-                .hasMessage("there is nothing of BTCUSDT that could be traded, only XYZ");
+                .hasMessage("no data for BTCUSDT: set --symbol to one of ETHUSDT");
     }
 }

@@ -4,19 +4,17 @@ package io.lockstep.marketfiles.check;
 public enum Oddity {
     GAP("gap", "gaps"),
     NO_PRICE("price of 0 or less", "prices of 0 or less"),
-    NO_QUANTITY("trade of nothing", "trades of nothing"),
-    CROSSED("quote whose bid is not below the ask", "quotes whose bid is not below the ask"),
+    NO_QUANTITY("trade with a quantity of 0", "trades with a quantity of 0"),
+    CROSSED("crossed or locked quote", "crossed or locked quotes"),
     IMPOSSIBLE_CANDLE(
-            "candle whose high or low is not the highest or lowest",
-            "candles whose high or low is not the highest or lowest"),
-    OVERLAP("candle that begins before the one before has ended", "candles that begin before the one before has ended"),
-    JUMP("price that jumps", "prices that jump"),
+            "candle whose open or close is outside its high-low range",
+            "candles whose open or close is outside their high-low range"),
+    OVERLAP("candle that overlaps the previous one", "candles that overlap the previous one"),
+    JUMP("price jump", "price jumps"),
     /** They are due when an interval has ended that began at midnight UTC. */
-    ODD_HOUR(
-            "funding payment at an odd hour (see --zone)",
-            "funding payments at odd hours (are the times of another zone? say --zone)"),
-    /** Said by whoever read the rows. */
-    LEFT_OUT("row that was left out", "rows that were left out");
+    ODD_HOUR("funding payment at an unusual hour (check --zone)", "funding payments at unusual hours (check --zone)"),
+    /** Reported by the reader. */
+    LEFT_OUT("skipped or repaired row", "skipped or repaired rows");
 
     private final String one;
     private final String many;

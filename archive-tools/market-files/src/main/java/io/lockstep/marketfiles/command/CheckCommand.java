@@ -22,17 +22,23 @@ import picocli.CommandLine.Spec;
         name = "check",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Says what is in files with market data, how they were understood, and what is odd about them.",
+        header = "Validates market data files, and reports their content, detected layout and warnings.",
         footer = {
             "",
             "Example: ./lockstep data check BTCUSDT-1m-2024-01.zip",
             "",
-            "Exit codes: 0 nothing odd, 1 something odd was found, 2 a file cannot be read."
+            "Exit codes: 0 no warnings, 1 warnings, 2 a file cannot be read."
         })
 final class CheckCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "Files, folders, or patterns like 'data/*.zip'.")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "1..*",
+            description = "Files, folders, or quoted patterns such as 'data/*.zip'.")
     @SuppressWarnings("NullAway.Init")
     private List<String> names;
+
+    @Mixin
+    private SymbolArgument symbol = new SymbolArgument();
 
     @Mixin
     private ReadArguments arguments = new ReadArguments();
@@ -67,7 +73,8 @@ final class CheckCommand implements Callable<Integer> {
     private int check(Path path, PrintWriter out) {
         int exitCode = 0;
         try {
-            for (final MarketFile file : MarketFiles.find(path, arguments.options())) {
+            for (final MarketFile file :
+                    MarketFiles.find(path, arguments.options().withSymbol(symbol.name))) {
                 final Check check = read(file);
                 out.println(json ? CheckReport.json(file, check) : CheckReport.text(file, check));
                 exitCode = Math.max(exitCode, check.findings().isEmpty() ? 0 : 1);

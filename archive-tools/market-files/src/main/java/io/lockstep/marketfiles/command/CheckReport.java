@@ -23,7 +23,7 @@ final class CheckReport {
     static String text(MarketFile file, Check check) {
         final StringBuilder text = new StringBuilder(file.toString()).append('\n');
         if (check.series().isEmpty()) {
-            text.append("  nothing in it\n");
+            text.append("  no events\n");
         }
         for (final Series series : check.series()) {
             text.append(String.format(
@@ -38,9 +38,9 @@ final class CheckReport {
                     EventText.time(series.firstNs()),
                     EventText.time(series.lastNs())));
         }
-        add(text, "understood as", file.description());
+        add(text, "detected layout", file.description());
         add(text, "first events", check.firstEvents());
-        add(text, "odd", check.findings().stream().map(Finding::text).toList());
+        add(text, "warnings", check.findings().stream().map(Finding::text).toList());
         return text.toString();
     }
 

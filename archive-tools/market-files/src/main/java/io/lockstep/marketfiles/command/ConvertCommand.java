@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         name = "convert",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Makes one compact file of any number of files, which is read many times as fast.",
+        header = "Merges market data files into one compact binary file that is much faster to read.",
         footer = {
             "",
             "Example: ./lockstep data convert 'BTCUSDT-trades-2024-*.zip' --to btc.market",
@@ -30,7 +30,10 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 done, 2 a file cannot be read or written."
         })
 final class ConvertCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "Files, folders, or patterns like 'data/*.zip'.")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "1..*",
+            description = "Files, folders, or quoted patterns such as 'data/*.zip'.")
     @SuppressWarnings("NullAway.Init")
     private List<String> names;
 
@@ -38,9 +41,12 @@ final class ConvertCommand implements Callable<Integer> {
             names = "--to",
             required = true,
             paramLabel = "FILE",
-            description = "The new file, which must not exist; its name ends with " + PackedFile.SUFFIX + " usually.")
+            description = "The output file, usually with the extension " + PackedFile.SUFFIX + ". It must not exist.")
     @SuppressWarnings("NullAway.Init")
     private Path target;
+
+    @Mixin
+    private SymbolArgument symbol = new SymbolArgument();
 
     @Mixin
     private ReadArguments arguments = new ReadArguments();
@@ -62,7 +68,7 @@ final class ConvertCommand implements Callable<Integer> {
 
     private void convert() throws IOException {
         if (Files.exists(target)) {
-            throw new IOException(target + " exists already: delete it, or name another file");
+            throw new IOException(target + " already exists: delete it, or choose another name with --to");
         }
         final Path unfinished = target.resolveSibling(target.getFileName() + ".part");
         final long events;
@@ -81,12 +87,13 @@ final class ConvertCommand implements Callable<Integer> {
     private long write(Path file) throws IOException {
         final List<String> remarks;
         final long events;
-        try (EventSource source = MarketFiles.open(MarketFiles.paths(names), arguments.options());
+        try (EventSource source = MarketFiles.open(
+                        MarketFiles.paths(names), arguments.options().withSymbol(symbol.name));
                 ProgressLine progress = new ProgressLine()) {
             events = PackedFile.write(source, file, progress::at);
             remarks = source.remarks();
         }
-        remarks.forEach(remark -> spec.commandLine().getErr().println(remark));
+        remarks.forEach(remark -> spec.commandLine().getErr().println("warning: " + remark));
         return events;
     }
 }

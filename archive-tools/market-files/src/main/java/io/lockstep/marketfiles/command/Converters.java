@@ -23,7 +23,7 @@ final class Converters {
         return Arrays.stream(all)
                 .filter(one -> label(one).equalsIgnoreCase(wanted))
                 .findFirst()
-                .orElseThrow(() -> new TypeConversionException(text + " is none of "
+                .orElseThrow(() -> new TypeConversionException(text + " is not one of "
                         + Arrays.stream(all).map(Converters::label).collect(Collectors.joining(", "))));
     }
 
@@ -62,7 +62,7 @@ final class Converters {
                 case "dmy" -> DateOrder.DAY_FIRST;
                 case "mdy" -> DateOrder.MONTH_FIRST;
                 case "ymd" -> DateOrder.YEAR_FIRST;
-                default -> throw new TypeConversionException(text + " is none of d/m/y, m/d/y, y/m/d");
+                default -> throw new TypeConversionException(text + " is not one of d/m/y, m/d/y, y/m/d");
             };
         }
     }
@@ -83,7 +83,8 @@ final class Converters {
             try {
                 return ZoneId.of(text);
             } catch (java.time.DateTimeException e) {
-                throw new TypeConversionException(text + " is no time zone: Europe/Berlin, New_York, +02:00 are");
+                throw new TypeConversionException(
+                        text + " is not a time zone: use a name or an offset, such as Europe/Berlin or +02:00");
             }
         }
     }
@@ -96,7 +97,8 @@ final class Converters {
         public Duration convert(String text) {
             final Matcher parts = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
             if (!parts.matches()) {
-                throw new TypeConversionException(text + " is no interval: 30s, 1m, 4h, 1d, 1w are");
+                throw new TypeConversionException(
+                        text + " is not an interval: use a number and a unit, such as 30s, 1m, 4h, 1d or 1w");
             }
             final long count = Long.parseLong(parts.group(1));
             return switch (parts.group(2)) {
@@ -109,14 +111,13 @@ final class Converters {
         }
     }
 
-    /** Whether it is a comma that stands before decimals. */
-    static final class OfDecimal implements ITypeConverter<Boolean> {
+    static final class OfDecimal implements ITypeConverter<Character> {
         @Override
-        public Boolean convert(String text) {
+        public Character convert(String text) {
             return switch (text.strip().toLowerCase(Locale.ROOT)) {
-                case "comma", "," -> true;
-                case "point", "." -> false;
-                default -> throw new TypeConversionException(text + " is none of point, comma");
+                case "comma", "," -> ',';
+                case "point", "." -> '.';
+                default -> throw new TypeConversionException(text + " is not one of point, comma");
             };
         }
     }

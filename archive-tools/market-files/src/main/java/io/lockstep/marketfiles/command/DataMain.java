@@ -11,10 +11,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "lockstep data",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "Checks and converts files with market data, for backtests.",
+        description = "Validates and converts market data files for backtests.",
         subcommands = {CheckCommand.class, ConvertCommand.class},
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "ops/docs/market-data.md tells which files can be read."})
+        footer = {"", "Supported formats: ops/docs/market-files.md"})
 public final class DataMain {
     private DataMain() {}
 

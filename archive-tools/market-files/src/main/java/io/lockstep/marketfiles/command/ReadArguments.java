@@ -13,23 +13,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What every command that reads tables can be told about them. */
+/** The reading options that {@code data} and {@code backtest} share. */
 public final class ReadArguments {
-    @Option(names = "--symbol", paramLabel = "NAME", description = "Whose data it is, or which of several to read.")
-    private @Nullable String symbol;
 
     @Option(
             names = "--market",
             paramLabel = "MARKET",
             converter = Converters.OfMarket.class,
-            description = "spot, linear (USD-M) or inverse (COIN-M), where the files do not tell.")
+            description =
+                    "Market of the data: spot, linear (USD-M) or inverse (COIN-M) (default: from the file or folder name).")
     private @Nullable Market market;
 
     @Option(
             names = "--kind",
             paramLabel = "KIND",
             converter = Converters.OfKind.class,
-            description = "What the rows are: candles, quotes, trades, depth, marks or funding.")
+            description = "Kind of data: candles, quotes, trades, depth, marks or funding (default: from the columns).")
     private @Nullable TableKind kind;
 
     @Option(
@@ -37,39 +36,43 @@ public final class ReadArguments {
             paramLabel = "MEANING=NAME",
             split = ",",
             converter = {Converters.OfColumn.class, TextConverter.class},
-            description = "Columns with unusual names, for example time=Date,close=Last. A number counts from 1.")
+            description = "Assigns columns by name or by position from 1, for example time=Date,close=Last.")
     private Map<Column, String> columns = new EnumMap<>(Column.class);
 
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
             converter = Converters.OfZone.class,
-            description = "Of times that do not say theirs, for example Europe/Berlin (default: UTC).")
+            description =
+                    "Time zone of timestamps in the files that have no offset, for example Europe/Berlin (default: UTC).")
     private ZoneId zone = ZoneOffset.UTC;
 
     @Option(
             names = "--dates",
             paramLabel = "ORDER",
             converter = Converters.OfDateOrder.class,
-            description = "d/m/y or m/d/y, where no date of a file tells.")
+            description = "Order of ambiguous dates: d/m/y or m/d/y.")
     private @Nullable DateOrder dateOrder;
 
     @Option(
             names = "--interval",
             paramLabel = "TIME",
             converter = Converters.OfInterval.class,
-            description = "How long a candle is: 30s, 1m, 4h, 1d (default: what is between them).")
+            description =
+                    "Candle interval of the files, for example 30s, 1m, 4h or 1d (default: the step between rows).")
     private @Nullable Duration interval;
 
     @Option(
             names = "--decimal",
             paramLabel = "MARK",
-            arity = "1",
             converter = Converters.OfDecimal.class,
-            description = "point or comma, where no number of a file tells.")
-    private @Nullable Boolean hasDecimalComma;
+            description = "Decimal mark of ambiguous numbers: point or comma.")
+    private @Nullable Character decimalMark;
 
-    @Option(names = "--sort", description = "Sort large files that begin in order and go on without it.")
+    @Option(
+            names = "--sort",
+            description =
+                    "Sort each file completely; needed for large files that are out of order after their first rows.")
     private boolean isSorted;
 
     /** A text as it is. */
@@ -80,8 +83,9 @@ public final class ReadArguments {
         }
     }
 
-    /** All of it together. */
+    /** The options, without a symbol. */
     public TextOptions options() {
-        return new TextOptions(symbol, market, kind, columns, zone, dateOrder, interval, hasDecimalComma, isSorted);
+        final Boolean hasDecimalComma = decimalMark == null ? null : decimalMark == ',';
+        return new TextOptions(null, market, kind, columns, zone, dateOrder, interval, hasDecimalComma, isSorted);
     }
 }

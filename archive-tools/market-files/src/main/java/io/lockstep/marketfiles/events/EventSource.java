@@ -7,7 +7,12 @@ public interface EventSource extends MarketSource {
     /** The same object for all events, which becomes the next one with {@link #next()}. */
     MarketEvent event();
 
-    /** What was left out until now, and why: for people. */
+    /** The fraction of the data that has been read, from 0 to 1; negative if it is unknown. */
+    default double progress() {
+        return -1;
+    }
+
+    /** Warnings about the rows that were skipped or repaired so far. */
     default List<String> remarks() {
         return List.of();
     }

@@ -71,8 +71,13 @@ final class Chunk {
         return true;
     }
 
+    /** Whether time goes back more often than forward. */
     boolean isNewestFirst() {
-        return count > 1 && events[count - 1].timeNs() < events[0].timeNs();
+        int balance = 0;
+        for (int i = 1; i < count; i++) {
+            balance += Long.compare(events[i].timeNs(), events[i - 1].timeNs());
+        }
+        return balance < 0;
     }
 
     void sort(boolean isNewestFirst) {

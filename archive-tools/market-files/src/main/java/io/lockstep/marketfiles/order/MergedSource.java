@@ -113,6 +113,7 @@ public final class MergedSource implements EventSource {
     private void open(Later file) throws IOException {
         final EventSource source = file.file().open(instruments, file.numbers());
         if (!source.next()) {
+            remarks.addAll(source.remarks());
             source.close();
             return;
         }
@@ -133,6 +134,20 @@ public final class MergedSource implements EventSource {
         return open[0].source().event();
     }
 
+    /** Every file counts the same. */
+    @Override
+    public double progress() {
+        double done = files - later.size() - count;
+        for (int i = 0; i < count; i++) {
+            final double part = open[i].source().progress();
+            if (part < 0) {
+                return -1;
+            }
+            done += part;
+        }
+        return done / Math.max(1, files);
+    }
+
     @Override
     public List<String> remarks() {
         final List<String> all = new ArrayList<>(remarks);
@@ -140,7 +155,7 @@ public final class MergedSource implements EventSource {
             all.addAll(open[i].source().remarks());
         }
         if (repetitions.repeated() > 0) {
-            all.add("events that are there twice and were told once: " + repetitions.repeated());
+            all.add("skipped duplicate events: " + repetitions.repeated());
         }
         return all;
     }

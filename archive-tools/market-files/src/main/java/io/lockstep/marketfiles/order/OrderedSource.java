@@ -63,6 +63,14 @@ public final class OrderedSource implements EventSource {
     }
 
     @Override
+    public double progress() {
+        if (rest instanceof SortedFile) {
+            return -1;
+        }
+        return chunk == null ? file.progress() : file.progress() * nextInChunk / Math.max(1, chunk.count());
+    }
+
+    @Override
     public MarketEvent event() {
         return event;
     }
@@ -99,8 +107,8 @@ public final class OrderedSource implements EventSource {
 
     private void checkOrder() throws IOException {
         if (event.timeNs() < lastNs - JITTER_NS) {
-            throw new IOException(place.get() + ": time goes back here, by " + EventText.length(lastNs - event.timeNs())
-                    + ", after " + Chunk.EVENTS_MAX + " rows and more in order: add --sort");
+            throw new IOException(place.get() + ": time goes back by " + EventText.length(lastNs - event.timeNs())
+                    + ", although the first " + Chunk.EVENTS_MAX + " rows are in order: add --sort");
         }
         event.notBefore(lastNs);
     }

@@ -38,7 +38,7 @@ public final class BlockInput implements Closeable {
         try {
             block.read(event);
         } catch (ArrayIndexOutOfBoundsException e) {
-            throw new IOException("it is damaged", e);
+            throw new IOException("the file is corrupt", e);
         }
         events++;
         return true;
@@ -51,23 +51,23 @@ public final class BlockInput implements Closeable {
             final long firstNs = in.readLong();
             final int checksum = in.readInt();
             if (length < 0 || length > BLOCK_BYTES_MAX) {
-                throw new IOException("it is damaged");
+                throw new IOException("the file is corrupt");
             }
             if (length > bytes.length) {
                 bytes = new byte[length];
             }
             in.readFully(bytes, 0, length);
             if (checksum != Checksum.of(length, eventsInBlock, firstNs, bytes)) {
-                throw new IOException("it is damaged");
+                throw new IOException("the file is corrupt");
             }
             isAtEnd = length == 0;
             if (isAtEnd && firstNs != events) {
-                throw new IOException("it is damaged: blocks are missing");
+                throw new IOException("the file is corrupt (blocks are missing)");
             }
             block.begin(bytes, length);
             return !isAtEnd;
         } catch (EOFException e) {
-            throw new IOException("it was cut off", e);
+            throw new IOException("the file is truncated", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.marketfiles.packed;
 
+import io.lockstep.marketfiles.events.CountingStream;
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketEvent;
@@ -9,6 +10,7 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,6 +25,8 @@ import java.util.function.Consumer;
 public final class PackedFile implements MarketFile {
     /** The usual end of its name. */
     public static final String SUFFIX = ".market";
+
+    static final String REMEDY = "convert the original files again";
 
     private static final long MARK = 0x4C4F434B4D4B5430L;
     private static final int VERSION = 1;
@@ -49,28 +53,30 @@ public final class PackedFile implements MarketFile {
 
     /** @throws IOException if it is damaged, or made by a later version */
     public static PackedFile find(Path path) throws IOException {
-        try (DataInputStream in = open(path)) {
+        try (DataInputStream in = buffered(Files.newInputStream(path))) {
             return readHead(path, in);
+        } catch (EOFException e) {
+            throw new IOException(path + ": the file is truncated: " + REMEDY, e);
         }
     }
 
-    private static DataInputStream open(Path path) throws IOException {
-        return new DataInputStream(new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES));
+    private static DataInputStream buffered(InputStream in) {
+        return new DataInputStream(new BufferedInputStream(in, BUFFER_BYTES));
     }
 
     private static PackedFile readHead(Path path, DataInputStream in) throws IOException {
         if (in.readLong() != MARK) {
-            throw new IOException(path + " is no " + SUFFIX + " file");
+            throw new IOException(path + " is not a " + SUFFIX + " file: create one with ./lockstep data convert");
         }
         final int version = in.readInt();
         if (version != VERSION) {
-            throw new IOException(path + " was made by a later version of Lockstep (form " + version + ", and "
-                    + VERSION + " is known): convert the original files again");
+            throw new IOException(path + " has format version " + version + ", but this release reads version "
+                    + VERSION + ": " + REMEDY);
         }
         final long firstTimeNs = in.readLong();
         final int count = in.readInt();
         if (count < 0 || count > INSTRUMENTS_MAX) {
-            throw new IOException(path + ": it is damaged");
+            throw new IOException(path + ": the file is corrupt: " + REMEDY);
         }
         final List<SourceInstrument> instruments = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -83,7 +89,7 @@ public final class PackedFile implements MarketFile {
         try {
             return new SourceInstrument(in.readUTF(), Market.valueOf(in.readUTF()), in.readByte(), in.readByte());
         } catch (IllegalArgumentException e) {
-            throw new IOException(path + ": it is damaged", e);
+            throw new IOException(path + ": the file is corrupt: " + REMEDY, e);
         }
     }
 
@@ -135,7 +141,7 @@ public final class PackedFile implements MarketFile {
 
     @Override
     public List<String> description() {
-        return List.of("Lockstep's compact form, version " + VERSION);
+        return List.of("Lockstep's binary format, version " + VERSION);
     }
 
     @Override
@@ -145,9 +151,11 @@ public final class PackedFile implements MarketFile {
 
     @Override
     public EventSource open(List<SourceInstrument> all, List<Integer> numbers) throws IOException {
-        final DataInputStream in = open(path);
+        final CountingStream bytes = new CountingStream(Files.newInputStream(path), Files.size(path));
+        final DataInputStream in = buffered(bytes);
         readHead(path, in);
-        return new PackedSource(path, new BlockInput(in, instruments.size()), instruments, all, numbers);
+        return new PackedSource(
+                path, new BlockInput(in, instruments.size()), bytes::progress, instruments, all, numbers);
     }
 
     @Override

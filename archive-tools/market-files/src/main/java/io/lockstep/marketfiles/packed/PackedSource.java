@@ -6,11 +6,13 @@ import io.lockstep.marketfiles.events.SourceInstrument;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.DoubleSupplier;
 
 /** The events of a {@link PackedFile}, in terms of the instruments that it is read together with. */
 final class PackedSource implements EventSource {
     private final Path path;
     private final BlockInput blocks;
+    private final DoubleSupplier progress;
     private final List<SourceInstrument> instruments;
 
     /** By the file's own number of an instrument: its number among all, and what its terms there differ by. */
@@ -23,11 +25,13 @@ final class PackedSource implements EventSource {
     PackedSource(
             Path path,
             BlockInput blocks,
+            DoubleSupplier progress,
             List<SourceInstrument> own,
             List<SourceInstrument> all,
             List<Integer> numbers) {
         this.path = path;
         this.blocks = blocks;
+        this.progress = progress;
         this.instruments = all;
         this.numbers = numbers.stream().mapToInt(Integer::intValue).toArray();
         this.priceFactors = new long[own.size()];
@@ -52,11 +56,16 @@ final class PackedSource implements EventSource {
                 return false;
             }
         } catch (IOException e) {
-            throw new IOException(path + ": " + e.getMessage(), e);
+            throw new IOException(path + ": " + e.getMessage() + ": " + PackedFile.REMEDY, e);
         }
         final int own = event.instrument();
         event.translate(numbers[own], priceFactors[own], quantityDivisors[own]);
         return true;
+    }
+
+    @Override
+    public double progress() {
+        return progress.getAsDouble();
     }
 
     @Override

@@ -33,7 +33,7 @@ final class EventQueue implements MarketData {
 
     private static long power(int exponent) {
         if (exponent < 0) {
-            throw new IllegalArgumentException("the instrument's ticks or lots are smaller than 10^-8");
+            throw new IllegalArgumentException("recordings with a tick or lot size below 10^-8 are not supported");
         }
         long power = 1;
         for (int i = 0; i < exponent; i++) {

@@ -56,8 +56,7 @@ public final class Recording implements MarketFile {
 
     @Override
     public List<String> description() {
-        return List.of(
-                "a recording of raw frames, by their times of receipt", "the instrument's rules: " + rules.origin());
+        return List.of("WebSocket recording, ordered by receive time", "trading rules: " + rules.origin());
     }
 
     @Override

@@ -20,6 +20,7 @@ public enum Column {
             "fundingtime",
             "fundingratetimestamp",
             "createtime",
+            "createdtime",
             "timeopen",
             "starttime",
             "gmttime",
@@ -31,6 +32,7 @@ public enum Column {
             "t",
             "date",
             "timestampofreceive",
+            "localtimestamp",
             // What pandas calls an index without a name.
             "indexlevel0",
             "unnamed0",
@@ -38,7 +40,7 @@ public enum Column {
     DATE("date", "day", "tradedate"),
     CLOCK("time", "timeofday"),
     CLOSE_TIME("closetime", "timeclose", "endtime"),
-    SYMBOL("symbol", "ticker", "pair", "instrument", "instid", "instrumentid", "contract"),
+    SYMBOL("symbol", "ticker", "pair", "instrument", "instid", "instrumentid", "instrumentname", "contract"),
     OPEN("open", "openprice", "priceopen", "o"),
     HIGH("high", "highprice", "pricehigh", "h", "max"),
     LOW("low", "lowprice", "pricelow", "l", "min"),
@@ -61,8 +63,32 @@ public enum Column {
     INDEX_PRICE("indexprice", "index"),
     FUNDING_RATE("fundingrate", "lastfundingrate"),
     NEXT_FUNDING("nextfundingtime", "fundingtimestamp"),
-    /** Of no use here. */
+    /** When the recorder received the row: it defines the order of order book updates. */
+    ARRIVAL_TIME("localtimestamp", "timestampofreceive"),
+    EXCHANGE("exchange"),
+    /** The taker's side as Gate writes it: 1 is a sale, 2 a purchase. */
+    SIDE_CODE(),
+    FUNDING_HOURS(),
+    /** Ignored. */
     OTHER();
+
+    static final List<Column> QUANTITIES = List.of(VOLUME, QUANTITY, BID_QUANTITY, ASK_QUANTITY);
+
+    /** The columns that hold a price, a quantity or a rate. */
+    static final List<Column> NUMBERS = List.of(
+            OPEN,
+            HIGH,
+            LOW,
+            CLOSE,
+            VOLUME,
+            PRICE,
+            QUANTITY,
+            BID_PRICE,
+            BID_QUANTITY,
+            ASK_PRICE,
+            ASK_QUANTITY,
+            MARK_PRICE,
+            FUNDING_RATE);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of
     private final List<String> names;

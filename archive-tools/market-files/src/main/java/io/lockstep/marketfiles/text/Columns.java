@@ -60,6 +60,13 @@ final class Columns {
         return columns;
     }
 
+    /** The same, but one column has another meaning. */
+    Columns renamed(Column from, Column to) {
+        final Columns columns = without(from);
+        columns.places[to.ordinal()] = place(from);
+        return columns;
+    }
+
     private static int best(Column column, List<String> simpleNames) {
         int best = NOWHERE;
         int bestRank = Integer.MAX_VALUE;
@@ -84,21 +91,38 @@ final class Columns {
         }
     }
 
+    /** A number is a position, unless the header itself numbers the columns, as pandas does. */
     private int find(Column column, String name) {
-        for (int i = 0; i < names.size(); i++) {
+        final boolean isPosition = name.matches("[1-9][0-9]{0,3}") && Integer.parseInt(name) <= names.size();
+        final boolean isByName = !isPosition || names.stream().allMatch(each -> each.matches("\\d{0,4}"));
+        for (int i = 0; isByName && i < names.size(); i++) {
             if (names.get(i).equalsIgnoreCase(name)) {
                 return i;
             }
         }
-        if (name.matches("[1-9][0-9]{0,3}") && Integer.parseInt(name) <= names.size()) {
+        if (isPosition) {
             return Integer.parseInt(name) - 1;
         }
         throw new IllegalArgumentException(
-                "there is no column " + name + " for " + column + "; there are: " + String.join(", ", names));
+                "--columns " + column + "=" + name + " names no column of this table: use a number from 1 to "
+                        + names.size() + ", or one of " + String.join(", ", names));
     }
 
     boolean has(Column column) {
         return place(column) != NOWHERE;
+    }
+
+    boolean hasTime() {
+        return has(Column.TIME) || has(Column.DATE) || has(Column.CLOSE_TIME);
+    }
+
+    boolean hasBothCandleTimes() {
+        return has(Column.TIME) && has(Column.CLOSE_TIME);
+    }
+
+    /** Whether the column at a position has any meaning. */
+    boolean isAssigned(int place) {
+        return Arrays.stream(places).anyMatch(each -> each == place);
     }
 
     /** Negative if the table has none. */

@@ -19,12 +19,36 @@ final class FileNames {
 
     /** The innermost folder that names a market, in small letters. */
     private static final Pattern FOLDER =
-            Pattern.compile(".*/(spot|futures/cm|futures|usdm|linear|perps?|perpetuals?|swaps?)/.*");
+            Pattern.compile(".*/(spot|futures/cm|futures|futures_usdt|usdm|linear|perps?|perpetuals?|swaps?)/.*");
 
     /** As the ccxt library has it, with the asset of settlement: BTC/USDT:USDT. */
     private static final Pattern SETTLED = Pattern.compile("([A-Z0-9]+)/([A-Z0-9]+):\\2");
 
+    /** Freqtrade's names: BTC_USDT-1h.feather is spot, BTC_USDT_USDT-1h-futures.feather has a settlement asset and a type. */
+    private static final Pattern FREQTRADE = Pattern.compile(
+            "([A-Z0-9]+)_([A-Z0-9]+)(_[A-Z0-9]+)?-(?:trades|\\d+(?:[smhdw]|Mo))(-\\w+)?\\.(?:feather|parquet|json|json\\.gz)");
+
+    private static final Pattern TARDIS_SPOT = Pattern.compile(
+            ".*-spot|binance|binance-us|bitfinex|bitstamp|coinbase|gate-io|gemini|huobi|kraken|kucoin|okex|upbit");
+
     private FileNames() {}
+
+    static boolean isFreqtrade(String name) {
+        return FREQTRADE.matcher(file(name)).matches();
+    }
+
+    static boolean isFreqtradeFunding(String name) {
+        final Matcher freqtrade = FREQTRADE.matcher(file(name));
+        return freqtrade.matches() && "-funding_rate".equals(freqtrade.group(4));
+    }
+
+    /** Other exchange ids cover both linear and inverse contracts. */
+    static Market marketOfTardis(String exchange) {
+        if (exchange.equals("binance-futures")) {
+            return Market.LINEAR;
+        }
+        return TARDIS_SPOT.matcher(exchange).matches() ? Market.SPOT : Market.UNKNOWN;
+    }
 
     /** The symbol, or whatever word the name begins with. */
     static String symbol(String name) {
@@ -46,6 +70,10 @@ final class FileNames {
         final Matcher binance = BINANCE.matcher(file(name));
         if (binance.matches()) {
             return binance.group(1);
+        }
+        final Matcher freqtrade = FREQTRADE.matcher(file(name));
+        if (freqtrade.matches() && !freqtrade.group(2).equals("PERP")) {
+            return freqtrade.group(1) + freqtrade.group(2);
         }
         final Matcher pair = PAIR.matcher(file(name).toUpperCase(Locale.ROOT));
         return pair.find() ? joined(pair.group(1)) : null;
@@ -72,6 +100,10 @@ final class FileNames {
                 case "futures/cm" -> Market.INVERSE;
                 default -> Market.LINEAR;
             };
+        }
+        final Matcher freqtrade = FREQTRADE.matcher(file(file.name()));
+        if (freqtrade.matches()) {
+            return freqtrade.group(3) == null && freqtrade.group(4) == null ? Market.SPOT : Market.LINEAR;
         }
         // Spot has no funding and no marks; a contract in dollars may be inverse.
         final boolean isOfDerivative = kind == TableKind.FUNDING || kind == TableKind.MARKS;

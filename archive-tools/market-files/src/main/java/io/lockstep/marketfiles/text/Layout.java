@@ -1,11 +1,14 @@
 package io.lockstep.marketfiles.text;
 
+import io.lockstep.marketfiles.events.Market;
+import org.jspecify.annotations.Nullable;
+
 /**
- * What there is to know for reading a table.
+ * Everything that is needed to read the rows of a table.
  *
- * @param firstLine of the rows; names and titles stand above
- * @param times those of the first rows
- * @param intervalNs how long a candle is; 0 where the table has none, or each row tells
+ * @param firstLine of the data; titles and the header are above it
+ * @param times of the first rows
+ * @param intervalNs the length of a candle; 0 for other data, or if it is unknown and each row has its close time
  */
 record Layout(
         char separator,
@@ -15,4 +18,14 @@ record Layout(
         Spelling spelling,
         SampleTimes times,
         Exponents exponents,
-        long intervalNs) {}
+        long intervalNs,
+        Hints hints) {
+    /**
+     * What the header or the first row reveals beyond the columns.
+     *
+     * @param origin who publishes this column order; null for a table with a header
+     * @param ticker from a yfinance header; null otherwise
+     * @param market from the exchange column of a Tardis file; unknown otherwise
+     */
+    record Hints(@Nullable String origin, @Nullable String ticker, Market market) {}
+}

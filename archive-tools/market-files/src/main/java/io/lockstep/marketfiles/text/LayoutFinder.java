@@ -1,82 +1,86 @@
 package io.lockstep.marketfiles.text;
 
+import io.lockstep.marketfiles.events.Market;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Finds out what a table is: by the names above it, or without names by the order of its columns. What stands above the
- * names is a title.
- */
+/** Detects the layout of a table from its header, or without one from the order of its columns. Rows above the header are titles. */
 final class LayoutFinder {
-    private static final char[] SEPARATORS = {',', ';', '\t', '|'};
-    private static final int TITLE_ROWS_MAX = 30;
-    private static final String HOW_TO_SAY = "say which is which, for example --columns time=Date,close=Last";
-
-    /** A message that is longer than a screen is not read. */
-    private static final int NAMES_MAX = 300;
+    private static final String SEPARATORS = ",;\t|";
+    private static final int MAX_TITLE_ROWS = 30;
 
     private final TextFile file;
     private final TextOptions options;
 
-    /** The most columns that any separator gives. */
-    private List<String> widest = List.of();
+    /** The sample from the widest row on that any separator gives: the best guess at a table that is not recognised. */
+    private List<SampleRow> widest = List.of();
 
     LayoutFinder(TextFile file, TextOptions options) {
         this.file = file;
         this.options = options;
     }
 
-    /** What is found with one separator. */
-    private record Found(Columns columns, TableKind kind, int firstRow) {}
+    private record Found(
+            Columns columns,
+            TableKind kind,
+            int firstRow,
+            @Nullable String origin,
+            @Nullable String ticker) {}
 
-    Layout find() throws IOException {
+    /** One layout, or one for each ticker of a table that has them side by side. */
+    List<Layout> find() throws IOException {
         OtherFormats.refuse(file);
-        for (final boolean isNamed : new boolean[] {true, false}) {
-            for (final char separator : SEPARATORS) {
-                final List<SampleRow> rows = SampleRow.of(file, separator);
-                final Optional<Found> found = isNamed ? findNames(rows) : findShape(rows);
-                if (found.isPresent()) {
-                    return layout(separator, rows, found.get());
+        final String separators = file.format() == Format.CSV ? SEPARATORS : ",";
+        for (final boolean hasHeader : new boolean[] {true, false}) {
+            for (int i = 0; i < separators.length(); i++) {
+                final List<SampleRow> rows = SampleRow.of(file, separators.charAt(i));
+                final List<Layout> layouts = new ArrayList<>();
+                for (final Found found : hasHeader ? findByHeader(rows) : findByShape(rows)) {
+                    layouts.add(layout(separators.charAt(i), rows, found));
+                }
+                if (!layouts.isEmpty()) {
+                    return layouts;
                 }
             }
         }
-        if (widest.isEmpty()) {
-            throw new MarketFileException(file, "there is nothing in it");
-        }
-        throw new MarketFileException(file, cause());
+        throw new MarketFileException(file, Advice.forTable(file, options, widest));
     }
 
-    private String cause() {
-        try {
-            Columns.named(widest, options.columns());
-        } catch (IllegalArgumentException e) {
-            return String.valueOf(e.getMessage());
-        }
-        final String names = String.join(", ", widest);
-        return "no table of trades, quotes or candles is known by its columns "
-                + (names.length() > NAMES_MAX ? names.substring(0, NAMES_MAX) + " …" : names) + ": " + HOW_TO_SAY;
-    }
-
-    private Optional<Found> findNames(List<SampleRow> rows) throws MarketFileException {
-        for (int i = 0; i < Math.min(TITLE_ROWS_MAX, rows.size()); i++) {
-            final List<String> names = rows.get(i).fields();
-            widest = names.size() > widest.size() ? names : widest;
-            final Optional<Columns> columns = columns(names);
-            final Optional<TableKind> kind = columns.flatMap(this::kind);
-            if (kind.isPresent()) {
-                final boolean isData = isTime(columns.get(), rows.get(i)); // where columns were said by number
-                return Optional.of(new Found(columns.get(), kind.get(), isData ? i : i + 1));
+    private List<Found> findByHeader(List<SampleRow> rows) {
+        final List<Found> found = new ArrayList<>();
+        TickerHeader.find(rows)
+                .ifPresent(header -> header.names()
+                        .forEach((ticker, names) ->
+                                named(names, header.rows(), ticker).ifPresent(found::add)));
+        for (int i = 0; found.isEmpty() && i < Math.min(MAX_TITLE_ROWS, rows.size()); i++) {
+            final SampleRow row = rows.get(i);
+            if (widest.isEmpty()
+                    || row.fields().size() > widest.getFirst().fields().size()) {
+                widest = rows.subList(i, rows.size());
             }
+            // If the user assigned columns by number, the first row may already be data.
+            final boolean isData = columns(row.fields())
+                    .filter(columns -> hasTime(columns, row))
+                    .isPresent();
+            named(row.fields(), isData ? i : i + 1, null).ifPresent(found::add);
         }
-        return Optional.empty();
+        return found;
     }
 
-    /** Nothing if the names lack one that somebody has said. */
+    private Optional<Found> named(List<String> names, int firstRow, @Nullable String ticker) {
+        return columns(names)
+                .map(this::withFunding)
+                .flatMap(columns -> kind(columns).map(kind -> new Found(columns, kind, firstRow, null, ticker)));
+    }
+
+    /** Empty if the header lacks a column that the user assigned. */
     private Optional<Columns> columns(List<String> names) {
         try {
             return Optional.of(Columns.named(names, options.columns()));
@@ -85,8 +89,14 @@ final class LayoutFinder {
         }
     }
 
+    /** Freqtrade stores funding rates as candles whose open is the rate. */
+    private Columns withFunding(Columns columns) {
+        final boolean isFunding = FileNames.isFreqtradeFunding(file.name()) && columns.has(Column.OPEN);
+        return isFunding ? columns.renamed(Column.OPEN, Column.FUNDING_RATE) : columns;
+    }
+
     private Optional<TableKind> kind(Columns columns) {
-        if (!columns.has(Column.TIME) && !columns.has(Column.DATE) && !columns.has(Column.CLOSE_TIME)) {
+        if (!columns.hasTime()) {
             return Optional.empty();
         }
         if (options.kind() != null) {
@@ -97,13 +107,19 @@ final class LayoutFinder {
                 .findFirst();
     }
 
-    private Optional<Found> findShape(List<SampleRow> rows) {
-        return rows.isEmpty()
-                ? Optional.empty()
-                : Shapes.find(rows).flatMap(columns -> kind(columns).map(kind -> new Found(columns, kind, 0)));
+    private List<Found> findByShape(List<SampleRow> rows) {
+        if (rows.isEmpty()) {
+            return List.of();
+        }
+        final Optional<Shapes.Shape> shape =
+                FileNames.isFreqtradeFunding(file.name()) ? Optional.of(Shapes.FREQTRADE_FUNDING) : Shapes.find(rows);
+        return shape
+                .flatMap(one -> kind(one.columns()).map(kind -> new Found(one.columns(), kind, 0, one.origin(), null)))
+                .stream()
+                .toList();
     }
 
-    private static boolean isTime(Columns columns, SampleRow row) {
+    private static boolean hasTime(Columns columns, SampleRow row) {
         final Column column = columns.has(Column.TIME) ? Column.TIME : Column.DATE;
         return columns.has(column)
                 && Stream.of(DateOrder.values())
@@ -114,14 +130,16 @@ final class LayoutFinder {
 
     private Layout layout(char separator, List<SampleRow> rows, Found found) throws IOException {
         if (found.firstRow() == rows.size()) {
-            throw new MarketFileException(file, "there are names of columns, and no rows below them");
+            throw new MarketFileException(file, "the table has a header but no rows: download or export it again");
         }
         final List<SampleRow> data = rows.subList(found.firstRow(), rows.size());
         final Columns columns = withOneTime(found.columns(), data);
         final long firstLine = data.getFirst().line();
         final Spelling spelling = SpellingFinder.find(file, separator, firstLine, columns, options);
         final SampleTimes times = SampleTimes.of(data, columns, new TimeText(spelling.dateOrder(), options.zone()));
-        final Exponents exponents = Exponents.of(data, columns, new NumberText(spelling.hasDecimalComma()));
+        final Market market = columns.has(Column.EXCHANGE) && columns.has(Column.ARRIVAL_TIME)
+                ? FileNames.marketOfTardis(data.getFirst().field(columns.place(Column.EXCHANGE)))
+                : Market.UNKNOWN;
         return new Layout(
                 separator,
                 firstLine,
@@ -129,11 +147,12 @@ final class LayoutFinder {
                 columns,
                 spelling,
                 times,
-                exponents,
-                intervalNs(found.kind(), times, columns));
+                Exponents.of(data, columns, new NumberText(spelling.hasDecimalComma())),
+                intervalNs(found.kind(), times, columns),
+                new Layout.Hints(found.origin(), found.ticker(), market));
     }
 
-    /** Either the whole time in one column, or a date and a time of the day in two. */
+    /** Keeps either one column with the whole time, or a date column and a time-of-day column. */
     private static Columns withOneTime(Columns columns, List<SampleRow> data) {
         final boolean isSplit = columns.has(Column.DATE)
                 && columns.has(Column.CLOCK)
@@ -148,7 +167,6 @@ final class LayoutFinder {
         return bytes.length > 0 && new DateParts().readClock(bytes, 0, bytes.length);
     }
 
-    /** How long a candle is, if its row does not tell. */
     private long intervalNs(TableKind kind, SampleTimes times, Columns columns) throws MarketFileException {
         if (kind != TableKind.CANDLES) {
             return 0;
@@ -156,11 +174,10 @@ final class LayoutFinder {
         if (options.interval() != null) {
             return options.interval().toNanos();
         }
-        final boolean hasBothTimes = columns.has(Column.CLOSE_TIME) && columns.has(Column.TIME);
-        if (!hasBothTimes && times.shortestNs() == 0) {
+        if (times.firstNs() != TimeText.NONE && times.intervalNs() == 0 && !columns.hasBothCandleTimes()) {
             throw new MarketFileException(
-                    file, "one candle alone does not tell how long it is: say --interval 1m or the like");
+                    file, "the interval cannot be inferred from a single candle: set it, for example --interval 1m");
         }
-        return hasBothTimes ? 0 : times.shortestNs();
+        return times.intervalNs();
     }
 }

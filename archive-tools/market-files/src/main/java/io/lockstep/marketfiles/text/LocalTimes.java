@@ -48,8 +48,8 @@ final class LocalTimes {
         final LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(localNs, SECOND_NS), 0, ZoneOffset.UTC);
         final List<ZoneOffset> offsets = rules.getValidOffsets(time);
         if (offsets.isEmpty()) {
-            throw new IllegalArgumentException(time + " does not exist in " + zone
-                    + ", where clocks were set forward: is it the right time zone?");
+            throw new IllegalArgumentException(
+                    time + " does not exist in " + zone + " because of daylight saving time; check --zone");
         }
         offsetNs = offsets.getFirst().getTotalSeconds() * SECOND_NS;
         secondOffsetNs = offsets.getLast().getTotalSeconds() * SECOND_NS;

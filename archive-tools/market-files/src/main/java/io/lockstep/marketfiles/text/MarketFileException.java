@@ -2,7 +2,7 @@ package io.lockstep.marketfiles.text;
 
 import java.io.IOException;
 
-/** A file is not what it should be: says which one, where in it, and why. */
+/** A market data file cannot be read. The message names the file, the line or record, the cause and the remedy. */
 public final class MarketFileException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -10,11 +10,11 @@ public final class MarketFileException extends IOException {
         super(file + ": " + cause);
     }
 
-    MarketFileException(TextFile file, String cause, IOException origin) {
+    MarketFileException(String file, String cause, IOException origin) {
         super(file + ": " + cause, origin);
     }
 
     MarketFileException(TextFile file, long line, String cause) {
-        super(file + ", line " + line + ": " + cause);
+        super(file.place(line) + ": " + cause);
     }
 }

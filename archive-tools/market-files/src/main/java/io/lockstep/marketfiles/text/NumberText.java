@@ -1,5 +1,6 @@
 package io.lockstep.marketfiles.text;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
@@ -18,6 +19,10 @@ final class NumberText {
     private static final int DIGITS_MAX = 18;
     private static final int GROUP_DIGITS = 3;
     private static final long MILLION = 1_000_000;
+
+    /** From here on, a double cannot hold every whole number. */
+    private static final long MAX_FLOAT_ID = 1L << 53;
+
     private static final long[] POWERS = new long[DIGITS_MAX + 1];
 
     static {
@@ -34,6 +39,19 @@ final class NumberText {
     private long digits;
 
     private int scale;
+    private boolean isNegative;
+
+    /** Whether a float id has been seen with all its digits. */
+    private boolean hasFullIds;
+
+    /** A valid number does not fit the unit: it is too large, or it would lose significant digits. */
+    static final class RangeException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        private RangeException(String message) {
+            super(message);
+        }
+    }
 
     /** @param hasDecimalComma 1.234,5 and not 1,234.5 */
     NumberText(boolean hasDecimalComma) {
@@ -88,6 +106,54 @@ final class NumberText {
     }
 
     private long parseCarefully(byte[] text, int begin, int end, int exponent, boolean isRounded) {
+        if (!read(text, begin, end)) {
+            return NONE;
+        }
+        final long amount = amount(text, begin, end, exponent, isRounded);
+        return isNegative ? -amount : amount;
+    }
+
+    /** The value of a number of any size, for detecting the layout of a table; NaN if the text is not a number. */
+    double approximate(String text) {
+        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        try {
+            return approximate(bytes, 0, bytes.length);
+        } catch (IllegalArgumentException e) {
+            return Double.NaN;
+        }
+    }
+
+    /**
+     * @return NaN if the field has no number
+     * @throws IllegalArgumentException if it has something else
+     */
+    double approximate(byte[] text, int begin, int end) {
+        return read(text, begin, end)
+                ? BigDecimal.valueOf(isNegative ? -digits : digits, -scale).doubleValue()
+                : Double.NaN;
+    }
+
+    /**
+     * Parses an id, which a data frame may have turned into a float: 4448304093.0 or 4.448304093e9.
+     *
+     * @return 0 if the field is not a whole number, or if the float may have lost digits of the id
+     */
+    long parseFloatId(byte[] text, int begin, int end) {
+        if (begin == end || !isDigit(text[end - 1]) || !scan(text, begin, end) || Math.abs(scale) > DIGITS_MAX) {
+            return 0;
+        }
+        hasFullIds |= scale <= 0;
+        if (scale > 0) {
+            // 4.4483041e9 is either the shortest form of an id that ends with zeros, or rounded, as all ids of its file
+            // would be.
+            return hasFullIds && digits < MAX_FLOAT_ID / POWERS[scale] ? digits * POWERS[scale] : 0;
+        }
+        final long id = digits / POWERS[-scale];
+        return digits % POWERS[-scale] == 0 && id < MAX_FLOAT_ID ? id : 0;
+    }
+
+    /** Sets the sign, the digits and the scale; false if the field has no number. */
+    private boolean read(byte[] text, int begin, int end) {
         int first = begin;
         int last = end;
         while (first < last && text[first] == ' ') {
@@ -96,22 +162,21 @@ final class NumberText {
         while (last > first && text[last - 1] == ' ') {
             last--;
         }
-        final boolean isNegative = first < last && text[first] == '-';
+        isNegative = first < last && text[first] == '-';
         if (first < last && (isNegative || text[first] == '+')) {
             first++;
         }
         if (first < last && scan(text, first, last)) {
-            final long amount = amount(text, begin, end, exponent, isRounded);
-            return isNegative ? -amount : amount;
+            return true;
         }
         final String string = Texts.string(text, begin, end);
         if (NO_NUMBERS.contains(string.toLowerCase(Locale.ROOT))) {
-            return NONE;
+            return false;
         }
         final String plain = Texts.plain(string);
         if (!plain.isEmpty() && !plain.equals(string)) {
             final byte[] bytes = plain.getBytes(StandardCharsets.UTF_8);
-            return parse(bytes, 0, bytes.length, exponent, isRounded);
+            return read(bytes, 0, bytes.length);
         }
         throw new IllegalArgumentException(string + " is not a number");
     }
@@ -190,8 +255,7 @@ final class NumberText {
         final int shift = scale - exponent;
         if (shift >= 0 || digits == 0) {
             if (digits != 0 && (shift > DIGITS_MAX || digits > Long.MAX_VALUE / POWERS[shift])) {
-                throw new IllegalArgumentException(
-                        Texts.string(text, begin, end) + " is more than can be held in units of 10^" + exponent);
+                throw new RangeException(Texts.string(text, begin, end) + " is too large for units of 10^" + exponent);
             }
             return digits == 0 ? 0 : digits * POWERS[shift];
         }
@@ -199,8 +263,8 @@ final class NumberText {
         final long rest = digits % power;
         final boolean isUp = rest >= power - rest;
         if (!isRounded && (isUp ? power - rest : rest) > digits / MILLION) {
-            throw new IllegalArgumentException(
-                    Texts.string(text, begin, end) + " has digits that are lost in units of 10^" + exponent);
+            throw new RangeException(
+                    Texts.string(text, begin, end) + " has too many decimals for units of 10^" + exponent);
         }
         return digits / power + (isUp ? 1 : 0);
     }

@@ -1,56 +1,55 @@
 package io.lockstep.marketfiles.text;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Locale;
-import java.util.Map;
+import java.util.List;
+import java.util.regex.Pattern;
 
-/** Files that people have beside tables, and what to do with them. */
+/** Recognises files that are not supported tables, and names the remedy for each. */
 final class OtherFormats {
-    private static final int HEAD_BYTES = 512;
-    private static final String UNPACK =
-            "it is packed in a way that is not known: unpack it, or pack it as zip, gz or zst";
-    private static final String WEB_PAGE = "it is a web page and no table: was it downloaded from the right address?";
+    static final String SPREADSHEET = "spreadsheets are not supported: export the sheet as CSV";
 
-    private static final String JSON =
-            "it is JSON and no table; recordings of web sockets have names like spot_btcusdt_20240808.gz";
-
-    /** By what they begin with, in small letters. */
-    private static final Map<String, String> CAUSES = new LinkedHashMap<>();
-
-    static {
-        CAUSES.put("7z\u00BC\u00AF", UNPACK);
-        CAUSES.put("rar!", UNPACK);
-        CAUSES.put("bzh", UNPACK);
-        CAUSES.put("\u00FD7zxz", UNPACK);
-        CAUSES.put("\u00F0\u00EF\u0011\u00E0", "it is a spreadsheet: save it there as csv");
-        CAUSES.put("<!doctype", WEB_PAGE);
-        CAUSES.put("<html", WEB_PAGE);
-        CAUSES.put("<?xml", WEB_PAGE);
+    /** @param start matches the first bytes of such a file */
+    private record Known(Pattern start, String advice) {
+        Known(String start, String advice) {
+            this(Pattern.compile("(?is)\\s*(?:" + start + ")"), advice);
+        }
     }
+
+    private static final List<Known> KNOWN = List.of(
+            new Known(
+                    "7z\\xBC\\xAF|Rar!|BZh|\\xFD7zXZ|\\x04\"M\\x18|.{257}ustar",
+                    "this archive format is not supported: extract the file, or compress it as zip, gz or zst"),
+            new Known("\\xD0\\xCF\\x11\\xE0", SPREADSHEET),
+            new Known(
+                    "<!doctype|<html|<\\?xml",
+                    "this is a web page or an XML error response, not market data: check the download URL"),
+            new Known(
+                    "version https://git-lfs",
+                    "this is a Git LFS pointer, not the data: run git lfs pull in its repository"),
+            new Known(
+                    "\\x89HDF",
+                    "HDF5 is not supported: export the table as Feather, Parquet or CSV (Freqtrade: convert-data)"),
+            new Known("FEA1", "Feather version 1 is not supported: save the table again with a current pyarrow"),
+            new Known(
+                    "\\xFF\\xFF\\xFF\\xFF",
+                    "Arrow IPC streams are not supported: save the table as a Feather file (to_feather)"),
+            new Known(
+                    "\\x80[\\x02-\\x05]",
+                    "Python pickles are not supported: export the table as Feather, Parquet or CSV"),
+            new Known("SQLite format", "SQLite databases are not supported: export the table as CSV"),
+            new Known(
+                    "[^\\n]*\\{\"",
+                    "this looks like a WebSocket recording; recordings are supported for Binance spot and USD-M,"
+                            + " under names such as spot_btcusdt_20240808.gz or usdm_btcusdt_20240808.gz"),
+            new Known(".*\\x00", "unknown binary format: convert the file to CSV, JSON, Parquet or Feather"));
 
     private OtherFormats() {}
 
-    /** @throws MarketFileException if a file is one of them */
-    static void refuse(TextFile file) throws IOException {
-        final String head;
-        try (InputStream in = file.open()) {
-            head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1)
-                    .stripLeading()
-                    .toLowerCase(Locale.ROOT);
-        }
-        for (final Map.Entry<String, String> cause : CAUSES.entrySet()) {
-            if (head.startsWith(cause.getKey())) {
-                throw new MarketFileException(file, cause.getValue());
+    /** @throws MarketFileException if the file has one of these formats */
+    static void refuse(TextFile file) throws MarketFileException {
+        for (final Known known : KNOWN) {
+            if (file.format() == Format.CSV && known.start.matcher(file.head()).lookingAt()) {
+                throw new MarketFileException(file, known.advice);
             }
-        }
-        if (head.lines().findFirst().orElse("").contains("{\"")) {
-            throw new MarketFileException(file, JSON);
-        }
-        if (head.indexOf('\0') >= 0) {
-            throw new MarketFileException(file, "it is no text, and none of the other files that can be read");
         }
     }
 }

@@ -5,86 +5,51 @@ import dev.hardwood.reader.ParquetFileReader;
 import dev.hardwood.reader.RowReader;
 import dev.hardwood.schema.ColumnSchema;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/**
- * A Parquet file as the csv that it could have been saved as, names first. So it is understood like any other table; whoever
- * reads it often converts it once.
- */
-final class ParquetStream extends ChunkedStream {
-    private static final int CHUNK_CHARS = 1 << 15;
-    private static final long SECOND_NS = 1_000_000_000;
-
-    /** From 1973 on a number of nanoseconds is known as one, and quickly read. */
-    private static final long UNIX_MIN = 100_000_000;
-
+/** The rows of a Parquet file with flat columns. */
+final class ParquetStream extends RecordStream {
     private final ParquetFileReader file;
     private final RowReader rows;
     private final int columns;
-    private final StringBuilder text = new StringBuilder();
+    private long count;
 
-    /** @throws IOException if it is damaged, or packed in a way that is not known */
+    /** @throws IOException if the file is corrupt or has nested columns */
     ParquetStream(Path path) throws IOException {
+        super(Format.PARQUET);
         try {
             file = ParquetFileReader.open(InputFile.of(path));
         } catch (RuntimeException e) {
-            throw unreadable(e);
+            throw corrupt(Format.PARQUET, e);
         }
         if (!file.getFileSchema().isFlatSchema()) {
             file.close();
-            throw new IOException("it has lists or groups in its columns: save it with plain ones");
+            throw new IOException("nested Parquet columns are not supported: save the table with flat columns");
         }
         rows = file.rowReader();
         columns = file.getFileSchema().getColumnCount();
-        text.append(file.getFileSchema().getColumns().stream()
-                        .map(ColumnSchema::name)
-                        .map(ParquetStream::quoted)
-                        .collect(Collectors.joining(",")))
-                .append('\n');
-    }
-
-    private static IOException unreadable(RuntimeException e) {
-        return new IOException("it cannot be read as Parquet: " + e.getMessage(), e);
+        addLine(file.getFileSchema().getColumns().stream()
+                .map(ColumnSchema::name)
+                .toList());
     }
 
     @Override
-    Optional<byte[]> next() throws IOException {
-        try {
-            while (text.length() < CHUNK_CHARS && rows.hasNext()) {
-                rows.next();
-                for (int i = 0; i < columns; i++) {
-                    text.append(i == 0 ? "" : ",").append(field(rows.getValue(i)));
-                }
-                text.append('\n');
-            }
-        } catch (RuntimeException e) {
-            throw unreadable(e);
+    boolean writeRecord() throws IOException {
+        if (!rows.hasNext()) {
+            return false;
         }
-        if (text.isEmpty()) {
-            return Optional.empty();
+        rows.next();
+        for (int i = 0; i < columns; i++) {
+            add(rows.getValue(i));
         }
-        final byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
-        text.setLength(0);
-        return Optional.of(bytes);
+        endLine();
+        count++;
+        return true;
     }
 
-    private static String field(@Nullable Object value) {
-        return switch (value) {
-            case null -> "";
-            case Instant time
-            when time.getEpochSecond() > UNIX_MIN -> Long.toString(time.getEpochSecond() * SECOND_NS + time.getNano());
-            case Number number -> number.toString();
-            default -> quoted(value.toString());
-        };
-    }
-
-    private static String quoted(String text) {
-        return text.matches("[^\",\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
+    /** The fraction of the rows that has been read. */
+    double progress() {
+        return (double) count / Math.max(1, file.getFileMetaData().numRows());
     }
 
     @Override

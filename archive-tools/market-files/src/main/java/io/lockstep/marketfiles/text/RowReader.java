@@ -17,6 +17,9 @@ final class RowReader {
 
     private static final long RATE_PARTS = 1_000_000;
 
+    /** Rounding changes a price of this many units by at most 0.05%. */
+    private static final long MIN_ROUNDED_PRICE = 1_000;
+
     private static final Map<String, Side> SIDES = words(Map.of(
             Side.BUY, "b buy buyer bid bids",
             Side.SELL, "s sell seller a ask asks offer",
@@ -26,6 +29,7 @@ final class RowReader {
 
     private final Rows rows;
     private final Layout layout;
+    private final RowWarnings warnings;
     private final Columns columns;
     private final TimeText times;
 
@@ -40,7 +44,8 @@ final class RowReader {
     /** What is being read, to name it if it is wrong. */
     private Column column = Column.TIME;
 
-    RowReader(Rows rows, Layout layout, TextOptions options) {
+    RowReader(Rows rows, Layout layout, TextOptions options, RowWarnings warnings) {
+        this.warnings = warnings;
         this.rows = rows;
         this.layout = layout;
         this.columns = layout.columns();
@@ -76,9 +81,27 @@ final class RowReader {
                 ? times.parse(rows.bytes(), rows.begin(place), rows.end(place), rows.begin(clock), rows.end(clock))
                 : times.parse(rows.bytes(), rows.begin(place), rows.end(place));
         if (timeNs == TimeText.NONE) {
-            throw new IllegalArgumentException("there is no time");
+            throw new IllegalArgumentException("the time is missing");
         }
         return timeNs;
+    }
+
+    /** When the recorder received the row; {@link TimeText#NONE} if that is unknown. */
+    long arrivalNs() {
+        return columns.has(Column.ARRIVAL_TIME) ? otherTime(Column.ARRIVAL_TIME) : TimeText.NONE;
+    }
+
+    private long otherTime(Column wanted) {
+        final int place = place(wanted);
+        return otherTimes.parse(rows.bytes(), rows.begin(place), rows.end(place));
+    }
+
+    /** Distinguishes a data row with a bad time from a header, a note or a total. */
+    boolean hasPrice() {
+        final int time = columns.place(columns.ofTime());
+        final int price = columns.place(layout.kind().needed().getFirst());
+        final boolean isLabelled = time < rows.count() && rows.text(time).matches("\\D+");
+        return price < rows.count() && !isLabelled && !Double.isNaN(numbers.approximate(rows.text(price)));
     }
 
     /**
@@ -112,7 +135,9 @@ final class RowReader {
                 listener.trade(
                         timeNs, instrument, isSale ? Side.SELL : aggressor, tradeId(), price, Math.abs(quantity));
             }
-            case MARKS -> readMark(timeNs, instrument, priceExponent, listener);
+            case MARKS -> {
+                return readMark(timeNs, instrument, priceExponent, listener);
+            }
             case FUNDING -> listener.funding(timeNs, instrument, rate(needed(Column.FUNDING_RATE, RATE_EXPONENT)));
             case DEPTH ->
                 listener.depthLevel(
@@ -126,20 +151,44 @@ final class RowReader {
     private int place(Column wanted) {
         column = wanted;
         final int place = columns.place(wanted);
+        if (place < 0) {
+            throw new IllegalArgumentException("the table has no such column; assign it with --columns");
+        }
         if (place >= rows.count()) {
-            throw new IllegalArgumentException(
-                    "the row has only " + rows.count() + " of " + columns.count() + " fields: is the file cut off?");
+            throw new IllegalArgumentException("the row has only " + rows.count() + " of " + columns.count()
+                    + " fields; the file may be truncated");
         }
         return place;
     }
 
-    /** {@link NumberText#NONE} if the table has no such column, or nothing in it. */
+    /** {@link NumberText#NONE} if the table has no such column, or the field is empty. */
     private long number(Column wanted, int exponent) {
         if (!columns.has(wanted)) {
             return NumberText.NONE;
         }
         final int place = place(wanted);
-        return numbers.parse(rows.bytes(), rows.begin(place), rows.end(place), exponent);
+        try {
+            return numbers.parse(rows.bytes(), rows.begin(place), rows.end(place), exponent);
+        } catch (NumberText.RangeException e) {
+            return rounded(wanted, exponent, e);
+        }
+    }
+
+    /** A quantity is rounded, but never to zero, which removes a level. A price is rounded with a warning while it stays precise. */
+    private long rounded(Column wanted, int exponent, NumberText.RangeException cause) {
+        final int place = place(wanted);
+        final long rounded = numbers.parseRounded(rows.bytes(), rows.begin(place), rows.end(place), exponent);
+        if (wanted == Column.FUNDING_RATE) {
+            return rounded;
+        }
+        if (Column.QUANTITIES.contains(wanted)) {
+            return rounded == 0 ? 1 : rounded;
+        }
+        if (Math.abs(rounded) < MIN_ROUNDED_PRICE) {
+            throw cause;
+        }
+        warnings.add(RowWarnings.Kind.ROUNDED, rows.line(), String.valueOf(cause.getMessage()));
+        return rounded;
     }
 
     private long orZero(Column wanted, int exponent) {
@@ -150,7 +199,7 @@ final class RowReader {
     private long needed(Column wanted, int exponent) {
         final long number = number(wanted, exponent);
         if (number == NumberText.NONE) {
-            throw new IllegalArgumentException("there is no number");
+            throw new IllegalArgumentException("the number is missing");
         }
         return number;
     }
@@ -188,16 +237,23 @@ final class RowReader {
             candle.openTimeNs = timeNs;
             candle.closeTimeNs = timeNs + layout.intervalNs();
         } else if (columns.has(Column.TIME)) {
-            final int place = place(Column.CLOSE_TIME);
+            final long lastNs = otherTime(Column.CLOSE_TIME);
             candle.openTimeNs = timeNs;
-            candle.closeTimeNs = end(timeNs, otherTimes.parse(rows.bytes(), rows.begin(place), rows.end(place)));
-            if (candle.closeTimeNs <= timeNs) {
-                throw new IllegalArgumentException("the candle ends before it begins");
-            }
+            candle.closeTimeNs = lastNs > timeNs ? end(timeNs, lastNs) : usualEnd(timeNs);
         } else {
             candle.closeTimeNs = end(timeNs - layout.intervalNs(), timeNs);
             candle.openTimeNs = candle.closeTimeNs - layout.intervalNs();
         }
+    }
+
+    /** Replaces a close time that is missing or too early, as Binance has it for hours in which trading was halted. */
+    private long usualEnd(long openNs) {
+        if (layout.intervalNs() == 0) {
+            throw new IllegalArgumentException(
+                    "the close time is not after the open time; set the candle length, for example --interval 1h");
+        }
+        warnings.add(RowWarnings.Kind.CLOSE_TIME, rows.line(), "it is not after the open time");
+        return openNs + layout.intervalNs();
     }
 
     /** Many tables have the last instant of a candle, 12:00:59.999 or 12:00:59, and not its end. */
@@ -206,20 +262,24 @@ final class RowReader {
         return (wholeSecondNs + SECOND_NS - beginNs) % MINUTE_NS == 0 ? wholeSecondNs + SECOND_NS : wholeSecondNs;
     }
 
-    private void readMark(long timeNs, int instrument, int exponent, MarketListener listener) {
+    private boolean readMark(long timeNs, int instrument, int exponent, MarketListener listener) {
+        final long mark = number(Column.MARK_PRICE, exponent);
+        if (mark == NumberText.NONE) {
+            return false; // Tardis has such rows until the first mark price arrives
+        }
         final long next = columns.has(Column.NEXT_FUNDING) ? nextFundingNs() : 0;
         listener.mark(
                 timeNs,
                 instrument,
-                needed(Column.MARK_PRICE, exponent),
+                mark,
                 orZero(Column.INDEX_PRICE, exponent),
                 next == 0 ? 0 : rate(orZero(Column.FUNDING_RATE, RATE_EXPONENT)),
                 next);
+        return true;
     }
 
     private long nextFundingNs() {
-        final int place = place(Column.NEXT_FUNDING);
-        final long next = otherTimes.parse(rows.bytes(), rows.begin(place), rows.end(place));
+        final long next = otherTime(Column.NEXT_FUNDING);
         return next == TimeText.NONE ? 0 : next;
     }
 
@@ -253,7 +313,7 @@ final class RowReader {
         for (int at = rows.begin(place); at < rows.end(place); at++) {
             final int digit = rows.bytes()[at] - '0';
             if (digit < 0 || digit > 9) {
-                return 0;
+                return numbers.parseFloatId(rows.bytes(), rows.begin(place), rows.end(place));
             }
             id = 10 * id + digit;
         }
@@ -264,6 +324,10 @@ final class RowReader {
         if (columns.has(Column.BUYER_IS_MAKER)) {
             return isTrue(Column.BUYER_IS_MAKER) ? Side.SELL : Side.BUY;
         }
+        if (columns.has(Column.SIDE_CODE)) {
+            final long code = number(Column.SIDE_CODE, 0);
+            return code == 1 ? Side.SELL : code == 2 ? Side.BUY : Side.NULL_VAL;
+        }
         return columns.has(Column.SIDE) ? side() : Side.NULL_VAL;
     }
 
@@ -273,7 +337,7 @@ final class RowReader {
         }
         final Side side = side();
         if (side == Side.NULL_VAL) {
-            throw new IllegalArgumentException("it does not tell whether this is a bid or an ask");
+            throw new IllegalArgumentException("the side of the level is missing; expected bid or ask");
         }
         return side;
     }
@@ -285,7 +349,7 @@ final class RowReader {
         }
         final Side side = sides.of(rows.bytes(), rows.begin(place), rows.end(place));
         if (side == null) {
-            throw new IllegalArgumentException(rows.text(place) + " is neither buy nor sell, and neither bid nor ask");
+            throw new IllegalArgumentException(rows.text(place) + " is not a side; expected buy, sell, bid or ask");
         }
         return side;
     }
@@ -296,7 +360,7 @@ final class RowReader {
         if (truth == null) {
             final boolean isEmpty = Texts.isBlank(rows.bytes(), rows.begin(place), rows.end(place));
             throw new IllegalArgumentException(
-                    (isEmpty ? "there is nothing," : rows.text(place) + " is") + " neither true nor false");
+                    "expected true or false, but found " + (isEmpty ? "an empty field" : rows.text(place)));
         }
         return truth;
     }

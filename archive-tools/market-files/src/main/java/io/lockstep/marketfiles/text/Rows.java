@@ -2,7 +2,6 @@ package io.lockstep.marketfiles.text;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -18,7 +17,7 @@ final class Rows implements Closeable {
     private static final int FIELDS_AT_FIRST = 32;
 
     private final TextFile file;
-    private final InputStream in;
+    private final Content content;
     private final byte separator;
 
     private byte[] buffer = new byte[BUFFER_BYTES];
@@ -35,7 +34,7 @@ final class Rows implements Closeable {
 
     Rows(TextFile file, char separator) throws IOException {
         this.file = file;
-        this.in = file.open();
+        this.content = file.content();
         this.separator = (byte) separator;
     }
 
@@ -48,7 +47,10 @@ final class Rows implements Closeable {
         while (!split()) {
             if (isAtEnd) {
                 if (next < limit) {
-                    throw new MarketFileException(file, nextLine, "a quote is opened here and never closed");
+                    throw new MarketFileException(
+                            file,
+                            nextLine,
+                            "a quoted field is never closed: add the closing quote, or download the file again if it is truncated");
                 }
                 return false;
             }
@@ -162,7 +164,7 @@ final class Rows implements Closeable {
                         file,
                         nextLine,
                         "the row is longer than " + ROW_BYTES_MAX
-                                + " bytes: this is no table, or a quote in it is not closed");
+                                + " bytes: check that the file is a table and that its quotes are closed");
             }
             buffer = Arrays.copyOf(buffer, 2 * kept);
         }
@@ -181,10 +183,15 @@ final class Rows implements Closeable {
 
     private int read() throws IOException {
         try {
-            return in.readNBytes(buffer, limit, buffer.length - limit);
+            return content.bytes().readNBytes(buffer, limit, buffer.length - limit);
         } catch (IOException e) {
             throw file.named(e);
         }
+    }
+
+    /** The fraction of the file that has been read. */
+    double progress() {
+        return content.progress().getAsDouble();
     }
 
     byte[] bytes() {
@@ -228,6 +235,6 @@ final class Rows implements Closeable {
 
     @Override
     public void close() throws IOException {
-        in.close();
+        content.close();
     }
 }

@@ -12,21 +12,6 @@ import java.util.stream.Stream;
  */
 final class SpellingFinder {
     private static final int ROWS_MIN = 200;
-    private static final int EXPONENT = -8;
-    private static final List<Column> NUMBERS = List.of(
-            Column.OPEN,
-            Column.HIGH,
-            Column.LOW,
-            Column.CLOSE,
-            Column.VOLUME,
-            Column.PRICE,
-            Column.QUANTITY,
-            Column.BID_PRICE,
-            Column.BID_QUANTITY,
-            Column.ASK_PRICE,
-            Column.ASK_QUANTITY,
-            Column.MARK_PRICE,
-            Column.FUNDING_RATE);
 
     private final TextFile file;
     private final Columns columns;
@@ -74,10 +59,14 @@ final class SpellingFinder {
         if (time < rows.count()) {
             dates.look(way -> way.parse(rows.bytes(), rows.begin(time), rows.end(time)), rows, time);
         }
-        for (final Column column : NUMBERS) {
+        for (final Column column : Column.NUMBERS) {
             final int place = columns.place(column);
             if (place >= 0 && place < rows.count()) {
-                numbers.look(way -> way.parse(rows.bytes(), rows.begin(place), rows.end(place), EXPONENT), rows, place);
+                numbers.look(
+                        way -> Double.doubleToLongBits(
+                                way.approximate(rows.bytes(), rows.begin(place), rows.end(place))),
+                        rows,
+                        place);
             }
         }
     }
@@ -90,7 +79,7 @@ final class SpellingFinder {
             throw new MarketFileException(
                     file,
                     dates.doubtfulLine,
-                    dates.doubtful + " can be several dates, and no row of the file tells which: say --dates "
+                    dates.doubtful + " is an ambiguous date, and no other row resolves it: add --dates "
                             + DateOrder.DAY_FIRST + " or --dates " + DateOrder.MONTH_FIRST);
         }
         return dates.left.getFirst().order();
@@ -106,8 +95,9 @@ final class SpellingFinder {
             throw new MarketFileException(
                     file,
                     numbers.doubtfulLine,
-                    numbers.doubtful + " can have thousands or decimals, and no row of the file tells which:"
-                            + " say --decimal point or --decimal comma");
+                    numbers.doubtful
+                            + " is an ambiguous number (decimal mark or thousands separator), and no other row resolves it:"
+                            + " add --decimal point or --decimal comma");
         }
         return numbers.left.getFirst().hasDecimalComma();
     }

@@ -29,7 +29,7 @@ final class SymbolColumn {
             return found.isEmpty() ? add("", new byte[0]) : found.getFirst();
         }
         if (place >= rows.count()) {
-            throw new IllegalArgumentException("the row has no symbol: is the file cut off?");
+            throw new IllegalArgumentException("the row has no symbol; the file may be truncated");
         }
         final int begin = rows.begin(place);
         final int end = rows.end(place);

@@ -9,8 +9,19 @@ public enum TableKind {
     QUOTES(List.of(Column.BID_PRICE, Column.ASK_PRICE), Column.BID_QUANTITY, Column.ASK_QUANTITY),
     MARKS(List.of(Column.MARK_PRICE), Column.INDEX_PRICE, Column.FUNDING_RATE, Column.NEXT_FUNDING),
     FUNDING(List.of(Column.FUNDING_RATE)),
-    DEPTH(List.of(Column.PRICE, Column.QUANTITY), Column.SIDE, Column.IS_ASK, Column.IS_SNAPSHOT, Column.UPDATE_ID),
-    TRADES(List.of(Column.PRICE, Column.QUANTITY), Column.TRADE_ID, Column.SIDE, Column.BUYER_IS_MAKER);
+    DEPTH(
+            List.of(Column.PRICE, Column.QUANTITY),
+            Column.SIDE,
+            Column.IS_ASK,
+            Column.IS_SNAPSHOT,
+            Column.UPDATE_ID,
+            Column.ARRIVAL_TIME),
+    TRADES(
+            List.of(Column.PRICE, Column.QUANTITY),
+            Column.TRADE_ID,
+            Column.SIDE,
+            Column.SIDE_CODE,
+            Column.BUYER_IS_MAKER);
 
     private static final List<Column> OF_ALL =
             List.of(Column.TIME, Column.DATE, Column.CLOCK, Column.CLOSE_TIME, Column.SYMBOL);
@@ -24,6 +35,11 @@ public enum TableKind {
     TableKind(List<Column> needed, Column... others) {
         this.needed = needed;
         this.others = List.of(others);
+    }
+
+    /** The columns that a table of this kind must have, besides a time. */
+    List<Column> needed() {
+        return needed;
     }
 
     /** Whether something is read from such a column. */

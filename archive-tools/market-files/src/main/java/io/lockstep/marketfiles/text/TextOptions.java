@@ -36,4 +36,12 @@ public record TextOptions(
         copy.putAll(columns);
         columns = copy;
     }
+
+    public TextOptions withMarket(Market newMarket) {
+        return new TextOptions(symbol, newMarket, kind, columns, zone, dateOrder, interval, hasDecimalComma, isSorted);
+    }
+
+    public TextOptions withSymbol(@Nullable String newSymbol) {
+        return new TextOptions(newSymbol, market, kind, columns, zone, dateOrder, interval, hasDecimalComma, isSorted);
+    }
 }

@@ -3,40 +3,45 @@ package io.lockstep.marketfiles.text;
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.MarketEvent;
 import io.lockstep.marketfiles.events.SourceInstrument;
+import io.lockstep.marketfiles.text.RowWarnings.Kind;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The events of a table, in the order of its rows.
  *
- * <p>Rows without a time that stand before the first event or behind the last one are no data: units, a total, a note. Between
- * events such a row is an error.
+ * <p>A row without data (units, a total, a note, a repeated header) is skipped with a warning, and so is an occasional invalid row.
+ * Many invalid rows mean that the table is misinterpreted, which is an error. So is one invalid order book update, because every
+ * later state of the book depends on it, and a number that is out of range, because it is valid data.
  */
 final class TextSource implements EventSource {
-    private static final int STRANGERS_MAX = 10;
+    /** This many invalid rows are tolerated, plus one in {@link #ROWS_PER_INVALID}. */
+    private static final int MAX_INVALID = 10;
+
+    private static final int ROWS_PER_INVALID = 1_000;
+
+    /** In a short table, more than one invalid row needs this many events each. */
+    private static final int MIN_EVENTS_PER_INVALID = 10;
 
     private final TextFile file;
     private final Layout layout;
     private final List<SourceInstrument> instruments;
     private final Rows rows;
+    private final RowWarnings warnings;
     private final RowReader reader;
     private final SymbolColumn symbols;
     private final MarketEvent event = new MarketEvent();
 
-    private boolean hasEvents;
+    /** Null if events are ordered by their time alone. */
+    private final @Nullable ArrivalOrder arrivals;
 
-    /** Whether the row that {@link #rows} stands at was looked at and belongs to the next event. */
+    private long validRows;
+
+    /** Whether {@link #rows} stands at a row that belongs to the next event. */
     private boolean isRowLeft;
 
-    private @Nullable MarketFileException stranger;
-    private int strangers;
-    private final List<String> strangerRows = new ArrayList<>();
-    private long emptyRows;
-    private long firstEmptyRow;
-
-    /** @param symbols whose row it is: negative where nobody wants it */
+    /** @param symbols gives the instrument of a row; negative if it is not wanted */
     TextSource(
             TextFile file, Layout layout, TextOptions options, List<SourceInstrument> instruments, SymbolColumn symbols)
             throws IOException {
@@ -45,7 +50,13 @@ final class TextSource implements EventSource {
         this.instruments = instruments;
         this.symbols = symbols;
         rows = new Rows(file, layout.separator());
-        reader = new RowReader(rows, layout, options);
+        warnings = new RowWarnings(file);
+        reader = new RowReader(rows, layout, options, warnings);
+        final boolean hasArrivalTimes = layout.columns().has(Column.ARRIVAL_TIME);
+        final boolean isBook =
+                layout.kind() == TableKind.DEPTH || (layout.kind() == TableKind.QUOTES && hasArrivalTimes);
+        final boolean isInArrivalOrder = !layout.times().isNewestFirst() && (hasArrivalTimes || !options.isSorted());
+        arrivals = isBook && isInArrivalOrder ? new ArrivalOrder(instruments.size()) : null;
     }
 
     @Override
@@ -62,10 +73,16 @@ final class TextSource implements EventSource {
                 return true;
             }
         }
+        final long invalid = warnings.count(Kind.INVALID);
+        if (invalid > 0 && (validRows == 0 || (invalid > 1 && invalid * MIN_EVENTS_PER_INVALID > validRows))) {
+            throw warnings.failure(Kind.INVALID);
+        }
+        if (validRows == 0 && warnings.count(Kind.NO_DATA) > 0) {
+            throw warnings.failure(Kind.NO_DATA);
+        }
         return false;
     }
 
-    /** Goes to the next row that says something. */
     private boolean nextRow() throws IOException {
         while (rows.next()) {
             if (rows.line() >= layout.firstLine() && !rows.isEmpty()) {
@@ -75,64 +92,81 @@ final class TextSource implements EventSource {
         return false;
     }
 
-    /** {@link TimeText#NONE} for a row that is no data. */
+    /** {@link TimeText#NONE} for a row that is skipped. */
     private long rowTimeNs() throws MarketFileException {
-        final long timeNs;
         try {
-            timeNs = reader.timeNs();
+            return reader.timeNs();
         } catch (IllegalArgumentException e) {
-            stranger = stranger == null ? problem(e) : stranger;
-            strangers++;
-            if (strangers > STRANGERS_MAX) {
-                throw stranger;
+            if (reader.hasPrice()) {
+                skipInvalid(e);
+            } else {
+                warnings.add(Kind.NO_DATA, rows.line(), cause(e));
             }
             return TimeText.NONE;
         }
-        if (stranger != null && hasEvents) {
-            throw stranger;
-        }
-        if (stranger != null) {
-            strangerRows.add("no data: " + stranger.getMessage());
-            stranger = null;
-            strangers = 0;
-        }
-        return timeNs;
     }
 
-    private boolean read(long timeNs) throws IOException {
+    private boolean read(long rowNs) throws IOException {
         try {
             checkWidth();
             final int instrument = symbols.number(rows);
             if (instrument < 0) {
+                validRows++;
                 return false;
             }
-            hasEvents = true;
-            if (layout.kind() == TableKind.DEPTH) {
-                return readUpdate(timeNs, instrument);
-            }
-            final boolean hasEvent = reader.read(timeNs, instrument, instruments.get(instrument), event);
+            final long arrivalNs = arrivals == null ? TimeText.NONE : reader.arrivalNs();
+            final long timeNs = arrivals == null ? rowNs : arrivals.timeNs(instrument, rowNs, arrivalNs);
+            final boolean hasEvent = layout.kind() == TableKind.DEPTH
+                    ? readUpdate(timeNs, rowNs, instrument)
+                    : reader.read(timeNs, instrument, instruments.get(instrument), event);
             if (!hasEvent) {
-                firstEmptyRow = emptyRows++ == 0 ? rows.line() : firstEmptyRow;
+                warnings.add(Kind.NO_PRICE, rows.line(), "");
             }
+            validRows++;
             return hasEvent;
         } catch (IllegalArgumentException e) {
-            throw problem(e);
+            skipInvalid(e);
+            return false;
         }
     }
 
-    /** More fields than columns come from a decimal comma, or a separator in a text, that is not in quotes. */
+    private void skipInvalid(IllegalArgumentException e) throws MarketFileException {
+        if (e instanceof NumberText.RangeException) {
+            throw new MarketFileException(
+                    file,
+                    rows.line(),
+                    cause(e)
+                            + "; the unit follows from the first rows, so correct this row or split the file before it");
+        }
+        if (layout.kind() == TableKind.DEPTH) {
+            throw new MarketFileException(
+                    file,
+                    rows.line(),
+                    cause(e) + "; an order book update cannot be skipped, so correct or delete this row");
+        }
+        warnings.add(Kind.INVALID, rows.line(), cause(e));
+        if (warnings.count(Kind.INVALID) > MAX_INVALID + validRows / ROWS_PER_INVALID) {
+            throw warnings.failure(Kind.INVALID);
+        }
+    }
+
+    private String cause(IllegalArgumentException e) {
+        return layout.columns().name(reader.column()) + ": " + e.getMessage();
+    }
+
     private void checkWidth() {
         for (int i = layout.columns().count(); i < rows.count(); i++) {
             if (!Texts.isBlank(rows.bytes(), rows.begin(i), rows.end(i))) {
-                throw new IllegalArgumentException("the row has " + rows.count() + " fields, and there are only "
-                        + layout.columns().count() + " columns: does a number have a comma without quotes?");
+                throw new IllegalArgumentException("the row has " + rows.count() + " fields but the table has "
+                        + layout.columns().count() + " columns; put numbers that contain a comma in quotes");
             }
         }
     }
 
-    /** All rows of one update of the book. */
-    private boolean readUpdate(long timeNs, int instrument) throws IOException {
+    /** Reads all rows of one order book update. */
+    private boolean readUpdate(long timeNs, long rowNs, int instrument) throws IOException {
         final long id = reader.updateId();
+        final long arrivalNs = reader.arrivalNs();
         final boolean isSnapshot = reader.isSnapshot();
         event.depthBegin(timeNs, instrument, isSnapshot);
         boolean isSame = true;
@@ -140,8 +174,10 @@ final class TextSource implements EventSource {
             checkWidth();
             reader.read(timeNs, instrument, instruments.get(instrument), event);
             isRowLeft = nextRow();
+            final long nextNs = isRowLeft ? rowTimeNs() : TimeText.NONE;
+            isRowLeft = nextNs != TimeText.NONE;
             isSame = isRowLeft
-                    && rowTimeNs() == timeNs
+                    && (arrivalNs == TimeText.NONE ? nextNs == rowNs : reader.arrivalNs() == arrivalNs)
                     && reader.updateId() == id
                     && reader.isSnapshot() == isSnapshot
                     && symbols.number(rows) == instrument;
@@ -152,24 +188,17 @@ final class TextSource implements EventSource {
 
     @Override
     public List<String> remarks() {
-        final List<String> remarks = new ArrayList<>(strangerRows);
-        if (stranger != null) {
-            remarks.add("no data: " + stranger.getMessage());
-        }
-        if (emptyRows > 0) {
-            remarks.add("rows with a time and no price: " + emptyRows + ", the first is line " + firstEmptyRow);
-        }
-        return remarks;
+        return warnings.lines();
     }
 
-    /** Where it stands, for messages. */
+    @Override
+    public double progress() {
+        return rows.progress();
+    }
+
+    /** The current position, for messages. */
     String place() {
-        return file + ", line " + rows.line();
-    }
-
-    private MarketFileException problem(IllegalArgumentException e) {
-        return new MarketFileException(
-                file, rows.line(), layout.columns().name(reader.column()) + ": " + e.getMessage());
+        return file.place(rows.line());
     }
 
     @Override

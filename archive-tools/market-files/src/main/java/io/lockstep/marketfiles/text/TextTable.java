@@ -42,10 +42,52 @@ public final class TextTable implements MarketFile {
         this.instruments = symbols.stream().map(this::instrument).toList();
     }
 
-    /** @throws IOException if it cannot be read, or if it is not clear what it means */
-    public static TextTable find(TextFile file, TextOptions options) throws IOException {
-        final Layout layout = new LayoutFinder(file, options).find();
-        final Set<String> inRows = symbols(file, layout);
+    /**
+     * The table in a file, or one for each ticker if the file has several side by side.
+     *
+     * @throws IOException if the file cannot be read, or its layout is unknown or ambiguous
+     */
+    public static List<TextTable> find(TextFile file, TextOptions options) throws IOException {
+        final List<Layout> layouts = new LayoutFinder(file, options).find();
+        final List<TextTable> tables = new ArrayList<>();
+        for (final Layout layout : layouts) {
+            tables.add(of(file, layout, options));
+        }
+        if (tables.size() > 1 && options.symbol() != null) {
+            final List<String> tickers = tables.stream()
+                    .map(table -> String.valueOf(table.ownSymbol))
+                    .toList();
+            return List.of(tables.get(indexOf(options.symbol(), tickers, file)));
+        }
+        return tables;
+    }
+
+    /** Whether a file has a known layout; its rows are not checked. */
+    public static boolean isTable(TextFile file) {
+        try {
+            return !new LayoutFinder(file, TextOptions.NONE).find().isEmpty();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Whether Freqtrade would give a market data file this name. */
+    public static boolean isFreqtradeName(String name) {
+        return FileNames.isFreqtrade(name);
+    }
+
+    private static int indexOf(String symbol, List<String> symbols, TextFile file) throws MarketFileException {
+        final int index = symbols.indexOf(FileNames.joined(symbol));
+        if (index < 0) {
+            throw new MarketFileException(
+                    file, "no data for " + symbol + ": set --symbol to one of " + String.join(", ", symbols));
+        }
+        return index;
+    }
+
+    private static TextTable of(TextFile file, Layout layout, TextOptions options) throws IOException {
+        final String ticker = layout.hints().ticker();
+        final Set<String> inRows = ticker == null ? symbols(file, layout) : Set.of(FileNames.joined(ticker));
         if (inRows.size() <= 1) {
             final String own = inRows.isEmpty()
                     ? FileNames.pair(file.name())
@@ -54,12 +96,9 @@ public final class TextTable implements MarketFile {
             final String symbol = options.symbol() == null ? only : FileNames.joined(options.symbol());
             return new TextTable(file, options, layout, List.of(symbol), NOWHERE, own);
         }
-        if (options.symbol() != null && !inRows.contains(FileNames.joined(options.symbol()))) {
-            throw new MarketFileException(
-                    file, "it has nothing of " + options.symbol() + ", only of " + String.join(", ", inRows));
-        }
+        final List<String> all = List.copyOf(inRows);
         final List<String> symbols =
-                options.symbol() == null ? List.copyOf(inRows) : List.of(FileNames.joined(options.symbol()));
+                options.symbol() == null ? all : List.of(all.get(indexOf(options.symbol(), all, file)));
         return new TextTable(file, options, layout, symbols, layout.columns().place(Column.SYMBOL), null);
     }
 
@@ -79,10 +118,14 @@ public final class TextTable implements MarketFile {
         if (place < 0) {
             return symbols;
         }
+        final int time = layout.columns().place(layout.columns().ofTime());
         final SymbolColumn column = new SymbolColumn(place, symbol -> symbols.add(symbol) ? 1 : 0);
         try (Rows rows = new Rows(file, layout.separator())) {
             while (rows.next()) {
-                if (rows.line() >= layout.firstLine() && place < rows.count() && !rows.isEmpty()) {
+                if (rows.line() >= layout.firstLine()
+                        && place < rows.count()
+                        && !rows.isEmpty()
+                        && hasDigit(rows, time)) {
                     column.number(rows);
                 }
             }
@@ -91,12 +134,31 @@ public final class TextTable implements MarketFile {
         return symbols;
     }
 
+    /** A repeated header or a total has no digit in its time column, and no symbol. */
+    private static boolean hasDigit(Rows rows, int place) {
+        if (place >= rows.count()) {
+            return false;
+        }
+        for (int at = rows.begin(place); at < rows.end(place); at++) {
+            if (Character.isDigit(rows.bytes()[at])) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Market market(String symbol) {
+        if (options.market() != null) {
+            return options.market();
+        }
+        final Market named = FileNames.market(file, symbol, layout.kind());
+        return named == Market.UNKNOWN ? layout.hints().market() : named;
+    }
+
     private SourceInstrument instrument(String symbol) {
-        final Market market =
-                options.market() == null ? FileNames.market(file, symbol, layout.kind()) : options.market();
         return new SourceInstrument(
                 symbol,
-                market,
+                market(symbol),
                 layout.exponents().ofPrices(),
                 layout.exponents().ofQuantities());
     }
@@ -115,23 +177,32 @@ public final class TextTable implements MarketFile {
     public List<String> description() {
         final List<String> lines = new ArrayList<>();
         final Columns columns = layout.columns();
-        lines.add(layout.kind() + ", columns separated by "
-                + switch (layout.separator()) {
-                    case ',' -> "commas";
-                    case ';' -> "semicolons";
-                    case '\t' -> "tabs";
-                    default -> "bars";
-                }
-                + ", rows from line " + layout.firstLine());
+        lines.add(layout.kind() + ", " + format());
+        if (layout.hints().origin() != null) {
+            lines.add("no header; column order as in " + layout.hints().origin());
+        }
         lines.add("columns: " + columns.meanings(layout.kind()));
         lines.add("the time " + layout.times().firstText() + " is "
                 + EventText.time(layout.times().firstNs()));
-        if (layout.intervalNs() > 0) {
-            lines.add("a candle is " + EventText.length(layout.intervalNs()) + " long, and the time is its "
-                    + (columns.has(Column.CLOSE_TIME) ? "end" : "beginning"));
+        if (layout.intervalNs() > 0 && !columns.hasBothCandleTimes()) {
+            lines.add("interval " + EventText.length(layout.intervalNs()) + "; the time is the candle's "
+                    + (columns.has(Column.CLOSE_TIME) ? "close" : "open"));
         }
         lines.add(layout.spelling().hasDecimalComma() ? "decimal commas" : "decimal points");
         return lines;
+    }
+
+    private String format() {
+        if (file.format() != Format.CSV) {
+            return file.format().toString();
+        }
+        final String separator = switch (layout.separator()) {
+            case ',' -> "commas";
+            case ';' -> "semicolons";
+            case '\t' -> "tabs";
+            default -> "vertical bars";
+        };
+        return "columns separated by " + separator + ", rows from line " + layout.firstLine();
     }
 
     @Override

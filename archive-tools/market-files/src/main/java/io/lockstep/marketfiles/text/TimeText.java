@@ -1,8 +1,12 @@
 package io.lockstep.marketfiles.text;
 
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Times as programs and people write them, in nanoseconds since 1970: Unix times in seconds to nanoseconds, dates of all
@@ -14,6 +18,11 @@ final class TimeText {
 
     private static final long SECOND_NS = 1_000_000_000;
     private static final long DAY_NS = 86_400 * SECOND_NS;
+
+    private static final Pattern FLOAT = Pattern.compile("\\d\\.(\\d+)[eE]\\+?(?:0?9|1\\d)");
+
+    /** With fewer decimals, a Unix time is not precise to the second. */
+    private static final int FLOAT_DECIMALS_MIN = 9;
 
     private final DateOrder order;
     private final LocalTimes local;
@@ -55,10 +64,25 @@ final class TimeText {
         }
         if (!parts.read(text, begin, end, order)
                 || (clockBegin < clockEnd && !parts.readClock(text, clockBegin, clockEnd))) {
-            throw new IllegalArgumentException(Texts.string(text, begin, end) + " is not a time");
+            return parseFloat(Texts.string(text, begin, end));
         }
         final long localNs = epochDay(text, begin, end) * DAY_NS + parts.nanoOfDay;
         return parts.hasOffset ? localNs - parts.offsetSeconds * SECOND_NS : local.toUtc(localNs);
+    }
+
+    /** A Unix time with an exponent, as NumPy writes it. A spreadsheet writes too few digits to recover the time. */
+    private static long parseFloat(String text) {
+        final Matcher number = FLOAT.matcher(text);
+        if (!number.matches()) {
+            throw new IllegalArgumentException(
+                    text + " is not a time; expected a Unix time or a date such as 2024-01-31 17:30");
+        }
+        final byte[] plain = new BigDecimal(text).toPlainString().getBytes(StandardCharsets.US_ASCII);
+        final long timeNs = UnixTime.parse(plain, 0, plain.length);
+        if (number.group(1).length() < FLOAT_DECIMALS_MIN || timeNs == UnixTime.NO_UNIX_TIME) {
+            throw new IllegalArgumentException(text + " is not a precise time; export the column with all its digits");
+        }
+        return timeNs;
     }
 
     private long epochDay(byte[] text, int begin, int end) {

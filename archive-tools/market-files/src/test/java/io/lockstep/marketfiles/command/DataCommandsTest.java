@@ -45,24 +45,24 @@ final class DataCommandsTest {
         assertThat(check.out())
                 .contains(
                         "BTCUSDT: 1 gap, the longest 3m from 2024-01-01T00:02:00Z",
-                        "1 candle whose high or low is not the highest or lowest, the first at 2024-01-01T00:02:00Z",
-                        "1 price that jump",
-                        "events that are there twice and were told once: 1",
+                        "1 candle whose open or close is outside its high-low range, the first at 2024-01-01T00:02:00Z",
+                        "1 price jump",
+                        "skipped duplicate events: 1",
                         "line 6: time: Total is not a time");
     }
 
     @Test
     void shouldSayWhatCannotBeRead() throws IOException {
         assertThat(Cli.run("check", folder.resolve("none.csv")))
-                .satisfies(check -> assertThat(check.err()).endsWith("none.csv: there is no such file\n"))
+                .satisfies(check -> assertThat(check.err()).endsWith("none.csv: no such file\n"))
                 .returns(2, Cli::exitCode);
-        assertThat(Cli.run("check", "").err()).endsWith("'': the name of a file is empty\n");
+        assertThat(Cli.run("check", "").err()).endsWith("'': the file name is empty\n");
         final Path dates = file("btc.csv", "date,price,amount\n01/02/2024,1.5,1\n02/02/2024,1.5,1\n");
         assertThat(Cli.run("check", dates).err())
-                .contains("line 2: 01/02/2024 can be several dates", "say --dates d/m/y");
+                .contains("line 2: 01/02/2024 is an ambiguous date", "add --dates d/m/y");
         assertThat(Cli.run("check", dates, "--dates", "m/d/y").out()).contains("2024-01-02T00:00:00Z BTC trade 1@1.5");
         final Path cut = file("eth.csv", "time,price,amount\n1704067200,1.5,1\n1704067201,1.5\n");
-        assertThat(Cli.run("check", cut).err()).contains("eth.csv, line 3: amount: the row has only 2 of 3 fields");
+        assertThat(Cli.run("check", cut).out()).contains("at line 3: amount: the row has only 2 of 3 fields");
     }
 
     @Test
@@ -74,13 +74,14 @@ final class DataCommandsTest {
         final String out = Cli.run("check", packed).out();
         assertThat(out).contains("2 trades of BTCUSDT", "1 funding payments of ETHUSDT", "BTCUSDT trade 1@1.5");
         assertThat(Cli.run("convert", trades, "--to", packed))
-                .satisfies(again -> assertThat(again.err()).contains("exists already"))
+                .satisfies(again -> assertThat(again.err()).contains("already exists"))
                 .returns(2, Cli::exitCode);
     }
 
     @Test
     void shouldSayWhichOptionIsWrong() {
-        assertThat(Cli.run("check", "x.csv", "--kind", "candle").err()).contains("candle is none of candles, quotes");
-        assertThat(Cli.run("check", "x.csv", "--zone", "Mars").err()).contains("Mars is no time zone");
+        assertThat(Cli.run("check", "x.csv", "--kind", "candle").err())
+                .contains("candle is not one of candles, quotes");
+        assertThat(Cli.run("check", "x.csv", "--zone", "Mars").err()).contains("Mars is not a time zone");
     }
 }

@@ -96,7 +96,7 @@ final class OrderTest {
                 count++;
             }
             assertThat(count).isEqualTo(EVENTS);
-            assertThat(source.remarks()).containsExactly("events that are there twice and were told once: 1");
+            assertThat(source.remarks()).containsExactly("skipped duplicate events: 1");
         }
     }
 

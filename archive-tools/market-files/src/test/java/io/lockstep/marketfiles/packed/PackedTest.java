@@ -103,7 +103,7 @@ final class PackedTest {
                         }
                     })
                     .isInstanceOf(IOException.class)
-                    .hasMessageMatching("it is damaged.*|it was cut off");
+                    .hasMessageMatching("the file is corrupt.*|the file is truncated");
         }
     }
 }

@@ -91,9 +91,9 @@ final class NumberTextTest {
 
     @Test
     void shouldRefuseWhatDoesNotFit() {
-        assertThatThrownBy(() -> parse("92233720369", false)).hasMessageContaining("more than can be held");
-        assertThatThrownBy(() -> parse("1e300", false)).hasMessageContaining("more than can be held");
-        assertThatThrownBy(() -> parse("0.000000001234", false)).hasMessageContaining("digits that are lost");
+        assertThatThrownBy(() -> parse("92233720369", false)).hasMessageContaining("too large");
+        assertThatThrownBy(() -> parse("1e300", false)).hasMessageContaining("too large");
+        assertThatThrownBy(() -> parse("0.000000001234", false)).hasMessageContaining("too many decimals");
     }
 
     /** Against the careful arithmetic of the JDK. */

@@ -13,28 +13,46 @@ public final class Listing {
     private static final int AVERAGE_DECIMALS = 5;
     private static final int EXPONENT_MAX = 8;
 
+    /** Prices can be finer than quantities, because money and balances are counted in 10^-8 but a price is only a ratio. */
+    private static final int PRICE_EXPONENT_MIN = -16;
+
+    /** The highest price is a billion price steps, or for a fine step ten million of the quote asset, within 10^12 ticks. */
+    private static final long MAX_PRICE_STEPS = 1_000_000_000L;
+
+    private static final int MAX_PRICE_DIGITS = 7;
+    private static final int MAX_TICK_DIGITS = 12;
+
     private FeedInstrument rules;
     private final Market market;
 
     public Listing(FeedInstrument rules) {
         final Market of = Market.of(rules.venue());
         if (of == null) {
-            throw new IllegalArgumentException(rules.symbol() + " is of no venue that is played here");
+            throw new IllegalArgumentException(
+                    rules.symbol() + " is listed on " + rules.venue() + ", which the paper venue does not simulate");
         }
-        if (Math.abs(rules.priceExponent()) > EXPONENT_MAX || Math.abs(rules.quantityExponent()) > EXPONENT_MAX) {
-            throw new IllegalArgumentException(rules.symbol() + ": an exponent is beyond 10^±" + EXPONENT_MAX);
-        }
+        checkExponent(rules, "tick size", rules.priceExponent(), PRICE_EXPONENT_MIN);
+        checkExponent(rules, "lot size", rules.quantityExponent(), -EXPONENT_MAX);
         if (rules.priceStepTicks() < 1 || rules.quantityStepLots() < 1) {
-            throw new IllegalArgumentException(rules.symbol() + ": a step is smaller than 1");
+            throw new IllegalArgumentException(
+                    rules.symbol() + ": the price step and the quantity step must be at least 1");
         }
         if (rules.minQuantityLots() < 1 || rules.maxQuantityLots() < rules.minQuantityLots()) {
-            throw new IllegalArgumentException(rules.symbol() + ": no quantity lies between smallest and largest");
+            throw new IllegalArgumentException(
+                    rules.symbol() + ": the minimum quantity must be at least 1 lot and at most the maximum quantity");
         }
         if (rules.minNotionalUnits() < 0) {
-            throw new IllegalArgumentException(rules.symbol() + ": the smallest notional is negative");
+            throw new IllegalArgumentException(rules.symbol() + ": the minimum notional must not be negative");
         }
         this.rules = rules;
         this.market = of;
+    }
+
+    private static void checkExponent(FeedInstrument rules, String name, int exponent, int min) {
+        if (exponent < min || exponent > EXPONENT_MAX) {
+            throw new IllegalArgumentException(rules.symbol() + ": the " + name + " is 10^" + exponent
+                    + ", but must be between 10^" + min + " and 10^" + EXPONENT_MAX);
+        }
     }
 
     /** From here on other rules hold, in the same ticks and lots. */
@@ -95,13 +113,14 @@ public final class Listing {
         return Decimals.product(quantityLots, 1, rules.quantityExponent() - Decimals.MONEY_EXPONENT);
     }
 
-    /** Nothing dearer is quoted. */
+    /** The highest price that an order may have. */
     public long maxPriceTicks() {
-        return 1_000_000_000L * rules.priceStepTicks();
+        final int digits = Math.clamp(MAX_PRICE_DIGITS - rules.priceExponent(), 0, MAX_TICK_DIGITS);
+        return Math.max(MAX_PRICE_STEPS * rules.priceStepTicks(), Math.powExact(10L, digits));
     }
 
     public int priceDecimals() {
-        return market == Market.SPOT ? SPOT_DECIMALS : Math.max(0, -rules.priceExponent());
+        return Math.max(market == Market.SPOT ? SPOT_DECIMALS : 0, -rules.priceExponent());
     }
 
     public int quantityDecimals() {

@@ -233,8 +233,8 @@ public record OrderTerms(
         return units;
     }
 
-    private static void requirePlaces(Listing listing, String text, int usdmPlaces) throws Refusal {
-        if (Decimals.places(text) > (listing.market() == Market.SPOT ? SPOT_PLACES : usdmPlaces)) {
+    private static void requirePlaces(Listing listing, String text, int places) throws Refusal {
+        if (Decimals.places(text) > Math.max(listing.market() == Market.SPOT ? SPOT_PLACES : 0, places)) {
             throw new Refusal(VenueError.TOO_MUCH_PRECISION);
         }
     }
