@@ -124,6 +124,9 @@ final class OutputNotes {
             story.terms = order.side() + " " + terms(order.shardId(), order.quantityLots(), order.priceTicks()) + " "
                     + story.shard + type(order.orderId());
         }
+        story.onTerms(
+                terms(order.shardId(), order.quantityLots(), order.priceTicks()),
+                order.strategyId() == SyntheticOrder.NO_STRATEGY);
         story.state = order.state().name();
         story.filled = names.quantity(order.shardId(), order.filledLots());
         story.reason = reason(order.reason());

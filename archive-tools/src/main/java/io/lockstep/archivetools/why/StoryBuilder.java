@@ -24,6 +24,8 @@ final class StoryBuilder {
     String shard = "";
     String owner = "";
     String terms = "";
+    private String latestTerms = "";
+    private String amendment = "";
     String state = "";
     String filled = "";
 
@@ -100,8 +102,16 @@ final class StoryBuilder {
                 holes);
     }
 
+    /** Records quantity and price. Only a manual order's changes are amendments; a strategy requotes all the time. */
+    void onTerms(String quantityAndPrice, boolean isManual) {
+        if (isManual && !latestTerms.isEmpty() && !latestTerms.equals(quantityAndPrice)) {
+            amendment = ", amended to " + quantityAndPrice;
+        }
+        latestTerms = quantityAndPrice;
+    }
+
     private String title() {
-        return "order " + orderId + ": " + terms + ", " + state + (filled.isEmpty() ? "" : ", filled " + filled)
-                + (reason == null ? "" : ", " + reason);
+        return "order " + orderId + ": " + terms + amendment + ", " + state
+                + (filled.isEmpty() ? "" : ", filled " + filled) + (reason == null ? "" : ", " + reason);
     }
 }

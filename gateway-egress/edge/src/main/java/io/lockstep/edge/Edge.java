@@ -2,6 +2,8 @@ package io.lockstep.edge;
 
 import io.lockstep.edge.api.Api;
 import io.lockstep.edge.api.DemoRoutes;
+import io.lockstep.edge.api.HistoryRoutes;
+import io.lockstep.edge.api.OrderRoutes;
 import io.lockstep.edge.api.PeopleRoutes;
 import io.lockstep.edge.api.Reads;
 import io.lockstep.edge.api.Route;
@@ -70,6 +72,8 @@ public final class Edge implements AutoCloseable {
                         : config.people().resolveSibling(config.people().getFileName() + "-audit.jsonl"));
         final List<Route> routes = new ArrayList<>(new SignInRoutes(signIn, people, audit, tls != null).routes());
         routes.addAll(new Reads(replica, history, sections, config.dataDir()).routes());
+        routes.addAll(new HistoryRoutes(replica, history).routes());
+        routes.addAll(new OrderRoutes(replica, history, desk).routes());
         routes.addAll(new Writes(replica, history, desk).routes());
         if (demo != null) {
             routes.addAll(new DemoRoutes(demo).routes());
@@ -115,7 +119,7 @@ public final class Edge implements AutoCloseable {
         @Override
         public ChannelHandler stream(Request request, boolean takesPacked) {
             final StreamHub present = hub;
-            Api.check(api.session(request), Scope.READ);
+            Api.check(request, api.session(request), Scope.READ);
             if (present == null) {
                 throw new IllegalStateException("asked before it was ready");
             }

@@ -33,12 +33,12 @@ public record EdgeConfig(
 
     public EdgeConfig {
         if ((certificate == null) != (certificateKey == null)) {
-            throw new IllegalArgumentException("certificate and certificate-key: both or none");
+            throw new IllegalArgumentException("certificate and certificate-key must be set together");
         }
         if (certificate == null && !isLoopback(host)) {
             throw new IllegalArgumentException(
-                    "host = " + host + " can be reached from other machines, so what is sent there must"
-                            + " be encrypted: set certificate and certificate-key, or host = 127.0.0.1 and use an ssh tunnel");
+                    "host = " + host + " is reachable from other machines, so it requires TLS:"
+                            + " set certificate and certificate-key, or host = 127.0.0.1 and use an ssh tunnel");
         }
         if (!List.of("PAPER", "LIVE").contains(mode)) {
             throw new IllegalArgumentException("mode must be PAPER or LIVE, not " + mode);

@@ -29,12 +29,11 @@ import picocli.CommandLine.Option;
         name = "lockstep edge",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description =
-                "Shows a cell and steers it: dashboard, API and live stream, until it is stopped (SIGTERM, Ctrl-C).",
+        description = "Serves a cell's dashboard, HTTP API and WebSocket stream until it is stopped (SIGTERM, Ctrl-C).",
         footer = {
             "",
             "Exit codes: 0 stopped on request (143 or 130 by a signal),"
-                    + " 2 wrong settings, 3 stopped because of an error: its log says why.",
+                    + " 2 wrong settings, 3 stopped by an error (see the log).",
             "All settings with their defaults: ops/config/edge.conf"
         })
 public final class EdgeMain implements Callable<Integer> {
@@ -50,8 +49,8 @@ public final class EdgeMain implements Callable<Integer> {
             names = "--link",
             paramLabel = "PERSON",
             description =
-                    "Print a link that lets this person in, for one who has no password or forgot it. Stop the edge that runs"
-                            + " first: whoever is signed in stays so.")
+                    "Print a one-time sign-in link for a user who has no password or has forgotten it. Stop the running"
+                            + " edge first; existing sessions stay valid.")
     private @Nullable String linkFor;
 
     public static void main(String[] args) {
@@ -78,7 +77,7 @@ public final class EdgeMain implements Callable<Integer> {
                 final Path file = Objects.requireNonNull(config.people());
                 final People people = People.in(file, FIRST);
                 if (linkFor != null && people.find(linkFor) == null) {
-                    throw new IOException("there is nobody called " + linkFor + " in " + file);
+                    throw new IOException("there is no user " + linkFor + " in " + file);
                 }
                 final Replica replica = eye.observer()::ask;
                 final ClusterDesk desk =

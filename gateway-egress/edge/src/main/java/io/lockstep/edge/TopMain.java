@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Shows a cell on the terminal, anew every second, until it is stopped (Ctrl-C). It only looks, with the"
-                    + " members' committed log."
+            "Shows an overview of a cell in the terminal, refreshed every second, until it is stopped (Ctrl-C). It is"
+                    + " read-only and follows the committed log."
         },
         footer = {
             "",
@@ -48,7 +48,7 @@ public final class TopMain implements Callable<Integer> {
     @Mixin
     private final SettingsOptions settings = new SettingsOptions();
 
-    @Option(names = "--once", description = "Print it once, when the log is read to its end, and stop: for scripts.")
+    @Option(names = "--once", description = "Print the overview once, at the end of the log, and exit.")
     private boolean isOnce;
 
     public static void main(String[] args) {
@@ -119,10 +119,9 @@ public final class TopMain implements Callable<Integer> {
             if (++waited % TELL_ROUNDS == 0) {
                 System.err.println(
                         position == 0
-                                ? "lockstep top: no member's log can be read yet. Does the cell run, and are these its"
-                                        + " members: "
-                                        + String.join(", ", config.cluster().members()) + "?"
-                                : "lockstep top: reads the log, and is at " + position);
+                                ? "lockstep top: no member's log can be read yet. Check that the cell is running and that its members are "
+                                        + String.join(", ", config.cluster().members())
+                                : "lockstep top: replaying the log, at position " + position);
             }
         }
 

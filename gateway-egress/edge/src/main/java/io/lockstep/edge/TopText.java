@@ -37,14 +37,14 @@ final class TopText {
         final List<String> lines = new ArrayList<>();
         final long lagNs = ProcessClock.epochNs() - state.clock().nowNs();
         lines.add("Lockstep   trading " + state.scopes().total().state() + disks(state) + "   "
-                + (leader < 0 ? "no leader yet" : "member " + leader + " leads") + "   " + gateways(state));
-        lines.add("position " + host.position() + " of the log, "
+                + (leader < 0 ? "no leader yet" : "member " + leader + " is the leader") + "   " + gateways(state));
+        lines.add("log position " + host.position() + ", "
                 + Json.time(state.clock().nowNs())
                 + (lagNs > OLD_NS ? ", " + TimeUnit.NANOSECONDS.toSeconds(lagNs) + " s ago" : ""));
         final Map<String, Profit> profits = new TreeMap<>();
         earnings.now(state, names).forEach((owner, profit) -> profits.merge(owner.asset(), profit, Profit::plus));
-        profits.forEach((asset, profit) -> lines.add("profit " + cents(profit.totalUnits()) + " " + asset
-                + ", of it open " + cents(profit.openUnits()) + ", fees " + cents(-profit.feesUnits())));
+        profits.forEach((asset, profit) -> lines.add("total PnL " + cents(profit.totalUnits()) + " " + asset
+                + ", unrealised " + cents(profit.openUnits()) + ", fees " + cents(-profit.feesUnits())));
         lines.add("");
         lines.add(String.format("%-20s %-13s %12s %12s %14s", "shard", "feed", "bid", "ask", "position"));
         for (final Shard shard : Section.all(state.shards())) {
@@ -66,7 +66,7 @@ final class TopText {
     private static String disks(EngineState state) {
         return state.disks().ofMajority() == DiskSpace.ENOUGH
                 ? ""
-                : ", BUT ONLY REDUCING: most members' disks are nearly full";
+                : ", REDUCE-ONLY: most members' disks are nearly full";
     }
 
     /** To the hundredth. */

@@ -229,7 +229,7 @@ final class EdgeTest {
         final String path = "/v1/strategies/maker-btc-spot/parameters/halfSpreadPpm";
         assertThat(operator.send("PUT", path, "{\"value\": \"25\"}").statusCode())
                 .isEqualTo(200);
-        assertThat(operator.get("/v1/events?limit=1").body()).contains("maker-btc-spot: halfSpreadPpm 20 → 25 ppm");
+        assertThat(operator.get("/v1/events?limit=1").body()).contains("maker-btc-spot: halfSpreadPpm 20 ppm → 25 ppm");
         final String limit = "{\"limit\": \"OPEN_ORDERS\", \"value\": \"500\"}";
         assertThat(operator.send("PUT", "/v1/limits", limit).statusCode()).isEqualTo(200);
         assertThat(operator.get("/v1/limits").body()).contains("\"limit\":\"OPEN_ORDERS\"");

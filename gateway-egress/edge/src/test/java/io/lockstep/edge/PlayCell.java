@@ -140,6 +140,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
         history.onApplied(host);
         return (buffer, offset, length) -> {
             position += 64 + length;
+            history.onInput(nowNs, buffer, offset, length);
             host.onMessage(position, nowNs, id, buffer, offset, length);
             history.onApplied(host);
             return true;

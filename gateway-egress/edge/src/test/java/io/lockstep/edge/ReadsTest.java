@@ -78,7 +78,7 @@ final class ReadsTest {
         for (int i = 0; i < 100; i++) {
             final String orders = get("/v1/orders?limit=1000");
             assertThat(orders)
-                    .endsWith(cell.history().orders().list(Long.MAX_VALUE, null, null, 1_000).values().stream()
+                    .endsWith(cell.history().orders().list(Long.MAX_VALUE, null, order -> true, 1_000).values().stream()
                             .map(order -> new String(order, StandardCharsets.UTF_8))
                             .collect(Collectors.joining(",", "\"data\":[", "]}")));
             final String latest = get("/v1/journal?limit=1");

@@ -48,7 +48,7 @@ final class RoutesTest {
                 "/v1/people",
                 "{\"name\": \"" + name + "\", \"roles\": \"" + roles + "\", \"principal\": \"operator-2\"}");
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
-        assertThat(answer.body()).contains("whoever runs it hands it over").doesNotContain("welcome=");
+        assertThat(answer.body()).contains("ask its operator to pass it on").doesNotContain("welcome=");
         return new Browser(edge.linkFor(name));
     }
 
@@ -167,9 +167,17 @@ final class RoutesTest {
                         .statusCode();
             }
             assertThat(status).isEqualTo(429);
-            assertThat(again.send("POST", "/v1/session", right).statusCode()).isEqualTo(429);
+            final HttpResponse<String> locked = again.send("POST", "/v1/session", right);
+            assertThat(locked.statusCode()).isEqualTo(429);
+            assertThat(locked.headers().firstValueAsLong("Retry-After").orElse(0))
+                    .isPositive();
             assertThat(admin.get("/v1/audit").body())
-                    .contains("\"who\":\"tina\",\"from\":\"127.0.0.1\",\"what\":\"POST /v1/session\"", "wrong: tina");
+                    .contains("name=\\\"tina\\\"", "roles=\\\"trader")
+                    .doesNotContain(PASSWORD);
+            assertThat(admin.get("/v1/audit").body())
+                    .contains(
+                            "\"who\":\"tina\",\"from\":\"127.0.0.1\",\"what\":\"POST /v1/session\"",
+                            "wrong name or password for tina");
         }
     }
 
@@ -184,8 +192,8 @@ final class RoutesTest {
             final String[] header = {"Authorization", "Bearer " + key};
             assertThat(program.send("GET", "/v1/positions", "", header).statusCode())
                     .isEqualTo(200);
-            assertThat(program.send("POST", "/v1/halts", "{}", header).statusCode())
-                    .isEqualTo(403);
+            assertThat(program.send("POST", "/v1/halts", "{}", header).body())
+                    .contains("\"status\":403", "the API key my-bot has only [read]", "Create an API key");
             final String password = "{\"password\": \"" + PASSWORD + "\"}";
             assertThat(program.send("PUT", "/v1/password", password, header).statusCode())
                     .isEqualTo(403);
@@ -204,9 +212,9 @@ final class RoutesTest {
     @Test
     void shouldKeepWhoGivesRightsFromTrading() throws IOException, InterruptedException {
         final String both = "{\"name\": \"x\", \"roles\": \"admin,trader\"}";
-        assertThat(admin.send("POST", "/v1/people", both).body()).contains("none to trade");
+        assertThat(admin.send("POST", "/v1/people", both).body()).contains("must not combine admin");
         final String self = "{\"name\": \"admin\", \"roles\": \"trader\"}";
-        assertThat(admin.send("POST", "/v1/people", self).body()).contains("nobody changes their own rights");
+        assertThat(admin.send("POST", "/v1/people", self).body()).contains("cannot change their own roles");
         assertThat(admin.send("POST", "/v1/halts", "{}").statusCode()).isEqualTo(403);
         assertThat(admin.get("/v1/audit").body()).contains("\"what\":\"POST /v1/halts\"", "this needs the right");
     }

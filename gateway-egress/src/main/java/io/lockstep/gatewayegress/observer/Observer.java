@@ -48,6 +48,9 @@ public final class Observer implements AutoCloseable {
         /** An entry of the log was applied, and all that the engine said to it was told; the engine may be looked at. */
         default void onApplied(EngineHost host) {}
 
+        /** An input of the log, before it is applied; the engine may still reject it. */
+        default void onInput(long timeNs, DirectBuffer buffer, int offset, int length) {}
+
         /** The log no longer has what would be next: the engine is another, from a snapshot, and what led to it is not told. */
         default void onBegunFromSnapshot(EngineHost host) {}
     }
@@ -210,6 +213,7 @@ public final class Observer implements AutoCloseable {
         @Override
         public void onMessage(
                 long newPosition, long timeNs, long sessionId, DirectBuffer buffer, int offset, int length) {
+            listener.onInput(timeNs, buffer, offset, length);
             super.onMessage(newPosition, timeNs, sessionId, buffer, offset, length);
             applied(newPosition);
         }

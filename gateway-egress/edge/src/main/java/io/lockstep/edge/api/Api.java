@@ -33,7 +33,7 @@ public final class Api {
     public Api(SignIn signIn, Audit audit, List<Route> routes) {
         this.signIn = signIn;
         this.audit = audit;
-        this.routes.add(Route.get("/v1", null, "All routes, described as OpenAPI", call -> Answer.json(description())));
+        this.routes.add(Route.get("/v1", null, "Get the OpenAPI description", call -> Answer.json(description())));
         this.routes.addAll(routes);
     }
 
@@ -60,9 +60,9 @@ public final class Api {
             }
         }
         if (methods.isEmpty()) {
-            throw new Problem(Trouble.NOT_FOUND, "there is no " + request.path());
+            throw new Problem(Trouble.NOT_FOUND, "the route " + request.path() + " does not exist");
         }
-        return new Problem(Trouble.WRONG_METHOD, request.path() + " takes " + String.join(", ", methods))
+        return new Problem(Trouble.WRONG_METHOD, request.path() + " supports only " + String.join(", ", methods))
                 .answer(request.path())
                 .with("Allow", String.join(", ", methods));
     }
@@ -75,7 +75,12 @@ public final class Api {
         try {
             final Answer answer = answer(route, request, places, session);
             if (isDeed) {
-                audit.add(who, request.from(), what, answer.status() == ACCEPTED ? "accepted, not done yet" : "done");
+                audit.add(
+                        who,
+                        request.from(),
+                        what,
+                        answer.status() == ACCEPTED ? "pending" : "done",
+                        details(route, request));
             }
             return answer;
         } catch (Problem e) {
@@ -89,9 +94,16 @@ public final class Api {
         }
     }
 
+    /** The API key and the fields of a command that was accepted, so that it has no unknown fields. */
+    private static String details(Route route, Request request) {
+        final boolean hasFields = !route.fields().isEmpty();
+        final String fields = hasFields ? Fields.parse(request.body()).summary() : "";
+        return (request.keyName().isEmpty() ? fields : fields + " (API key " + request.keyName() + ")").strip();
+    }
+
     private static Answer answer(Route route, Request request, Map<String, String> places, @Nullable Session session) {
         if (route.scope() != null) {
-            check(session, route.scope());
+            check(request, session, route.scope());
         }
         for (final String name : request.query().keySet()) {
             if (!route.parameters().contains(name)) {
@@ -99,8 +111,9 @@ public final class Api {
                         Trouble.UNKNOWN_FIELD,
                         name,
                         route.parameters().isEmpty()
-                                ? "this route takes no parameters"
-                                : "only " + route.parameters().stream().sorted().collect(Collectors.joining(", ")));
+                                ? "this route has no query parameters"
+                                : "unknown query parameter; the known ones are "
+                                        + route.parameters().stream().sorted().collect(Collectors.joining(", ")));
             }
         }
         return route.handler().answer(new Call(request, places, session));
@@ -114,20 +127,25 @@ public final class Api {
         return request.token() == null ? null : signIn.find(request.token());
     }
 
-    /** @throws Problem for one who may not */
-    public static void check(@Nullable Session session, Scope scope) {
-        if (session == null) {
-            throw new Problem(Trouble.NOT_SIGNED_IN, "this needs a session or a key");
-        }
-        if (!session.may(scope)) {
-            throw new Problem(
+    /** @throws Problem if the caller is not authenticated or lacks the right */
+    public static void check(Request request, @Nullable Session session, Scope scope) {
+        if (session == null && request.key() != null) {
+            throw new Problem(Trouble.NOT_SIGNED_IN, "the API key is unknown or revoked")
+                    .withRemedy("Check the key, or create a new one on the API keys page.");
+        } else if (session == null) {
+            throw new Problem(Trouble.NOT_SIGNED_IN, "this request needs a session or an API key");
+        } else if (!session.may(scope)) {
+            final String holder = request.key() == null ? session.person().name() : "the API key " + request.keyName();
+            final Problem problem = new Problem(
                     Trouble.NOT_ALLOWED,
-                    "this needs the right \"" + scope.text() + "\", and "
-                            + session.person().name() + " has "
+                    "this needs the right \"" + scope.text() + "\", but " + holder + " has only "
                             + session.scopes().stream()
                                     .map(Scope::text)
                                     .sorted()
                                     .toList());
+            throw request.key() == null
+                    ? problem
+                    : problem.withRemedy("Create an API key with this right, as a user who has it.");
         }
     }
 }

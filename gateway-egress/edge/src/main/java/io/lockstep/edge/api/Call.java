@@ -33,7 +33,8 @@ record Call(
     long number(String name) {
         final String text = place(name);
         if (!text.matches("[0-9]{1,18}")) {
-            throw new Problem(Trouble.NOT_FOUND, "\"" + text + "\" is no number");
+            throw new Problem(Trouble.NOT_FOUND, name + " must be a number, but is \"" + text + "\"")
+                    .withRemedy("Use the numeric ID from the list of " + name + "s.");
         }
         return Long.parseLong(text);
     }
@@ -51,7 +52,10 @@ record Call(
             return usual;
         }
         if (!text.matches("[1-9][0-9]{0,5}") || Integer.parseInt(text) > most) {
-            throw Problem.of(Trouble.INVALID_VALUE, "limit", "a number from 1 to " + most + ", not \"" + text + "\"");
+            throw Problem.invalid(
+                    "limit",
+                    "must be from 1 to " + most + ", but is \"" + text + "\"",
+                    "Request fewer rows, and follow the link in next for more.");
         }
         return Integer.parseInt(text);
     }

@@ -15,11 +15,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
-/** Says commands to the cell, and answers with what became of them: as the log has it, or that it is not known yet. */
+/** Submits commands to the cell, at most once for each Idempotency-Key, and responds with the outcome that the log records. */
 final class CommandDesk {
-    private static final int PATIENCE_SECONDS = 5;
-    private static final int LONGEST_KEY = 100;
+    private static final int TIMEOUT_SECONDS = 5;
+    private static final int MAX_KEY_LENGTH = 100;
+    private static final String REPLAYED = "Idempotent-Replayed";
+    private static final String SHARED_KEY_WARNING =
+            "This is the outcome of a command that was sent before the edge was upgraded, when"
+                    + " all API keys of a user shared their Idempotency-Keys. Nothing was sent now.";
 
     private final Desk desk;
     private final Outcomes outcomes;
@@ -30,82 +35,123 @@ final class CommandDesk {
     }
 
     Route outcome() {
-        return Route.get("/v1/outcomes/{key}", Scope.READ, "What became of your command with this key", this::askAgain);
+        return Route.get(
+                "/v1/outcomes/{key}",
+                Scope.READ,
+                "Get the outcome of your command with this Idempotency-Key",
+                this::lookUp);
     }
 
     Answer carryOut(Call call, Command command) {
-        final Person person = call.caller().person();
-        final String principal = principal(person);
-        final String given = call.request().commandKey();
-        if (given != null && (given.isBlank() || given.length() > LONGEST_KEY)) {
-            throw Problem.of(Trouble.INVALID_VALUE, "Idempotency-Key", "1 to " + LONGEST_KEY + " characters");
-        }
-        final String key = given == null ? UUID.randomUUID().toString() : given;
-        final long writerId = CommandKeys.writerId(person.name(), key, call.request());
-        final Long known = outcomes.writerOfKey(CommandKeys.KEY_MASK, CommandKeys.keyPart(person.name(), key));
-        if (known != null && known != writerId) {
-            throw new Problem(Trouble.KEY_REUSED, "the key \"" + key + "\" was used for something else before");
-        }
-        final Future<Outcome> outcome = outcomes.of(writerId);
-        final boolean isRepeated = outcome.isDone();
-        if (!isRepeated) {
-            desk.say(principal, writerId, command);
-        }
-        final Answer answer = answer(outcome, key, PATIENCE_SECONDS);
-        return isRepeated ? answer.with("Idempotent-Replayed", "true") : answer;
+        return carryOut(call, command, Receipt.EMPTY);
     }
 
-    /** Under which the log knows the person. */
+    Answer carryOut(Call call, Command command, Receipt receipt) {
+        final Person person = call.caller().person();
+        final String principal = principal(person);
+        final String key = key(call);
+        // Older builds derived the ID from the user alone. A retry across an upgrade must not execute twice.
+        final long sharedId = CommandKeys.writerId(person.name(), key, call.request());
+        if (outcomes.writerOfKey(-1L, sharedId) != null) {
+            return replay(outcomes.of(sharedId), key, receipt.withWarning(SHARED_KEY_WARNING));
+        }
+        final long writerId = CommandKeys.writerId(CommandKeys.client(call), key, call.request());
+        final Long known = writerOf(CommandKeys.client(call), key);
+        if (known != null && known != writerId) {
+            throw new Problem(
+                    Trouble.KEY_REUSED, "the Idempotency-Key \"" + key + "\" was used for a different request");
+        }
+        final Future<Outcome> outcome = outcomes.of(writerId);
+        if (outcome.isDone()) {
+            return replay(outcome, key, receipt);
+        }
+        desk.say(principal, writerId, command);
+        return await(outcome, key, TIMEOUT_SECONDS, receipt);
+    }
+
+    private static String key(Call call) {
+        final String given = call.request().commandKey();
+        if (given != null && (given.isBlank() || given.length() > MAX_KEY_LENGTH)) {
+            throw Problem.invalid(
+                    "Idempotency-Key",
+                    "must have 1 to " + MAX_KEY_LENGTH + " characters, but has "
+                            + given.strip().length(),
+                    "Use a UUID.");
+        }
+        return given == null ? UUID.randomUUID().toString() : given;
+    }
+
+    private @Nullable Long writerOf(String client, String key) {
+        return outcomes.writerOfKey(CommandKeys.KEY_MASK, CommandKeys.keyPart(client, key));
+    }
+
+    /** The name under which the log records the user's commands. */
     private String principal(Person person) {
         final String principal = person.principal();
         if (principal == null) {
-            throw new Problem(
-                    Trouble.NOT_ALLOWED, person.name() + " has no name in the principals file to command under");
+            throw new Problem(Trouble.NOT_ALLOWED, person.name() + " has no principal to send commands as")
+                    .withRemedy("Ask an administrator to assign a principal on the Users page.");
         } else if (!desk.principals().contains(principal)) {
             throw new Problem(
-                    Trouble.NOT_ALLOWED,
-                    person.name() + " commands as \"" + principal
-                            + "\", and the principals file had no such operator when the edge started");
+                            Trouble.NOT_ALLOWED,
+                            person.name() + " sends commands as \"" + principal
+                                    + "\", but the principals file had no such operator when the edge started")
+                    .withRemedy("Add the operator to the principals file and restart the edge.");
         }
         return principal;
     }
 
-    private Answer askAgain(Call call) {
-        final String person = call.caller().person().name();
+    private Answer lookUp(Call call) {
         final String key = call.place("key");
-        final Long writerId = outcomes.writerOfKey(CommandKeys.KEY_MASK, CommandKeys.keyPart(person, key));
+        final Long own = writerOf(CommandKeys.client(call), key);
+        final Long writerId = own == null ? writerOf(call.caller().person().name(), key) : own;
         if (writerId == null) {
             throw new Problem(
-                    Trouble.NOT_FOUND,
-                    "no command of " + person + " with this key is in the log, as far as it is known");
+                            Trouble.NOT_FOUND,
+                            "the edge has no record of a command with the Idempotency-Key \"" + key + '"')
+                    .withRemedy(
+                            "Use the API key that sent the command, or repeat the command with the same Idempotency-Key.");
         }
-        return answer(outcomes.of(writerId), key, 0);
+        return await(
+                outcomes.of(writerId),
+                key,
+                0,
+                own == null ? Receipt.EMPTY.withWarning(SHARED_KEY_WARNING) : Receipt.EMPTY);
     }
 
-    private static Answer answer(Future<Outcome> outcome, String key, int seconds) {
+    private static Answer replay(Future<Outcome> outcome, String key, Receipt receipt) {
         try {
-            return answer(outcome.get(seconds, TimeUnit.SECONDS));
+            return await(outcome, key, 0, receipt).with(REPLAYED, "true");
+        } catch (Problem rejection) {
+            throw rejection.withHeader(REPLAYED, "true");
+        }
+    }
+
+    private static Answer await(Future<Outcome> outcome, String key, int seconds, Receipt receipt) {
+        try {
+            return answer(outcome.get(seconds, TimeUnit.SECONDS), receipt);
         } catch (TimeoutException e) {
             return Answer.json(202, json -> {
                 json.writeStringField("outcome", "unknown");
                 json.writeStringField(
                         "why",
-                        "the cell has not answered yet: it may carry the command out, or not. Ask again, or send the"
-                                + " same with the same key: it is carried out once at most");
+                        "The cell has not responded yet, so the command may or may not be executed. Repeat it with the"
+                                + " same Idempotency-Key: it is executed at most once.");
                 json.writeStringField("ask", "/v1/outcomes/" + Route.part(key));
             });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Problem(Trouble.NOT_READY, "the edge stops");
+            throw new Problem(Trouble.NOT_READY, "the edge is shutting down")
+                    .withRemedy("Repeat the command with the same Idempotency-Key after the edge has restarted.");
         } catch (ExecutionException e) {
-            throw new IllegalStateException("outcomes are told, not calculated", e);
+            throw new IllegalStateException("an outcome never completes exceptionally", e);
         }
     }
 
-    private static Answer answer(Outcome outcome) {
+    private static Answer answer(Outcome outcome, Receipt receipt) {
         final boolean waits = outcome.reason() == RejectReason.SECOND_PERSON;
         if (outcome.reason() != RejectReason.NONE && !waits) {
-            throw Problem.refused(outcome.reason());
+            throw Problem.refused(outcome.reason(), receipt.rejectionDetails().apply(outcome.reason()));
         }
         return Answer.json(waits ? 202 : 200, json -> {
             json.writeStringField("outcome", waits ? "waits" : "done");
@@ -119,6 +165,7 @@ final class CommandDesk {
             if (outcome.orderId() != 0) {
                 json.writeNumberField("order", outcome.orderId());
             }
+            receipt.write(json);
         });
     }
 }

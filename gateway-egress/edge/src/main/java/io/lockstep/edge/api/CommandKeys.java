@@ -7,8 +7,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Names commands in the log: one part of the name is made of the person and the key, the other of what is commanded. So the log
- * remembers keys, and whether one was used for something else.
+ * Derives a command's writer ID, under which the log records it. The upper bits are a digest of the client and its Idempotency-Key,
+ * the lower bits of the request. So the log itself remembers which keys were used, and for what.
  */
 final class CommandKeys {
     /** Of the name's bits those that the key makes. */
@@ -16,14 +16,19 @@ final class CommandKeys {
 
     private CommandKeys() {}
 
-    static long writerId(String person, String key, Request request) {
-        final long content = digest(request.method() + ' ' + request.path() + ' ', request.body());
-        return keyPart(person, key) | (content & ~KEY_MASK);
+    /** The owner of Idempotency-Keys: one API key of a user, or all sessions of that user. */
+    static String client(Call call) {
+        return call.caller().person().name() + '/' + call.request().keyName();
     }
 
-    /** What all commands of a person with this key have in common. */
-    static long keyPart(String person, String key) {
-        return digest(person + '\n' + key, new byte[0]) & KEY_MASK;
+    static long writerId(String client, String key, Request request) {
+        final long content = digest(request.method() + ' ' + request.path() + ' ', request.body());
+        return keyPart(client, key) | (content & ~KEY_MASK);
+    }
+
+    /** The bits that all commands of a client with this key have in common. */
+    static long keyPart(String client, String key) {
+        return digest(client + '\n' + key, new byte[0]) & KEY_MASK;
     }
 
     private static long digest(String text, byte[] more) {

@@ -1,31 +1,42 @@
 package io.lockstep.edge.api;
 
+import io.lockstep.edge.http.Problem;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
-/** Says in plain words why a text is no number that can be used, and where it is clear how to write it. */
+/** Explains why a text is not a usable decimal. */
 final class DecimalText {
     private static final Pattern EXPONENT = Pattern.compile("-?[0-9]{1,20}(?:\\.[0-9]{0,20})?[eE][+-]?[0-9]{1,2}");
     private static final Pattern PLAIN = Pattern.compile("[0-9]{0,40}\\.?[0-9]{0,40}");
 
     private DecimalText() {}
 
-    static String whatIsWrong(String text, int exponent) {
-        final String shown = '"' + (text.length() > 40 ? text.substring(0, 40) + "…" : text) + '"';
+    static Problem problem(String field, String text, int exponent) {
+        final String given = ", but is \"" + (text.length() > 40 ? text.substring(0, 40) + "…" : text) + '"';
         if (text.startsWith("-")) {
-            return "not less than 0, as " + shown + " is";
+            return Problem.invalid(field, "must be positive" + given, "Send the value without a sign.");
         } else if (text.indexOf(',') >= 0) {
-            return shown
-                    + " has a comma: write a point before the decimals and nothing between thousands, as in 1000.5";
+            return Problem.invalid(
+                    field,
+                    "must not contain a comma" + given,
+                    "Use a decimal point and no thousands separator, as in 1000.5.");
         } else if (EXPONENT.matcher(text).matches()) {
-            return shown + " has an exponent: write "
-                    + new BigDecimal(text).stripTrailingZeros().toPlainString();
+            return Problem.invalid(
+                    field,
+                    "must not have an exponent" + given,
+                    "Write " + new BigDecimal(text).stripTrailingZeros().toPlainString() + ".");
         } else if (!text.isEmpty() && PLAIN.matcher(text).matches() && !text.equals(".")) {
             return hasMoreDecimals(text, exponent)
-                    ? shown + " is too fine: at most " + Math.max(0, -exponent) + " decimals"
-                    : shown + " is too large, or no multiple of the step";
+                    ? Problem.invalid(
+                            field,
+                            "must have at most " + Math.max(0, -exponent) + " decimals" + given,
+                            "Round the value.")
+                    : Problem.invalid(
+                            field,
+                            "must fit in 64 bits and be a multiple of its step" + given,
+                            "Check the value against the instrument's rules.");
         }
-        return shown + " is no number: write a plain decimal, as in 0.05";
+        return Problem.invalid(field, "must be a number" + given, "Write a plain decimal, as in 0.05.");
     }
 
     private static boolean hasMoreDecimals(String text, int exponent) {

@@ -2,7 +2,6 @@ package io.lockstep.edge.api;
 
 import io.lockstep.edge.http.Answer;
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.Trouble;
 import io.lockstep.edge.people.Scope;
 import java.util.List;
 
@@ -31,20 +30,20 @@ public final class DemoRoutes {
                 Route.get(
                         "/v1/demo",
                         Scope.READ,
-                        "Whether this is a demo",
+                        "Check whether this cell is a demo",
                         call -> Answer.json(200, json -> json.writeBooleanField("isDemo", true))),
                 Route.of(
                         "POST",
                         "/v1/demo/kills",
                         Scope.CLUSTER,
-                        "Kills one of the demo's processes",
+                        "Kill a process of the demo",
                         this::kill,
                         Field.text("process", "leader or gateway")),
                 Route.of(
                         "POST",
                         "/v1/demo/second-person",
                         Scope.RISK,
-                        "Makes a link for a second person",
+                        "Create a sign-in link for a second user",
                         call -> Answer.json(201, json -> json.writeStringField("link", demo.linkForSecondPerson()))));
     }
 
@@ -55,7 +54,11 @@ public final class DemoRoutes {
         switch (process) {
             case "leader" -> demo.killLeader();
             case "gateway" -> demo.killGateway();
-            default -> throw Problem.of(Trouble.INVALID_VALUE, "process", "leader or gateway, not \"" + process + '"');
+            default ->
+                throw Problem.invalid(
+                        "process",
+                        "must be leader or gateway, but is \"" + process + '"',
+                        "Use one of these two values.");
         }
         return Answer.json(202, json -> json.writeStringField("outcome", "done"));
     }

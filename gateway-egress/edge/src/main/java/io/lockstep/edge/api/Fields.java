@@ -3,10 +3,12 @@ package io.lockstep.edge.api;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.Unit;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.Trouble;
 import java.io.IOException;
@@ -14,14 +16,16 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a command's body, which is one flat JSON object. Each is asked for by name; whoever has asked for all of them says
- * {@link #end}, and fields that nobody asked for are refused: they may have been meant to matter.
+ * The fields of a request body, which is one flat JSON object. A handler reads each field by name and then calls {@link #end},
+ * which rejects fields that were not read, because the client may rely on them.
  */
 public final class Fields {
     private static final int LONGEST = 200;
+    private static final Set<String> SECRETS = Set.of("password", "link");
     private static final JsonFactory FACTORY = new JsonFactoryBuilder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(4)
@@ -45,29 +49,36 @@ public final class Fields {
         }
         try (JsonParser parser = FACTORY.createParser(body)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw new Problem(
-                        Trouble.MALFORMED_JSON, "the body is no object: it begins with something else than {");
+                throw new Problem(Trouble.MALFORMED_JSON, "the body must be a JSON object");
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 final String name = parser.currentName();
                 final JsonToken type = parser.nextToken();
                 if (type.isStructStart()) {
-                    throw Problem.of(Trouble.INVALID_VALUE, name, "a single value, not a list or an object");
+                    throw Problem.invalid(
+                            name,
+                            "must be a single value, but is an array or object",
+                            "Send a string, a number or a boolean.");
                 }
                 fields.values.put(name, new Value(type, parser.getText()));
             }
             if (parser.nextToken() != null) {
-                throw new Problem(Trouble.MALFORMED_JSON, "something stands behind the object");
+                throw new Problem(Trouble.MALFORMED_JSON, "the body has content after the JSON object");
             }
         } catch (IOException e) {
-            throw new Problem(Trouble.MALFORMED_JSON, firstLine(e));
+            throw new Problem(Trouble.MALFORMED_JSON, syntaxError(e));
         }
         return fields;
     }
 
-    private static String firstLine(IOException e) {
-        final String text = String.valueOf(e.getMessage());
-        return text.lines().findFirst().orElse(text);
+    private static String syntaxError(IOException e) {
+        final String rule = String.valueOf(e.getMessage()).startsWith("Duplicate")
+                ? "the body has a duplicate field"
+                : "the body is not valid JSON";
+        return e instanceof JsonProcessingException json && json.getLocation() != null
+                ? rule + " at line " + json.getLocation().getLineNr() + ", column "
+                        + json.getLocation().getColumnNr()
+                : rule;
     }
 
     /** Null where it is missing or null. */
@@ -86,10 +97,47 @@ public final class Fields {
         if (value.type() != JsonToken.VALUE_STRING
                 || value.text().isEmpty()
                 || value.text().length() > LONGEST) {
-            throw Problem.of(
-                    Trouble.INVALID_VALUE, name, "text of up to " + LONGEST + " characters, not " + shown(value));
+            throw Problem.invalid(
+                    name,
+                    "must be a string of 1 to " + LONGEST + " characters"
+                            + (SECRETS.contains(name) ? "" : ", but is " + shown(value)),
+                    "Send a non-empty value in double quotes.");
         }
         return value.text();
+    }
+
+    /** A string or a number, as text; null if it is absent. */
+    public @Nullable String optionalScalar(String name) {
+        final Value value = find(name);
+        return value != null && value.type().isNumeric() ? value.text() : optional(name);
+    }
+
+    /** A required string or number, as text. */
+    public String scalar(String name) {
+        return given(name, optionalScalar(name));
+    }
+
+    /**
+     * A required value with or without a unit.
+     *
+     * @param label names the value in an error
+     */
+    long value(String name, String label, Unit unit, long min, long max) {
+        try {
+            return unit.parse(label, scalar(name), min, max);
+        } catch (IllegalArgumentException e) {
+            throw Problem.invalid(name, e, "Send " + unit.description() + " within the allowed range.");
+        }
+    }
+
+    /** Whether the field is present and not null. */
+    boolean has(String name) {
+        return find(name) != null;
+    }
+
+    /** Whether the field is present as an explicit null. */
+    boolean isNull(String name) {
+        return values.containsKey(name) && !has(name);
     }
 
     /** Text that must be given. */
@@ -99,7 +147,7 @@ public final class Fields {
 
     private static <T> T given(String name, @Nullable T value) {
         if (value == null) {
-            throw Problem.of(Trouble.MISSING_FIELD, name, "is needed");
+            throw Problem.of(Trouble.MISSING_FIELD, name, "this field is required");
         }
         return value;
     }
@@ -108,7 +156,8 @@ public final class Fields {
     boolean flag(String name) {
         final Value value = find(name);
         if (value != null && !value.type().isBoolean()) {
-            throw Problem.of(Trouble.INVALID_VALUE, name, "true or false, not " + shown(value));
+            throw Problem.invalid(
+                    name, "must be a boolean, but is " + shown(value), "Send true or false, without quotes.");
         }
         return value != null && value.type() == JsonToken.VALUE_TRUE;
     }
@@ -124,10 +173,10 @@ public final class Fields {
                 return choice;
             }
         }
-        throw Problem.of(
-                Trouble.INVALID_VALUE,
+        throw Problem.invalid(
                 name,
-                "one of " + choices.stream().sorted().toList() + ", not \"" + text + "\"");
+                "must be one of " + choices.stream().sorted().toList() + ", but is \"" + text + "\"",
+                "Use one of the listed values.");
     }
 
     <E extends Enum<E>> E choiceOf(String name, Class<E> type, Set<E> choices) {
@@ -141,11 +190,12 @@ public final class Fields {
             return 0;
         }
         if (value.type() != JsonToken.VALUE_STRING && !value.type().isNumeric()) {
-            throw Problem.of(Trouble.INVALID_VALUE, name, "a decimal such as \"0.05\", not " + shown(value));
+            throw Problem.invalid(
+                    name, "must be a number, but is " + shown(value), "Write a plain decimal, as in 0.05.");
         }
         final long number = Decimals.parse(value.text(), exponent);
         if (number == Decimals.INVALID || number < 0) {
-            throw Problem.of(Trouble.INVALID_VALUE, name, DecimalText.whatIsWrong(value.text(), exponent));
+            throw DecimalText.problem(name, value.text(), exponent);
         }
         return number;
     }
@@ -160,9 +210,24 @@ public final class Fields {
     long positive(String name, int exponent) {
         final long number = given(name, exponent);
         if (number == 0) {
-            throw Problem.of(Trouble.INVALID_VALUE, name, "more than 0");
+            throw Problem.invalid(
+                    name, "must be positive, but is 0", "Send a value above 0. Zero never stands for an absent value.");
         }
         return number;
+    }
+
+    /** A positive decimal; 0 only if the field is absent. */
+    long positiveOrAbsent(String name, int exponent) {
+        return has(name) ? positive(name, exponent) : 0;
+    }
+
+    /** All fields but the secret ones, for the audit log. */
+    String summary() {
+        return values.entrySet().stream()
+                .filter(field -> !SECRETS.contains(field.getKey()))
+                .sorted(Map.Entry.comparingByKey())
+                .map(field -> field.getKey() + "=" + shown(field.getValue()))
+                .collect(Collectors.joining(" "));
     }
 
     private static String shown(Value value) {
@@ -177,7 +242,7 @@ public final class Fields {
                 throw Problem.of(
                         Trouble.UNKNOWN_FIELD,
                         name,
-                        "is no field of this command; these are: "
+                        "unknown field; the known fields are "
                                 + String.join(", ", asked.stream().sorted().toList()));
             }
         }

@@ -16,6 +16,27 @@ import java.util.Map;
 final class OpenApi {
     private static final String BODY = "application/json";
 
+    private static final String COMPONENTS = """
+{
+    "securitySchemes" : { "apiKey" : { "type" : "http", "scheme" : "bearer" } },
+    "schemas" : {
+      "Problem" : {
+        "type" : "object",
+        "required" : [ "type", "title", "status", "detail", "instance", "remedy" ],
+        "properties" : {
+          "type" : { "type" : "string" },
+          "title" : { "type" : "string" },
+          "status" : { "type" : "integer" },
+          "detail" : { "type" : "string" },
+          "instance" : { "type" : "string" },
+          "reason" : { "type" : "string" },
+          "field" : { "type" : "string" },
+          "remedy" : { "type" : "string" }
+        }
+      }
+    }
+  }""";
+
     private OpenApi() {}
 
     static byte[] of(List<Route> routes) {
@@ -30,6 +51,8 @@ final class OpenApi {
             json.writeStringField("title", "Lockstep");
             json.writeStringField("version", Release.VERSION);
             json.writeEndObject();
+            json.writeFieldName("components");
+            json.writeRawValue(COMPONENTS);
             json.writeObjectFieldStart("paths");
             for (final Map.Entry<String, List<Route>> path : byPath.entrySet()) {
                 json.writeObjectFieldStart(path.getKey());
@@ -45,9 +68,12 @@ final class OpenApi {
 
     private static void operation(JsonGenerator json, Route route) throws IOException {
         json.writeObjectFieldStart(route.method().toLowerCase(Locale.ROOT));
+        json.writeStringField("operationId", operationId(route));
         json.writeStringField("summary", route.summary());
         if (route.scope() != null) {
             json.writeStringField("x-right", route.scope().text());
+            json.writeFieldName("security");
+            json.writeRawValue("[ { \"apiKey\" : [ ] } ]");
         }
         final boolean isKeyed = !route.method().equals("GET") && route.scope() != null;
         if (isKeyed || !route.parameters().isEmpty() || route.path().contains("{")) {
@@ -70,13 +96,37 @@ final class OpenApi {
         }
         json.writeObjectFieldStart("responses");
         json.writeObjectFieldStart("2XX");
-        json.writeStringField("description", "as asked for");
+        json.writeStringField("description", "Success");
+        if (!route.method().equals("DELETE") || route.path().startsWith("/v1/orders")) {
+            content(
+                    json,
+                    route.path().endsWith(".csv") ? "text/csv" : BODY,
+                    route.path().endsWith(".csv")
+                            ? "{ \"type\" : \"string\" }"
+                            : "{ \"type\" : \"object\", \"additionalProperties\" : true }");
+        }
         json.writeEndObject();
         json.writeObjectFieldStart("default");
-        json.writeStringField("description", "a problem, as RFC 9457 has it");
+        json.writeStringField("description", "An RFC 9457 problem");
+        content(json, "application/problem+json", "{ \"$ref\" : \"#/components/schemas/Problem\" }");
         json.writeEndObject();
         json.writeEndObject();
         json.writeEndObject();
+    }
+
+    /** The method and the path in camel case: getOrdersByOrder. */
+    private static String operationId(Route route) {
+        final StringBuilder id = new StringBuilder(route.method().toLowerCase(Locale.ROOT));
+        for (final String word :
+                route.path().substring("/v1".length()).replace("{", "by-").split("[^a-z]+", -1)) {
+            id.append(word.isEmpty() ? "" : Character.toUpperCase(word.charAt(0)) + word.substring(1));
+        }
+        return id.toString();
+    }
+
+    private static void content(JsonGenerator json, String type, String schema) throws IOException {
+        json.writeFieldName("content");
+        json.writeRawValue("{ \"" + type + "\" : { \"schema\" : " + schema + " } }");
     }
 
     private static void parameter(JsonGenerator json, String name, String in) throws IOException {

@@ -30,10 +30,8 @@ final class Past {
     /** The folder. @throws Problem where there is none */
     Path members() {
         if (members == null) {
-            throw new Problem(
-                    Trouble.NOT_READY,
-                    "the edge has no member's files to read: set data-dir in edge.conf, or use ./lockstep archive on a member's"
-                            + " machine");
+            throw new Problem(Trouble.NOT_READY, "the edge has no access to a member's log files")
+                    .withRemedy("Set data-dir in edge.conf, or use ./lockstep archive on a member's machine.");
         }
         return members;
     }
@@ -47,7 +45,8 @@ final class Past {
                 ? 0
                 : LastEntry.upTo(ChronoUnit.NANOS.between(Instant.EPOCH, time), history.archive(), history.end());
         if (position == 0) {
-            throw Problem.of(Trouble.INVALID_VALUE, "asOf", "the log that is here begins after " + asOf);
+            throw Problem.invalid(
+                    "asOf", "is " + asOf + ", before the start of the stored log", "Choose a later time.");
         }
         return position;
     }
@@ -57,14 +56,14 @@ final class Past {
         try {
             time = OffsetDateTime.parse(text.replace(' ', '+')).toInstant(); // as an address has the plus of +01:00
         } catch (DateTimeParseException e) {
-            throw Problem.of(
-                    Trouble.INVALID_VALUE,
+            throw Problem.invalid(
                     "asOf",
-                    "a position of the log, or a time such as 2026-12-23T16:00:00Z, not \"" + text + '"');
+                    "must be a log position or a time, but is \"" + text + '"',
+                    "Use the field position of a response, or ISO 8601 as in 2026-12-23T16:00:00Z.");
         }
         final Instant now = Instant.ofEpochMilli(ProcessClock.epochMs());
         if (time.isAfter(now)) {
-            throw Problem.of(Trouble.INVALID_VALUE, "asOf", text + " is yet to come: now it is " + now);
+            throw Problem.invalid("asOf", "must be in the past, but is " + text, "Choose a time before " + now + ".");
         }
         return time;
     }
@@ -75,7 +74,10 @@ final class Past {
             final History history = History.open(members(), null);
             final long position = position(asOf, time, history);
             if (position > history.end()) {
-                throw Problem.of(Trouble.INVALID_VALUE, "asOf", "the log can be read up to " + history.end());
+                throw Problem.invalid(
+                        "asOf",
+                        "must be at most " + history.end() + ", but is " + asOf,
+                        "Omit it to get the current state.");
             }
             final Playhead at = history.at(position, new Watcher() {});
             return Answer.json(200, json -> {
@@ -85,7 +87,8 @@ final class Past {
                 section.write(json, at.state(), at.names());
             });
         } catch (IOException | MissingStrategyError e) {
-            throw new Problem(Trouble.NOT_READY, "the log cannot be read: " + e.getMessage());
+            throw new Problem(Trouble.NOT_READY, "the log cannot be read: " + e.getMessage())
+                    .withRemedy("Check data-dir and strategies in edge.conf.");
         }
     }
 }

@@ -46,28 +46,21 @@ public final class PeopleRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/people", Scope.PEOPLE, "Everybody who may use the edge", call -> list()),
+                Route.get("/v1/people", Scope.PEOPLE, "List the users", call -> list()),
                 Route.of(
                         "POST",
                         "/v1/people",
                         Scope.PEOPLE,
-                        "Invites somebody, or changes what they may do; who has no password comes in with a link that the"
-                                + " edge prints where it runs",
+                        "Invite a user or change their roles. The edge prints a sign-in link for a user without a password",
                         this::invite,
-                        Field.text("name", "small letters, digits and -"),
-                        Field.text("roles", "such as trader,risk"),
+                        Field.text("name", "Lowercase letters, digits and hyphens"),
+                        Field.text("roles", "Comma-separated roles, such as trader,risk"),
                         Field.text(
                                         "principal",
-                                        "for roles that command: their name in the principals file, by default the"
-                                                + " same")
+                                        "The name in the principals file under which commands are logged (default: the user name)")
                                 .orNone()),
-                Route.of("DELETE", "/v1/people/{person}", Scope.PEOPLE, "Keeps somebody out from now on", this::remove),
-                Route.get(
-                        "/v1/audit",
-                        Scope.AUDIT,
-                        "Who did what, and what was refused, the newest first",
-                        this::audited,
-                        "limit"));
+                Route.of("DELETE", "/v1/people/{person}", Scope.PEOPLE, "Remove a user", this::remove),
+                Route.get("/v1/audit", Scope.AUDIT, "List the audit log, newest first", this::audited, "limit"));
     }
 
     private Answer list() {
@@ -95,8 +88,10 @@ public final class PeopleRoutes {
     static String name(Fields fields) {
         final String name = fields.text("name");
         if (!name.matches("[a-z0-9][a-z0-9-]{0,30}")) {
-            throw Problem.of(
-                    Trouble.INVALID_VALUE, "name", "up to 31 small letters, digits and -, not \"" + name + '"');
+            throw Problem.invalid(
+                    "name",
+                    "must have up to 31 lowercase letters, digits and hyphens, but is \"" + name + '"',
+                    "Choose a name such as my-bot-2.");
         }
         return name;
     }
@@ -108,18 +103,22 @@ public final class PeopleRoutes {
         final String principal = fields.optional("principal");
         fields.end();
         if (name.equals(call.caller().person().name())) {
-            throw Problem.of(Trouble.INVALID_VALUE, "name", "nobody changes their own rights");
+            throw Problem.invalid(
+                    "name", "is your own: users cannot change their own roles", "Ask another administrator.");
         }
         final boolean commands = roles.stream().anyMatch(Role::commands);
         if (commands && roles.contains(Role.ADMIN)) {
-            throw Problem.of(Trouble.INVALID_VALUE, "roles", "whoever gives rights to others has none to trade");
+            throw Problem.invalid(
+                    "roles",
+                    "must not combine admin with trader, risk or operator",
+                    "Create separate users for administration and trading.");
         }
         final String commandsAs = principal == null ? name : principal;
         if (commands && !operators.contains(commandsAs)) {
-            throw Problem.of(
-                    Trouble.INVALID_VALUE,
+            throw Problem.invalid(
                     "principal",
-                    "the principals file has no operator \"" + commandsAs + "\", only " + operators);
+                    "\"" + commandsAs + "\" is not an operator in the principals file",
+                    "Use one of " + operators + ", or add the operator and restart the edge.");
         }
         final Person known = people.find(name);
         final String hash = known == null ? null : known.passwordHash();
@@ -132,8 +131,8 @@ public final class PeopleRoutes {
             json.writeStringField(
                     "next",
                     hash == null
-                            ? "the edge has printed a link that lets " + name
-                                    + " in, once: whoever runs it hands it over"
+                            ? "the edge has printed a one-time sign-in link for " + name
+                                    + "; ask its operator to pass it on"
                             : name + " signs in with the same password as before");
         });
     }
@@ -143,17 +142,19 @@ public final class PeopleRoutes {
                 .map(each -> Arrays.stream(Role.values())
                         .filter(role -> role.name().equalsIgnoreCase(each.strip()))
                         .findFirst()
-                        .orElseThrow(() -> Problem.of(
-                                Trouble.INVALID_VALUE,
+                        .orElseThrow(() -> Problem.invalid(
                                 "roles",
-                                "there is no role \"" + each + "\", only " + Arrays.toString(Role.values()))))
+                                "contains the unknown role \"" + each + '"',
+                                "Choose at least one of "
+                                        + Arrays.toString(Role.values()).toLowerCase(Locale.ROOT) + ".")))
                 .collect(Collectors.toSet());
     }
 
     private Answer remove(Call call) {
         final String name = call.place("person");
         if (people.find(name) == null || name.equals(call.caller().person().name())) {
-            throw new Problem(Trouble.NOT_FOUND, "there is nobody else called \"" + name + '"');
+            throw new Problem(Trouble.NOT_FOUND, "there is no other user named \"" + name + '"')
+                    .withRemedy("GET /v1/people lists the users. You cannot remove yourself.");
         }
         signIn.remove(name);
         return new Answer(204, "application/json", new byte[0], Map.of());

@@ -16,9 +16,9 @@ import io.lockstep.edge.view.Quotes;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Section;
 import io.lockstep.edge.view.Sections;
+import io.lockstep.edge.view.Volumes;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
-import io.lockstep.statemachine.wire.Names;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,34 +32,37 @@ import org.jspecify.annotations.Nullable;
 public final class Reads {
     private static final int USUAL = 100;
     private static final int MOST = 1_000;
+    private static final String PAGING_REMEDY = "Follow the link in next of the previous page.";
 
     private static final Set<String> NOW_ONLY = Set.of("summary", "profit", "members", "latency", "report");
     private static final Set<String> OF_MEMBERS = Set.of("summary", "members");
     private static final Map<String, String> SUMMARIES = Map.ofEntries(
-            Map.entry("summary", "What one wants to see at a glance"),
-            Map.entry("instruments", "What can be traded, and by which rules"),
-            Map.entry("quotes", "The best quotes of what is traded"),
-            Map.entry("positions", "What each shard holds, and what it made"),
-            Map.entry("balances", "What the venues hold for the accounts"),
-            Map.entry("ledger", "Every account of the ledger, and their sums"),
-            Map.entry("profit", "Profit by day, strategy, shard and account"),
-            Map.entry("strategies", "Strategies with their parameters"),
-            Map.entry("limits", "Risk limits, and what is used of them now"),
-            Map.entry("trading-states", "Where trading is active, reducing or halted"),
-            Map.entry("changes", "Changes that wait for a second person"),
-            Map.entry("gateways", "Which gateway acts for each account"),
-            Map.entry("members", "What the cluster's members say of themselves"),
-            Map.entry("latency", "How long the latest orders took, hop by hop"),
-            Map.entry("report", "What was done since the log is known: orders, fills, refusals and events, counted"),
-            Map.entry("journal", "The ledger's journal: what was posted together, the newest first"),
-            Map.entry("fills", "Fills, the newest first"),
-            Map.entry("decisions", "Orders that risk checks refused, the newest first"),
-            Map.entry("events", "What else happened, the newest first"));
+            Map.entry("summary", "Get an overview of the cell"),
+            Map.entry("instruments", "List the instruments and their trading rules"),
+            Map.entry("quotes", "List the best bid and ask of each traded instrument"),
+            Map.entry("positions", "List the position and PnL of each shard"),
+            Map.entry("balances", "List the account balances"),
+            Map.entry("ledger", "Get the trial balance"),
+            Map.entry("profit", "List PnL by day, strategy, shard and account"),
+            Map.entry("strategies", "List the strategies and their parameters"),
+            Map.entry("limits", "List the risk limits and their utilisation"),
+            Map.entry("limit-types", "List the risk limits that can be added"),
+            Map.entry("trading-states", "List the trading state of each scope"),
+            Map.entry("changes", "List the changes that are pending approval"),
+            Map.entry("gateways", "List the active gateway of each account"),
+            Map.entry("members", "List the status of the cluster members"),
+            Map.entry("latency", "Get order latency percentiles by hop"),
+            Map.entry("report", "Get PnL, fees, and counts of orders, fills, rejections and events"),
+            Map.entry("journal", "List the ledger's journal entries, newest first"),
+            Map.entry("fills", "List fills, newest first"),
+            Map.entry("decisions", "List the orders that risk checks rejected, newest first"),
+            Map.entry("events", "List operational events, newest first"));
 
     private final Replica replica;
     private final CellHistory history;
     private final Sections sections;
     private final Past past;
+    private final Targets targets;
 
     /** @param members where their files are, to look back; null where none are on this machine */
     public Reads(Replica replica, CellHistory history, Sections sections, @Nullable Path members) {
@@ -67,44 +70,50 @@ public final class Reads {
         this.replica = replica;
         this.history = history;
         this.sections = sections;
+        targets = new Targets(replica);
     }
 
     public List<Route> routes() {
         final List<Route> routes = new ArrayList<>();
         sections.byName().forEach((name, section) -> routes.add(section(name, section)));
-        routes.add(Route.get("/v1/books/{instrument}", Scope.READ, "The best levels of a market", this::book));
+        routes.add(Route.get("/v1/books/{instrument}", Scope.READ, "Get the top of an order book", this::book));
         routes.add(Route.get(
                 "/v1/bars/{instrument}",
                 Scope.READ,
-                "Prices as bars: start in ms, first, highest, lowest, last",
+                "List candles: start in ms, open, high, low, close",
                 this::bars,
                 "length",
                 "limit"));
         routes.add(Route.get(
                 "/v1/profit/{asset}",
                 Scope.READ,
-                "How the profit in an asset went: time in ms, profit",
+                "List cumulative PnL in an asset: time in ms, PnL",
                 this::profit,
+                "length",
+                "limit"));
+        routes.add(Route.get(
+                "/v1/volumes/{instrument}",
+                Scope.READ,
+                "List volume by candle: start in ms, market volume, quantity bought, quantity sold",
+                this::volumes,
                 "length",
                 "limit"));
         routes.add(Route.get(
                 "/v1/orders",
                 Scope.READ,
-                "Orders with their attempts, the newest first",
+                "List orders with their attempts, newest first",
                 this::orders,
-                "state",
-                "shard",
-                "limit",
-                "before"));
-        routes.add(Route.get("/v1/orders/{order}", Scope.READ, "One order with its attempts", this::order));
+                HistoryFilter.parametersAnd("state", "limit", "before")));
+        routes.add(Route.get("/v1/orders/{order}", Scope.READ, "Get an order with its attempts", this::order));
         for (final Channel channel : List.of(Channel.FILLS, Channel.DECISIONS, Channel.JOURNAL, Channel.EVENTS)) {
             routes.add(Route.get(
                     "/v1/" + channel.text(),
                     Scope.READ,
                     SUMMARIES.getOrDefault(channel.text(), ""),
                     call -> events(channel, call),
-                    "limit",
-                    "before"));
+                    channel == Channel.FILLS
+                            ? HistoryFilter.parametersAnd("limit", "before")
+                            : new String[] {"limit", "before"}));
         }
         return routes;
     }
@@ -166,12 +175,33 @@ public final class Reads {
         });
     }
 
-    private static int instrument(Call call) {
-        return (int) Math.min(Integer.MAX_VALUE, call.number("instrument"));
+    /** The instrument in the path, by number or by name. */
+    private int instrument(Call call) {
+        final String wanted = call.place("instrument");
+        if (wanted.matches("[0-9]{1,9}")) {
+            return Integer.parseInt(wanted);
+        }
+        return replica.ask(host -> Section.all(host.state().shards()).stream()
+                .map(Shard::instrument)
+                .filter(each -> Quotes.name(each).equalsIgnoreCase(wanted))
+                .findFirst()
+                .orElseThrow(() -> unknownInstrument(wanted))
+                .instrumentId());
     }
 
-    private static Problem unknownInstrument(int id) {
-        return new Problem(Trouble.NOT_FOUND, "there is no instrument " + id + ": /v1/instruments lists them");
+    private static Problem unknownInstrument(Object id) {
+        return new Problem(Trouble.NOT_FOUND, "instrument " + id + " does not exist or is not traded")
+                .withRemedy("GET /v1/quotes lists the traded instruments.");
+    }
+
+    private Answer volumes(Call call) {
+        final int id = instrument(call);
+        final Book book = replica.ask(host -> host.state().books().find(id));
+        if (book == null) {
+            throw unknownInstrument(id);
+        }
+        final List<Volumes.Volume> latest = history.market().volumes(id).latest(lengthNs(call), call.limit(300, MOST));
+        return placed(() -> new Found(null, json -> Quotes.volumes(json, book.instrument(), latest)));
     }
 
     private Answer bars(Call call) {
@@ -195,7 +225,10 @@ public final class Reads {
         final String text = call.parameter("length");
         final long lengthNs = Quotes.lengthNs(text == null ? "1m" : text);
         if (lengthNs == 0) {
-            throw Problem.of(Trouble.INVALID_VALUE, "length", "such as 5s, 1m or 1h, not \"" + text + '"');
+            throw Problem.invalid(
+                    "length",
+                    "must be whole seconds, minutes or hours, but is \"" + text + '"',
+                    "Use a length such as 5s, 1m or 1h.");
         }
         return lengthNs;
     }
@@ -204,7 +237,8 @@ public final class Reads {
     private Answer profit(Call call) {
         final Bars bars = history.earnings().totals().get(call.place("asset"));
         if (bars == null) {
-            throw new Problem(Trouble.NOT_FOUND, "nothing was earned in " + call.place("asset") + " yet");
+            throw new Problem(Trouble.NOT_FOUND, "there is no PnL in " + call.place("asset") + " yet")
+                    .withRemedy("GET /v1/profit lists the assets that have PnL.");
         }
         final long lengthNs = lengthNs(call);
         final int most = call.limit(300, MOST);
@@ -225,44 +259,32 @@ public final class Reads {
         json.writeEndArray();
     }
 
-    private Answer orders(Call call) {
+    /** The parameter state; null selects all orders. */
+    static @Nullable Boolean isOpen(Call call) {
         final String state = call.parameter("state");
         if (state != null && !List.of("open", "ended").contains(state)) {
-            throw Problem.of(Trouble.INVALID_VALUE, "state", "open or ended, not \"" + state + '"');
+            throw Problem.invalid(
+                    "state", "must be open or ended, but is \"" + state + '"', "Omit it to get all orders.");
         }
-        final String before = call.parameter("before");
-        if (before != null && !before.matches("[0-9]{1,18}")) {
-            throw Problem.of(Trouble.INVALID_VALUE, "before", "the number of an order, not \"" + before + '"');
-        }
-        final int most = call.limit(USUAL, MOST);
-        final Integer shard = shard(call);
-        final String same =
-                (state == null ? "" : "&state=" + state) + (shard == null ? "" : "&shard=" + shard) + "&limit=" + most;
-        return placed(() -> {
-            final Map<Long, byte[]> found = history.orders()
-                    .list(
-                            before == null ? Long.MAX_VALUE : Long.parseLong(before),
-                            state == null ? null : state.equals("open"),
-                            shard,
-                            most);
-            final Long last =
-                    found.keySet().stream().reduce((first, second) -> second).orElse(null);
-            final String next = last == null || found.size() < most ? null : "/v1/orders?before=" + last + same;
-            return new Found(next, json -> raw(json, found.values()));
-        });
+        return state == null ? null : state.equals("open");
     }
 
-    private @Nullable Integer shard(Call call) {
-        final String wanted = call.parameter("shard");
-        return wanted == null
-                ? null
-                : replica.ask(host -> {
-                    final Shard shard = Section.shard(host.state(), new Names(host.state()), wanted);
-                    if (shard == null) {
-                        throw Problem.of(Trouble.INVALID_VALUE, "shard", "there is no \"" + wanted + '"');
-                    }
-                    return shard.shardId();
-                });
+    private Answer orders(Call call) {
+        final Boolean isOpen = isOpen(call);
+        final String before = call.parameter("before");
+        if (before != null && !before.matches("[0-9]{1,18}")) {
+            throw Problem.invalid("before", "must be an order ID, but is \"" + before + '"', PAGING_REMEDY);
+        }
+        final int most = call.limit(USUAL, MOST);
+        final HistoryFilter filter = new HistoryFilter(call, targets, "opened");
+        return placed(() -> {
+            final Map<Long, byte[]> found = history.orders()
+                    .list(before == null ? Long.MAX_VALUE : Long.parseLong(before), isOpen, filter, most);
+            final Long last =
+                    found.keySet().stream().reduce((first, second) -> second).orElse(null);
+            final String next = last == null || found.size() < most ? null : filter.next("/v1/orders", last);
+            return new Found(next, json -> raw(json, found.values()));
+        });
     }
 
     private static void raw(JsonGenerator json, Iterable<byte[]> values) throws IOException {
@@ -279,9 +301,9 @@ public final class Reads {
             final byte[] order = history.orders().find(id);
             if (order == null) {
                 throw new Problem(
-                        Trouble.NOT_FOUND,
-                        "order " + id + " never was, or ended so long ago that it is forgotten:"
-                                + " ./lockstep archive log still has it");
+                                Trouble.NOT_FOUND,
+                                "order " + id + " does not exist, or ended too long ago to be in memory")
+                        .withRemedy("Search the log with ./lockstep archive log.");
             }
             return new Found(null, json -> Json.raw(json, order));
         });
@@ -291,18 +313,16 @@ public final class Reads {
         final String before = call.parameter("before");
         final Cursor cursor = before == null ? null : Cursor.parse(before);
         if (before != null && cursor == null) {
-            throw Problem.of(
-                    Trouble.INVALID_VALUE, "before", "a place in the log such as 1234.0, not \"" + before + '"');
+            throw Problem.invalid(
+                    "before", "must be an event cursor such as 1234.0, but is \"" + before + '"', PAGING_REMEDY);
         }
         final int most = call.limit(USUAL, MOST);
+        final HistoryFilter filter = new HistoryFilter(call, targets, "time");
         return placed(() -> {
-            final List<Event> events = (cursor == null
-                            ? history.channel(channel).latest(most)
-                            : history.channel(channel).before(cursor, most))
-                    .reversed();
+            final List<Event> events = history.channel(channel).newest(cursor, filter, most);
             final String next = events.size() < most
                     ? null
-                    : "/v1/" + channel.text() + "?before=" + events.getLast().at() + "&limit=" + most;
+                    : filter.next("/v1/" + channel.text(), events.getLast().at());
             return new Found(next, json -> events(json, events));
         });
     }

@@ -72,7 +72,7 @@ public record Route(
         try {
             return URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw new Problem(Trouble.MALFORMED_REQUEST, "the address cannot be read");
+            throw new Problem(Trouble.MALFORMED_REQUEST, "the URL has an invalid percent-encoding");
         }
     }
 

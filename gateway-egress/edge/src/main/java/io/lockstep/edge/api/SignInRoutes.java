@@ -39,40 +39,41 @@ public final class SignInRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/session", null, "Who you are, and what you may do", call -> who(call.session(), 200)),
+                Route.get(
+                        "/v1/session", null, "Get the current user and their rights", call -> who(call.session(), 200)),
                 Route.of(
                         "POST",
                         "/v1/session",
                         null,
-                        "Signs in: with a link, or with name and password",
+                        "Sign in with a one-time link, or with name and password",
                         this::come,
-                        Field.text("link", "what stands behind welcome= in a link")
+                        Field.text("link", "The token after welcome= in a sign-in link")
                                 .orNone(),
-                        Field.text("person", "your name").orNone(),
-                        Field.text("password", "with the name").orNone()),
-                Route.of("DELETE", "/v1/session", null, "Signs out", this::go),
+                        Field.text("person", "User name").orNone(),
+                        Field.text("password", "Required with person").orNone()),
+                Route.of("DELETE", "/v1/session", null, "Sign out", this::go),
                 Route.of(
                         "PUT",
                         "/v1/password",
                         Scope.READ,
-                        "Sets your password",
+                        "Set your password",
                         this::setPassword,
                         Field.text("password", "at least " + SHORTEST + " characters")),
-                Route.get("/v1/keys", Scope.READ, "The keys of your programs", this::keys),
+                Route.get("/v1/keys", Scope.READ, "List your API keys", this::keys),
                 Route.of(
                         "POST",
                         "/v1/keys",
                         Scope.READ,
-                        "Makes a key for a program, for the header Authorization: Bearer KEY",
+                        "Create an API key for the header Authorization: Bearer KEY",
                         this::newKey,
-                        Field.text("name", "small letters, digits and -"),
-                        Field.text("rights", "such as read,trade")),
-                Route.of("DELETE", "/v1/keys/{key}", Scope.READ, "Takes a key back", this::dropKey));
+                        Field.text("name", "Lowercase letters, digits and hyphens"),
+                        Field.text("rights", "Comma-separated rights, such as read,trade")),
+                Route.of("DELETE", "/v1/keys/{key}", Scope.READ, "Revoke an API key", this::dropKey));
     }
 
     private static Answer who(@Nullable Session session, int status) {
         if (session == null) {
-            throw new Problem(Trouble.NOT_SIGNED_IN, "nobody is signed in");
+            throw new Problem(Trouble.NOT_SIGNED_IN, "you are not signed in");
         }
         return Answer.json(status, json -> {
             json.writeStringField("person", session.person().name());
@@ -116,8 +117,14 @@ public final class SignInRoutes {
         final Session session = token == null ? null : signIn.find(token);
         if (token == null || session == null) {
             throw new Problem(
-                    Trouble.NOT_SIGNED_IN,
-                    link == null ? "name or password is wrong: " + person : "the link was used already, or is too old");
+                            Trouble.NOT_SIGNED_IN,
+                            link == null
+                                    ? "wrong name or password for " + person
+                                    : "the sign-in link was already used or has expired")
+                    .withRemedy(
+                            link == null
+                                    ? "Check the name and the password."
+                                    : "Get a new link with ./lockstep edge --link NAME; a demo prints one by itself.");
         }
         audit.add(
                 session.person().name(),
@@ -130,7 +137,9 @@ public final class SignInRoutes {
     private @Nullable String withPassword(String person, String password, String from) {
         final long seconds = signIn.secondsToWait(person, from);
         if (seconds > 0) {
-            throw new Problem(Trouble.TOO_MANY, "wait " + seconds + " seconds after so many wrong passwords");
+            throw new Problem(
+                            Trouble.TOO_MANY, "sign-in is locked for " + seconds + " s after repeated wrong passwords")
+                    .withHeader("Retry-After", Long.toString(seconds));
         }
         return signIn.accept(person, password, from);
     }
@@ -155,8 +164,8 @@ public final class SignInRoutes {
     /** Whoever asks, signed in. A program's key must not make more of itself. */
     private static Session inPerson(Call call) {
         if (call.request().key() != null) {
-            throw new Problem(
-                    Trouble.NOT_ALLOWED, "passwords and keys are changed by people who sign in, not with a key");
+            throw new Problem(Trouble.NOT_ALLOWED, "an API key cannot change passwords or API keys")
+                    .withRemedy("Sign in as the user and try again.");
         }
         return call.caller();
     }
@@ -167,7 +176,8 @@ public final class SignInRoutes {
         final String password = fields.text("password");
         fields.end();
         if (password.length() < SHORTEST) {
-            throw Problem.of(Trouble.INVALID_VALUE, "password", "at least " + SHORTEST + " characters");
+            throw Problem.invalid(
+                    "password", "must have at least " + SHORTEST + " characters", "Choose a longer password.");
         }
         signIn.setPassword(person.name(), password);
         return nothing();
@@ -199,22 +209,26 @@ public final class SignInRoutes {
                 .map(right -> own.stream()
                         .filter(scope -> scope.text().equals(right.strip().toLowerCase(Locale.ROOT)))
                         .findFirst()
-                        .orElseThrow(() -> Problem.of(
-                                Trouble.INVALID_VALUE,
+                        .orElseThrow(() -> Problem.invalid(
                                 "rights",
-                                "you have no right \"" + right + "\" to give, only "
-                                        + own.stream().map(Scope::text).sorted().toList())))
+                                "contains \"" + right + "\", which is not one of your rights",
+                                "Choose from "
+                                        + own.stream().map(Scope::text).sorted().toList() + ".")))
                 .collect(Collectors.toSet());
         final String secret = signIn.newKey(name, owner, scopes);
         if (secret == null) {
-            throw Problem.of(Trouble.INVALID_VALUE, "name", "there is a key with this name already");
+            throw Problem.invalid(
+                    "name",
+                    "\"" + name + "\" is taken by another API key",
+                    "Choose another name, or revoke that key first.");
         }
         return Answer.json(201, json -> json.writeStringField("key", secret));
     }
 
     private Answer dropKey(Call call) {
         if (!people.removeKey(inPerson(call).person().name(), call.place("key"))) {
-            throw new Problem(Trouble.NOT_FOUND, "you have no such key");
+            throw new Problem(Trouble.NOT_FOUND, "you have no API key named \"" + call.place("key") + '"')
+                    .withRemedy("GET /v1/keys lists your keys.");
         }
         return nothing();
     }

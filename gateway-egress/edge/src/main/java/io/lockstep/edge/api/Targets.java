@@ -39,16 +39,22 @@ final class Targets {
             final Names names = new Names(host.state());
             final Shard shard = Section.shard(host.state(), names, nameOrNumber);
             if (shard == null) {
-                throw Problem.of(
-                        Trouble.INVALID_VALUE,
+                throw Problem.invalid(
                         "shard",
-                        "there is no \"" + nameOrNumber + "\", only "
+                        "\"" + nameOrNumber + "\" does not exist",
+                        "Use one of "
                                 + Section.all(host.state().shards()).stream()
                                         .map(each -> names.shard(each.shardId()))
-                                        .toList());
+                                        .toList()
+                                + ".");
             }
             return shard;
         });
+    }
+
+    String shardName(String nameOrNumber) {
+        final int id = shard(nameOrNumber).shardId();
+        return replica.ask(host -> new Names(host.state()).shard(id));
     }
 
     static long digest(Shard shard) {
@@ -62,19 +68,20 @@ final class Targets {
     StrategySlot strategy(String nameOrNumber) {
         final StrategySlot slot = replica.ask(host -> Strategies.find(host.state(), nameOrNumber));
         if (slot == null) {
-            throw new Problem(Trouble.NOT_FOUND, "there is no strategy \"" + nameOrNumber + '"');
+            throw new Problem(Trouble.NOT_FOUND, "strategy \"" + nameOrNumber + "\" does not exist")
+                    .withRemedy("GET /v1/strategies lists the strategies.");
         }
         return slot;
     }
 
     /** Of the fields shard, account and strategy at most one; without any it is everything. */
     Target scope(Fields fields) {
-        final String shard = fields.optional("shard");
-        final String account = fields.optional("account");
-        final String strategy = fields.optional("strategy");
+        final String shard = fields.optionalScalar("shard");
+        final String account = fields.optionalScalar("account");
+        final String strategy = fields.optionalScalar("strategy");
         if ((shard == null ? 0 : 1) + (account == null ? 0 : 1) + (strategy == null ? 0 : 1) > 1) {
-            throw new Problem(
-                    Trouble.INVALID_VALUE, "shard, account and strategy: one of them, or none for everything");
+            throw new Problem(Trouble.INVALID_VALUE, "shard, account and strategy cannot be combined")
+                    .withRemedy("Send one of them, or none for the whole cell.");
         }
         if (shard != null) {
             final Shard found = shard(shard);
@@ -83,7 +90,8 @@ final class Targets {
             final StrategySlot slot = strategy(strategy);
             return new Target(Scope.STRATEGY, slot.strategyId(), TargetDigest.strategy(slot.name()), null);
         } else if (account != null && !account.matches("[0-9]{1,5}")) {
-            throw Problem.of(Trouble.INVALID_VALUE, "account", "a number, not \"" + account + '"');
+            throw Problem.invalid(
+                    "account", "must be a number, but is \"" + account + '"', "GET /v1/gateways lists the accounts.");
         }
         return account == null
                 ? Target.EVERYTHING

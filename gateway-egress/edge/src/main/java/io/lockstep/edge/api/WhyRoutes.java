@@ -24,21 +24,26 @@ public final class WhyRoutes {
 
     public List<Route> routes() {
         return List.of(Route.get(
-                "/v1/orders/{order}/why", Scope.READ, "Why an order was sent, refused or filled", this::order));
+                "/v1/orders/{order}/why",
+                Scope.READ,
+                "Explain why an order was sent, rejected or filled",
+                this::order));
     }
 
     private synchronized Answer order(Call call) {
         try {
             final Story story = Why.open(past.members(), null, List.of()).order(call.number("order"));
             if (story == null) {
-                throw new Problem(Trouble.NOT_FOUND, "the log has no order " + call.place("order"));
+                throw new Problem(Trouble.NOT_FOUND, "the log has no order " + call.place("order"))
+                        .withRemedy("GET /v1/orders lists recent orders.");
             }
             return Answer.json(200, json -> {
                 json.writeFieldName("data");
                 JsonValue.write(story, json);
             });
         } catch (IOException | MissingStrategyError e) {
-            throw new Problem(Trouble.NOT_READY, "the log cannot be read: " + e.getMessage());
+            throw new Problem(Trouble.NOT_READY, "the log cannot be read: " + e.getMessage())
+                    .withRemedy("Check data-dir and strategies in edge.conf.");
         }
     }
 }

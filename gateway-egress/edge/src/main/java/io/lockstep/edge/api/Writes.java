@@ -1,10 +1,8 @@
 package io.lockstep.edge.api;
 
-import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.TargetDigest;
-import io.lockstep.codecs.log.AmendOrderEncoder;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.CancelAllEncoder;
-import io.lockstep.codecs.log.CancelOrderEncoder;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
 import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
@@ -17,17 +15,15 @@ import io.lockstep.edge.desk.Command;
 import io.lockstep.edge.desk.Desk;
 import io.lockstep.edge.http.Answer;
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.Trouble;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.CellHistory;
-import io.lockstep.edge.view.ParameterText;
 import io.lockstep.edge.view.Replica;
-import io.lockstep.edge.view.Risks;
-import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.market.Instrument;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.edge.view.Section;
+import io.lockstep.edge.view.Units;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -37,144 +33,81 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** What can be commanded. All of it goes through the log, and is answered when the log has it. */
+/** Routes that control trading states, limits and strategies. Each responds when the log has recorded the outcome. */
 public final class Writes {
-    private static final Field[] ORDER = {
-        Field.text("shard", "where: its name or number"),
-        Field.text("side", "BUY or SELL"),
-        Field.decimal("quantity", "in the base asset, or contracts where those are traded"),
-        Field.decimal("price", "in the quote asset; without it at market").orNone(),
-        Field.decimal("stop", "waits until the price has come to this, against you")
-                .orNone(),
-        Field.decimal("takeProfit", "waits until the price has come to this, in your favour")
-                .orNone(),
-        Field.text("timeInForce", "GTC, IOC or FOK").orNone(),
-        Field.flag("postOnly", "refused if it would trade at once"),
-        Field.flag("reduceOnly", "only makes the position smaller")
-    };
     private static final Field[] SCOPE = {
-        Field.text("shard", "only this one; without any of the three it is everything")
+        Field.text(
+                        "shard",
+                        "Apply to this shard. Without shard, account and strategy the command applies to the whole cell")
                 .orNone(),
-        Field.text("account", "only this one").orNone(),
-        Field.text("strategy", "only this one").orNone()
+        Field.text("account", "Apply to this account").orNone(),
+        Field.text("strategy", "Apply to this strategy").orNone()
     };
 
     private final Replica replica;
     private final Targets targets;
-    private final OrderPreview preview;
+
     private final CommandDesk desk;
 
     public Writes(Replica replica, CellHistory history, Desk desk) {
         this.replica = replica;
         targets = new Targets(replica);
-        preview = new OrderPreview(replica);
+
         this.desk = new CommandDesk(desk, history.outcomes());
     }
 
     public List<Route> routes() {
         return List.of(
                 desk.outcome(),
-                Route.of("POST", "/v1/orders", Scope.TRADE, "Submits an order", this::submit, ORDER),
-                Route.of(
-                        "POST", "/v1/order-checks", Scope.READ, "What risk checks say of an order", this::check, ORDER),
-                Route.of(
-                        "PATCH",
-                        "/v1/orders/{order}",
-                        Scope.TRADE,
-                        "Changes an open order",
-                        this::amend,
-                        Field.decimal("price", "in the quote asset").orNone(),
-                        Field.decimal("quantity", "what was filled included").orNone(),
-                        Field.decimal("trigger", "the price it waits for").orNone()),
-                Route.of("DELETE", "/v1/orders/{order}", Scope.TRADE, "Cancels an order", this::cancel),
-                Route.of("POST", "/v1/cancellations", Scope.TRADE, "Cancels all open orders", this::cancelAll, SCOPE),
-                Route.of("POST", "/v1/halts", Scope.HALT, "Halts trading, at once", this::halt, SCOPE),
+                Route.of("POST", "/v1/cancellations", Scope.TRADE, "Cancel all open orders", this::cancelAll, SCOPE),
+                Route.of("POST", "/v1/halts", Scope.HALT, "Halt trading", this::halt, SCOPE),
                 Route.of(
                         "PUT",
                         "/v1/trading-states",
                         Scope.RISK,
-                        "Halts, restricts or resumes trading",
+                        "Halt, restrict or resume trading",
                         this::trading,
                         with(Field.text("state", "ACTIVE, REDUCING or HALTED"))),
                 Route.of(
                         "PUT",
                         "/v1/limits",
                         Scope.RISK,
-                        "Sets a risk limit",
+                        "Set or remove a risk limit",
                         this::limit,
                         with(
-                                Field.text("limit", "its name, as in the list of limits"),
-                                Field.decimal("value", "in the unit that the list shows")
+                                Field.text("limit", "A name from GET /v1/limit-types"),
+                                Field.text(
+                                                "value",
+                                                "With a unit, such as 500ms or 0.1%, or a number in the unit that GET /v1/limits shows")
                                         .orNone(),
-                                Field.flag("remove", "there is to be no limit"))),
+                                Field.flag("remove", "Remove the limit"))),
                 Route.of(
                         "PUT",
                         "/v1/changes/{change}",
                         Scope.RISK,
-                        "Consents to a change of somebody else's, or drops one",
+                        "Approve or reject a pending change",
                         this::decide,
                         Field.text("decision", "approve or drop")),
                 Route.of(
                         "POST",
                         "/v1/strategies/{strategy}/commands",
                         Scope.STRATEGIES,
-                        "Starts or stops a strategy",
+                        "Start, pause or stop a strategy",
                         this::tell,
                         Field.text("action", "START, STOP, PAUSE, RESUME, GRACEFUL_EXIT or FORCE_EXIT")),
                 Route.of(
                         "PUT",
                         "/v1/strategies/{strategy}/parameters/{parameter}",
                         Scope.STRATEGIES,
-                        "Sets a strategy's parameter",
+                        "Set a strategy parameter",
                         this::set,
-                        Field.text("value", "in the unit that the list shows")));
+                        Field.text(
+                                "value",
+                                "With a unit, such as 500ms or 0.1%, or a number in the unit that GET /v1/strategies shows")));
     }
 
     private static Field[] with(Field... more) {
         return Stream.concat(Stream.of(more), Stream.of(SCOPE)).toArray(Field[]::new);
-    }
-
-    private Answer submit(Call call) {
-        return desk.carryOut(call, OrderForm.read(call.body(), targets).submit());
-    }
-
-    private Answer check(Call call) {
-        return preview.of(OrderForm.read(call.body(), targets));
-    }
-
-    private Answer amend(Call call) {
-        final long orderId = call.number("order");
-        final Shard shard = replica.ask(host -> {
-            final SyntheticOrder order = host.state().orders().findOpen(orderId);
-            if (order == null) {
-                throw new Problem(Trouble.NOT_FOUND, "there is no open order " + orderId);
-            }
-            return order.shard();
-        });
-        final Instrument instrument = shard.instrument();
-        final Fields fields = call.body();
-        final long price = fields.decimal("price", instrument.priceExponent());
-        final long quantity = fields.decimal("quantity", instrument.quantityExponent());
-        final long trigger = fields.decimal("trigger", instrument.priceExponent());
-        fields.end();
-        if (price == 0 && quantity == 0 && trigger == 0) {
-            throw new Problem(Trouble.MISSING_FIELD, "price, quantity or trigger: what is to change");
-        }
-        return desk.carryOut(
-                call,
-                writer -> writer.begin(new AmendOrderEncoder())
-                        .orderId(orderId)
-                        .priceTicks(price)
-                        .quantityLots(quantity)
-                        .triggerTicks(trigger)
-                        .target(Targets.digest(shard)));
-    }
-
-    private Answer cancel(Call call) {
-        final long orderId = call.number("order");
-        call.body().end();
-        return desk.carryOut(
-                call, writer -> writer.begin(new CancelOrderEncoder()).orderId(orderId));
     }
 
     private Answer cancelAll(Call call) {
@@ -216,11 +149,19 @@ public final class Writes {
         final Targets.Target target = targets.scope(fields);
         final RiskLimit limit = fields.choiceOf("limit", RiskLimit.class, EnumSet.allOf(RiskLimit.class));
         final boolean isRemoved = fields.flag("remove");
-        final int exponent = Risks.exponent(limit, target.instrument());
-        final long value = isRemoved ? RiskLimit.NONE : fields.given("value", exponent);
+        final Unit unit = replica.ask(host -> Units.of(limit, target.instrument(), host.state()));
+        final long value = isRemoved ? RiskLimit.NONE : fields.value("value", limit.name(), unit, 0, Long.MAX_VALUE);
         fields.end();
+        if (!limit.permits(value)) {
+            throw Problem.invalid(
+                    "value",
+                    "is too large for " + limit + ": " + unit.format(value),
+                    "Counts per window can be at most 10000. Use remove to lift a limit.");
+        }
+        final Receipt receipt =
+                isRemoved ? Receipt.EMPTY : Receipt.of(limit.name(), unit, fields.scalar("value"), value);
         if (target.scope() == io.lockstep.codecs.log.Scope.SHARD && limit.compareTo(RiskLimit.PLACE_WITHIN_NS) <= 0) {
-            return shardLimit(call, target, limit, value);
+            return shardLimit(call, target, limit, value, receipt);
         }
         return desk.carryOut(
                 call,
@@ -229,11 +170,12 @@ public final class Writes {
                         .value(value)
                         .scopeKind(target.scope())
                         .scopeId(target.id())
-                        .target(target.digest()));
+                        .target(target.digest()),
+                receipt);
     }
 
     /** What a shard must have is set together: the others stay as they are. */
-    private Answer shardLimit(Call call, Targets.Target target, RiskLimit changed, long value) {
+    private Answer shardLimit(Call call, Targets.Target target, RiskLimit changed, long value, Receipt receipt) {
         final Map<RiskLimit, Long> all = replica.ask(host -> {
             final RiskScope shard = host.state().shards().get(target.id()).scope();
             final Map<RiskLimit, Long> values = new EnumMap<>(RiskLimit.class);
@@ -255,7 +197,8 @@ public final class Writes {
                         .windowNs(of.applyAsLong(RiskLimit.WINDOW_NS))
                         .staleAfterNs(of.applyAsLong(RiskLimit.STALE_AFTER_NS))
                         .placeWithinNs(of.applyAsLong(RiskLimit.PLACE_WITHIN_NS))
-                        .target(target.digest()));
+                        .target(target.digest()),
+                receipt);
     }
 
     private Answer decide(Call call) {
@@ -264,7 +207,10 @@ public final class Writes {
         final String decision = fields.text("decision");
         fields.end();
         if (!List.of("approve", "drop").contains(decision)) {
-            throw Problem.of(Trouble.INVALID_VALUE, "decision", "approve or drop, not \"" + decision + '"');
+            throw Problem.invalid(
+                    "decision",
+                    "must be approve or drop, but is \"" + decision + '"',
+                    "Send approve to apply the change, or drop to reject it.");
         }
         return desk.carryOut(
                 call,
@@ -289,24 +235,35 @@ public final class Writes {
 
     private Answer set(Call call) {
         final StrategySlot strategy = targets.strategy(call.place("strategy"));
-        final String parameter = call.place("parameter");
+        final Parameter parameter = parameter(strategy, call.place("parameter"));
+        final Unit unit = Units.of(parameter, strategy.context().shard().instrument());
         final Fields fields = call.body();
-        final String text = fields.text("value");
+        final long value = fields.value("value", parameter.name(), unit, Long.MIN_VALUE, Long.MAX_VALUE);
         fields.end();
-        final Instrument instrument = strategy.context().shard().instrument();
-        final long value = ParameterText.parse(parameter, text, instrument);
-        if (value == Decimals.INVALID) {
-            throw Problem.of(
-                    Trouble.INVALID_VALUE,
-                    "value",
-                    "a plain number in " + ParameterText.unit(parameter, instrument) + ", not \"" + text + '"');
-        }
+        final Receipt receipt = Receipt.of(parameter.name(), unit, fields.scalar("value"), value);
+        final String range = parameter.name() + " must be between " + unit.format(parameter.min()) + " and "
+                + unit.format(parameter.max()) + ", but is " + receipt.value();
         return desk.carryOut(
                 call,
                 writer -> writer.begin(new StrategyParameterSetEncoder())
                         .strategyId(strategy.strategyId())
                         .value(value)
-                        .parameter(parameter)
-                        .target(TargetDigest.strategy(strategy.name())));
+                        .parameter(parameter.name())
+                        .target(TargetDigest.strategy(strategy.name())),
+                new Receipt(
+                        receipt.value(),
+                        receipt.warning(),
+                        reason -> reason == RejectReason.INVALID_VALUE ? range : ""));
+    }
+
+    private static Parameter parameter(StrategySlot strategy, String name) {
+        final List<Parameter> all = Section.all(strategy.context().parameters());
+        return all.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> Problem.refused(
+                        RejectReason.UNKNOWN_PARAMETER,
+                        strategy.name() + " has "
+                                + all.stream().map(Parameter::name).toList()));
     }
 }

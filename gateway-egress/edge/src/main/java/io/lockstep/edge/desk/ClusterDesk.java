@@ -47,8 +47,8 @@ public final class ClusterDesk implements Desk {
                 .sorted()
                 .toList();
         if (names.size() > CellHistory.SOURCES) {
-            throw new IOException(principals + " has " + names.size() + " operators, and an edge works with up to "
-                    + CellHistory.SOURCES + ": give it a file of its own with fewer");
+            throw new IOException(principals + " has " + names.size() + " operators, but an edge supports at most "
+                    + CellHistory.SOURCES + ": give the edge a separate file with fewer");
         }
     }
 

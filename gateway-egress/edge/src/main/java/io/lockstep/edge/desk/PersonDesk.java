@@ -123,7 +123,7 @@ final class PersonDesk implements AutoCloseable {
         long sequence = Long.MAX_VALUE;
         while (running && (mustRepeat || own.acknowledged() < sequence)) {
             if (System.nanoTime() > said.untilNs()) {
-                LOG.warn("a command of {} has no answer: it may be carried out, or not", principal.name());
+                LOG.warn("a command of {} timed out: it may or may not be executed", principal.name());
                 hangUp(); // what comes late belongs to nobody
                 return;
             }

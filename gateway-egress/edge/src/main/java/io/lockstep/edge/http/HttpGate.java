@@ -44,6 +44,8 @@ final class HttpGate extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final String API = "/v1";
     private static final String STREAM = "/v1/stream";
     private static final int FRAME_LENGTH = 16 * 1024;
+    private static final Pattern GZIP =
+            Pattern.compile("(?i)(?:^|,)\\s*gzip\\s*(?:;\\s*q=(?!0(?:\\.0*)?\\s*(?:,|$))[0-9.]+\\s*)?(?:,|$)");
     private static final Pattern PORT = Pattern.compile(":([0-9]{1,5})$");
 
     /** Scripts, styles and data come from here and nowhere else, and no other page may show this one. */
@@ -87,7 +89,7 @@ final class HttpGate extends SimpleChannelInboundHandler<FullHttpRequest> {
             } else if (path.equals(API) || path.startsWith(API + "/")) {
                 workers.execute(() -> write(context, answer(request), isKept));
             } else {
-                final boolean takesGzip = http.headers().contains(HttpHeaderNames.ACCEPT_ENCODING, "gzip", true);
+                final boolean takesGzip = acceptsGzip(http.headers());
                 final String known = http.headers().get(HttpHeaderNames.IF_NONE_MATCH, "");
                 write(context, files.answer(request, takesGzip, known), isKept);
             }
@@ -96,10 +98,16 @@ final class HttpGate extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
     }
 
+    /** Accept-Encoding is a list, in which a weight of 0 excludes an encoding. */
+    private static boolean acceptsGzip(HttpHeaders headers) {
+        return headers.getAll(HttpHeaderNames.ACCEPT_ENCODING).stream()
+                .anyMatch(line -> GZIP.matcher(line).find());
+    }
+
     private static Problem malformed(Throwable cause) {
         return cause instanceof TooLongHttpHeaderException || cause instanceof TooLongHttpLineException
-                ? new Problem(Trouble.HEAD_TOO_LARGE, "the head is longer than the edge reads")
-                : new Problem(Trouble.MALFORMED_REQUEST, "the head cannot be read");
+                ? new Problem(Trouble.HEAD_TOO_LARGE, "the URL exceeds 4 KB or the headers exceed 16 KB")
+                : new Problem(Trouble.MALFORMED_REQUEST, "the request line or a header is not valid HTTP");
     }
 
     private Answer answer(Request request) {
@@ -108,8 +116,8 @@ final class HttpGate extends SimpleChannelInboundHandler<FullHttpRequest> {
         } catch (Problem e) {
             return e.answer(request.path());
         } catch (RuntimeException e) {
-            LOG.error("{} {} could not be answered", request.method(), request.path(), e);
-            return new Problem(Trouble.BROKEN, "nothing is known about what went wrong").answer(request.path());
+            LOG.error("{} {} failed", request.method(), request.path(), e);
+            return new Problem(Trouble.BROKEN, "the edge could not process the request").answer(request.path());
         }
     }
 
@@ -125,7 +133,7 @@ final class HttpGate extends SimpleChannelInboundHandler<FullHttpRequest> {
                 query.put(each.getKey(), each.getValue().getLast());
             }
         } catch (IllegalArgumentException e) {
-            throw new Problem(Trouble.MALFORMED_REQUEST, "the address cannot be read");
+            throw new Problem(Trouble.MALFORMED_REQUEST, "the URL has an invalid percent-encoding");
         }
         final String authorization = headers.get(HttpHeaderNames.AUTHORIZATION, "");
         final String from = ((InetSocketAddress) context.channel().remoteAddress())
@@ -136,11 +144,13 @@ final class HttpGate extends SimpleChannelInboundHandler<FullHttpRequest> {
                 ? Integer.parseInt(named.group(1))
                 : ((InetSocketAddress) context.channel().localAddress()).getPort();
         return new Request(
-                http.method().name(),
+                http.method().equals(HttpMethod.HEAD) ? "GET" : http.method().name(), // the codec omits the body
                 path,
                 query,
                 cookie(headers, Request.cookie(port)),
-                authorization.startsWith(BEARER) ? authorization.substring(BEARER.length()) : null,
+                authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                        ? authorization.substring(BEARER.length()).strip()
+                        : null,
                 headers.get("Idempotency-Key"),
                 from,
                 port,
@@ -161,11 +171,13 @@ final class HttpGate extends SimpleChannelInboundHandler<FullHttpRequest> {
     private void stream(ChannelHandlerContext context, FullHttpRequest http, Request request) {
         final boolean takesPacked = Packing.isOffered(http.headers().getAll(HttpHeaderNames.SEC_WEBSOCKET_EXTENSIONS));
         final ChannelHandler stream = site.stream(request, takesPacked);
-        final WebSocketServerHandshaker handshaker = http.headers().contains(HttpHeaderNames.UPGRADE, "websocket", true)
+        final WebSocketServerHandshaker handshaker = http.headers()
+                        .containsValue(HttpHeaderNames.UPGRADE, "websocket", true)
                 ? new WebSocketServerHandshakerFactory(STREAM, null, takesPacked, FRAME_LENGTH).newHandshaker(http)
                 : null;
         if (handshaker == null || !http.method().equals(HttpMethod.GET)) {
-            throw new Problem(Trouble.MALFORMED_REQUEST, "the stream is a web socket: open it with one");
+            throw new Problem(Trouble.MALFORMED_REQUEST, "the request is not a WebSocket handshake")
+                    .withRemedy("Open /v1/stream with a WebSocket client.");
         }
         final HttpHeaders agreed = new DefaultHttpHeaders();
         if (takesPacked) {
@@ -222,7 +234,7 @@ final class HttpGate extends SimpleChannelInboundHandler<FullHttpRequest> {
         if (event != patience) {
             context.fireUserEventTriggered(event);
         } else if (patience.isReading()) {
-            writeAndClose(context, new Problem(Trouble.TOO_SLOW, "a request has ten seconds").answer(""));
+            writeAndClose(context, new Problem(Trouble.TOO_SLOW, "the request was not complete after 10 s").answer(""));
         } else {
             context.close();
         }

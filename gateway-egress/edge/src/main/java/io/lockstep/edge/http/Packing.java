@@ -69,12 +69,12 @@ public final class Packing {
             for (int length = inflater.inflate(part); length > 0; length = inflater.inflate(part)) {
                 plain.write(part, 0, length);
                 if (plain.size() > most) {
-                    throw new Problem(Trouble.TOO_LARGE, "a message may have " + most + " bytes");
+                    throw new Problem(Trouble.TOO_LARGE, "the message exceeds " + most + " bytes");
                 }
             }
             return plain.toByteArray();
         } catch (DataFormatException e) {
-            throw new Problem(Trouble.MALFORMED_REQUEST, "the message cannot be unpacked");
+            throw new Problem(Trouble.MALFORMED_REQUEST, "the message cannot be decompressed");
         }
     }
 }

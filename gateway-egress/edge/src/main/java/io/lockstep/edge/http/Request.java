@@ -34,4 +34,9 @@ public record Request(
     public static String cookie(int port) {
         return "lockstep-" + port;
     }
+
+    /** The name of the API key, which precedes its secret; empty without a key. */
+    public String keyName() {
+        return key == null ? "" : key.substring(0, Math.max(0, key.indexOf('.')));
+    }
 }

@@ -37,14 +37,14 @@ final class StaticFiles {
     /** @param known the tag of what the client has already */
     Answer answer(Request request, boolean takesGzip, String known) {
         if (!request.method().equals("GET")) {
-            throw new Problem(Trouble.WRONG_METHOD, "files can only be read");
+            throw new Problem(Trouble.WRONG_METHOD, "files support only GET and HEAD").withHeader("Allow", "GET, HEAD");
         }
         if (request.path().startsWith(PROBLEMS)) {
             return problem(request.path().substring(PROBLEMS.length()));
         }
         final Loaded file = find(request.path().equals("/") ? "/index.html" : request.path());
         if (file == null) {
-            throw new Problem(Trouble.NOT_FOUND, "there is no such page");
+            throw new Problem(Trouble.NOT_FOUND, "the page does not exist");
         }
         if (known.equals(file.tag())) {
             return new Answer(304, file.type(), new byte[0], headers(file));
@@ -97,12 +97,11 @@ final class StaticFiles {
         for (final RejectReason reason : RejectReason.values()) {
             if (Trouble.slug(reason.name()).equals(slug)) {
                 return page(
-                        "The cell said no: " + reason.meaning(),
-                        "Reason " + reason.name()
-                                + ". The dashboard's order ticket shows every check with its numbers.");
+                        "Command rejected: " + reason.meaning(),
+                        "Reason " + reason.name() + ". " + Remedies.of(reason));
             }
         }
-        throw new Problem(Trouble.NOT_FOUND, "there is no such problem");
+        throw new Problem(Trouble.NOT_FOUND, "the problem type does not exist");
     }
 
     /** Only texts of ours come here. */

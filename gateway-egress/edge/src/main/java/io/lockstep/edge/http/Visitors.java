@@ -19,11 +19,11 @@ final class Visitors {
         final String host = headers.get(HttpHeaderNames.HOST, "");
         // Without TLS a foreign name could be made to lead here; with it the certificate would not fit.
         if (!isSecure && !THIS_MACHINE.contains(host.replaceFirst(":[0-9]{1,5}$", ""))) {
-            throw new Problem(Trouble.FOREIGN_PAGE, "without TLS the edge is called localhost or 127.0.0.1");
+            throw new Problem(Trouble.FOREIGN_PAGE, "without TLS the Host header must be localhost or 127.0.0.1");
         }
         final String origin = headers.get(HttpHeaderNames.ORIGIN);
         if (origin != null && !origin.equals((isSecure ? "https://" : "http://") + host)) {
-            throw new Problem(Trouble.FOREIGN_PAGE, "the page that sent it is not the edge's own");
+            throw new Problem(Trouble.FOREIGN_PAGE, "the Origin header does not match the edge's address");
         }
     }
 }

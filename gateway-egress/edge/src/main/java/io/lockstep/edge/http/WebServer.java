@@ -70,7 +70,7 @@ public final class WebServer implements AutoCloseable {
             stop();
             final String why = String.valueOf(bound.cause().getMessage());
             throw new IOException("cannot listen at " + host + ":" + port + ": " + why
-                    + (why.contains("in use") ? ": if it is another edge, stop that first" : ""));
+                    + (why.contains("in use") ? ": stop the process that uses the port, or set another port" : ""));
         }
         channel = bound.channel();
     }

@@ -1,8 +1,11 @@
 package io.lockstep.edge.http;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpUtil;
+import org.jspecify.annotations.Nullable;
 
 /** Puts requests together, and says in words when one is too large. */
 final class WholeRequests extends HttpObjectAggregator {
@@ -12,9 +15,17 @@ final class WholeRequests extends HttpObjectAggregator {
         super(BODY_LENGTH, true);
     }
 
+    /** An oversized request that expects 100 Continue gets the same problem as any other, not an empty response. */
+    @Override
+    protected @Nullable Object newContinueResponse(HttpMessage start, int maxContentLength, ChannelPipeline pipeline) {
+        return HttpUtil.getContentLength(start, 0L) > maxContentLength
+                ? null
+                : super.newContinueResponse(start, maxContentLength, pipeline);
+    }
+
     @Override
     protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage oversized) {
-        final Problem problem = new Problem(Trouble.TOO_LARGE, "a body may have " + BODY_LENGTH + " bytes");
+        final Problem problem = new Problem(Trouble.TOO_LARGE, "the body exceeds " + BODY_LENGTH + " bytes");
         HttpGate.writeAndClose(context, problem.answer(""));
     }
 }

@@ -73,13 +73,21 @@ public final class Audit {
      * @param who a person, or {@link #NOBODY}
      * @param result done, or why it was refused
      */
-    public synchronized void add(String who, String from, String what, String result) {
+    public void add(String who, String from, String what, String result) {
+        add(who, from, what, result, "");
+    }
+
+    /** Records a request with its fields. */
+    public synchronized void add(String who, String from, String what, String result, String details) {
         final byte[] line = Json.object(json -> {
             json.writeStringField("time", Json.time(ProcessClock.epochNs()));
             json.writeStringField("who", who);
             json.writeStringField("from", from);
             json.writeStringField("what", what);
             json.writeStringField("result", result);
+            if (!details.isEmpty()) {
+                json.writeStringField("details", details);
+            }
         });
         remember(line);
         if (file != null) {

@@ -124,7 +124,7 @@ public final class People {
             Files.write(next, lines);
             Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new UncheckedIOException("people cannot be kept in " + file, e);
+            throw new UncheckedIOException("cannot save the users to " + file, e);
         }
     }
 

@@ -88,7 +88,8 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
         } else if (frame instanceof TextWebSocketFrame && frame.isFinalFragment()) {
             onText(frame);
         } else if (!(frame instanceof PongWebSocketFrame)) {
-            refuse(new Problem(Trouble.MALFORMED_REQUEST, "the stream takes short messages of text"));
+            refuse(new Problem(Trouble.MALFORMED_REQUEST, "the stream accepts only unfragmented text frames")
+                    .withRemedy("Send each request as one JSON text frame."));
         }
     }
 
@@ -122,9 +123,15 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
             final long everyMs = fields.decimal("everyMillis", 0);
             fields.end();
             if (!hub.hasFigures(name)) {
-                throw Problem.of(Trouble.INVALID_VALUE, "subscribe", "there is no channel \"" + name + '"');
+                throw Problem.invalid(
+                        "subscribe",
+                        "names the unknown channel \"" + name + '"',
+                        "Use an event channel such as fills, a list such as positions, or book/ID.");
             } else if (figures.size() >= MOST_FIGURES) {
-                throw Problem.of(Trouble.INVALID_VALUE, "subscribe", "at most " + MOST_FIGURES + " kinds of figures");
+                throw Problem.invalid(
+                        "subscribe",
+                        "exceeds the limit of " + MOST_FIGURES + " state channels",
+                        "Unsubscribe from a channel, or open a second connection.");
             }
             figures.put(name, new Figures(Math.max(StreamHub.TICK_MS, everyMs == 0 ? USUAL_MS : everyMs)));
             sendFigures();
@@ -134,7 +141,10 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
         fields.end();
         final Cursor place = after == null ? null : Cursor.parse(after);
         if (after != null && place == null) {
-            throw Problem.of(Trouble.INVALID_VALUE, "after", "the \"at\" of an event, not \"" + after + '"');
+            throw Problem.invalid(
+                    "after",
+                    "must be an event cursor, but is \"" + after + '"',
+                    "Use the field at of the last event that you received.");
         }
         if (place == null) {
             begin(channel, false);
@@ -228,9 +238,9 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
         final Session now = session.get();
         stalledBeats = isWritable() ? 0 : stalledBeats + 1;
         if (stalledBeats > STALLED_BEATS) {
-            end(STALLED, "nothing was read for half a minute");
+            end(STALLED, "the client has not read for 30 s");
         } else if (now == null || !now.may(Scope.READ)) {
-            end(SESSION_OVER, "the session is over");
+            end(SESSION_OVER, "the session has ended");
         } else if (stalledBeats == 0) {
             write(hub.heartbeat());
         }

@@ -105,7 +105,7 @@ public final class StreamHub {
             try {
                 told.accept(connection);
             } catch (RuntimeException e) {
-                LOG.error("a reader of the stream is cut off", e);
+                LOG.error("closing a stream connection after an error", e);
                 connection.cutOff();
             }
         }

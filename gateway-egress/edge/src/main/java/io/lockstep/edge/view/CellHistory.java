@@ -41,6 +41,7 @@ public final class CellHistory implements Observer.Follower {
     private final Outcomes outcomes = new Outcomes();
     private final Dealings dealings = new Dealings();
     private final Hops hops = new Hops();
+    private final FeeRates feeRates = new FeeRates();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<DirectBuffer> said = new ArrayList<>();
@@ -64,6 +65,11 @@ public final class CellHistory implements Observer.Follower {
             buffer.getBytes(offset, bytes);
             said.add(new UnsafeBuffer(bytes));
         }
+    }
+
+    @Override
+    public void onInput(long timeNs, DirectBuffer buffer, int offset, int length) {
+        market.onInput(timeNs, buffer, offset, length);
     }
 
     private boolean isOfInterest(int templateId, DirectBuffer buffer, int offset) {
@@ -138,7 +144,7 @@ public final class CellHistory implements Observer.Follower {
         event(Channel.EVENTS, position, timeNs, Json.object(json -> {
             json.writeStringField("time", Json.time(timeNs));
             json.writeStringField("type", "NewTerm");
-            json.writeStringField("text", "term " + termId + ": member " + leaderMemberId + " leads");
+            json.writeStringField("text", "term " + termId + ": member " + leaderMemberId + " is the leader");
         }));
         onNews.run();
     }
@@ -195,5 +201,9 @@ public final class CellHistory implements Observer.Follower {
 
     public Hops hops() {
         return hops;
+    }
+
+    public FeeRates feeRates() {
+        return feeRates;
     }
 }

@@ -3,10 +3,8 @@ package io.lockstep.edge.view;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.Liquidity;
-import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.Instrument;
-import io.lockstep.statemachine.wire.Names;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
@@ -73,9 +71,8 @@ public final class Dealings {
         events.merge(type, 1L, Long::sum);
     }
 
-    /** As one object. */
-    public void report(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartObject();
+    /** Writes the counts as fields of the report. */
+    void writeFields(JsonGenerator json) throws IOException {
         json.writeStringField("since", Json.time(sinceNs));
         json.writeArrayFieldStart("strategies");
         for (final Map.Entry<Key, Row> each : rows.entrySet()) {
@@ -108,6 +105,5 @@ public final class Dealings {
             json.writeEndObject();
         }
         json.writeEndArray();
-        json.writeEndObject();
     }
 }

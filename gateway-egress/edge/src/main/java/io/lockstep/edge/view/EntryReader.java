@@ -1,7 +1,9 @@
 package io.lockstep.edge.view;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
+import io.lockstep.codecs.outbox.ChangeProposedDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.InputAckDecoder;
 import io.lockstep.codecs.outbox.InputRejectedDecoder;
@@ -13,6 +15,7 @@ import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.outbox.PositionChangedDecoder;
 import io.lockstep.codecs.outbox.PostedDecoder;
 import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
+import io.lockstep.codecs.outbox.RiskLimitChangedDecoder;
 import io.lockstep.edge.view.Outcomes.Outcome;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.EngineState;
@@ -20,7 +23,11 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.risk.PendingChange;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.session.Sources;
+import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.wire.LogLine;
 import io.lockstep.statemachine.wire.Names;
@@ -117,6 +124,10 @@ final class EntryReader {
             }
             case ParameterChangedDecoder.TEMPLATE_ID ->
                 onParameter(new ParameterChangedDecoder().wrapAndApplyHeader(buffer, 0, header));
+            case RiskLimitChangedDecoder.TEMPLATE_ID ->
+                onLimit(new RiskLimitChangedDecoder().wrapAndApplyHeader(buffer, 0, header));
+            case ChangeProposedDecoder.TEMPLATE_ID ->
+                onProposed(new ChangeProposedDecoder().wrapAndApplyHeader(buffer, 0, header));
             default -> {
                 final LogLine line = text.of(buffer, 0);
                 onOther(line.type(), line.text());
@@ -124,18 +135,38 @@ final class EntryReader {
         }
     }
 
-    /** In people's numbers; to set what is set already is no news. */
+    /** Setting a parameter to its current value is not an event. */
     private void onParameter(ParameterChangedDecoder m) {
         final StrategySlot slot = state.strategies().find(m.strategyId());
         if (slot != null && m.oldValue() != m.newValue()) {
-            final String name =
-                    slot.context().parameters().get(m.parameterIndex()).name();
-            final Instrument instrument = slot.context().shard().instrument();
+            final Parameter parameter = slot.context().parameters().get(m.parameterIndex());
+            final Unit unit = Units.of(parameter, slot.context().shard().instrument());
             onOther(
                     "ParameterChanged",
-                    slot.name() + ": " + name + " " + ParameterText.text(name, m.oldValue(), instrument) + " → "
-                            + ParameterText.text(name, m.newValue(), instrument) + " "
-                            + ParameterText.unit(name, instrument));
+                    slot.name() + ": " + parameter.name() + " " + unit.format(m.oldValue()) + " → "
+                            + unit.format(m.newValue()));
+        }
+    }
+
+    private void onLimit(RiskLimitChangedDecoder m) {
+        final RiskLimit limit = RiskLimit.valueOf(m.limitKind().name());
+        final Scope scope = Scope.valueOf(m.scopeKind().name());
+        final Shard shard = scope == Scope.SHARD ? state.shards().find(m.scopeId()) : null;
+        onOther(
+                "RiskLimitChanged",
+                Risks.name(scope, m.scopeId(), names) + ": " + limit + " "
+                        + Risks.text(limit, m.oldValue(), shard, state) + " → "
+                        + Risks.text(limit, m.newValue(), shard, state));
+    }
+
+    private void onProposed(ChangeProposedDecoder m) {
+        for (final PendingChange change : Section.all(state.changes().pending())) {
+            if (change.changeId() == m.changeId()) {
+                onOther(
+                        "ChangeProposed",
+                        "change " + change.changeId() + " proposed by " + change.person() + ": "
+                                + Risks.text(change.wanted(), state, names));
+            }
         }
     }
 
@@ -164,6 +195,10 @@ final class EntryReader {
         }
         final Instrument instrument = state.shards().get(m.shardId()).instrument();
         history.dealings().onFill(strategy(order), instrument, m);
+        history.feeRates().onFill(m, instrument, names.asset(m.feeAssetId()));
+        history.market()
+                .volumes(instrument.instrumentId())
+                .onFill(nowNs, m.side() == io.lockstep.codecs.outbox.Side.BUY, m.quantityLots());
         history.event(Channel.FILLS, position, nowNs, Json.object(json -> {
             json.writeStringField("time", Json.time(nowNs));
             json.writeStringField("shard", names.shard(m.shardId()));

@@ -3,6 +3,7 @@ package io.lockstep.edge.view;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The latest events of a channel, in their order. Written by the observer's thread, read by all. */
@@ -54,14 +55,20 @@ public final class EventLog {
         return place.compareTo(forgotten) < 0 ? null : part(indexBehind(place), most);
     }
 
-    /** The latest events before a place, the oldest first. */
-    public synchronized List<Event> before(Cursor place, int most) {
-        long end = indexBehind(place);
-        if (end > first() && get(end - 1).at().equals(place)) {
-            end--;
+    /**
+     * The events that pass a filter, the newest first.
+     *
+     * @param before only events before this one; null starts at the newest
+     */
+    public synchronized List<Event> newest(@Nullable Cursor before, Predicate<byte[]> filter, int most) {
+        final List<Event> events = new ArrayList<>();
+        for (long i = (before == null ? count : indexBehind(before)) - 1; i >= first() && events.size() < most; i--) {
+            final Event event = get(i);
+            if (!event.at().equals(before) && filter.test(event.data())) {
+                events.add(event);
+            }
         }
-        final long start = Math.max(first(), end - most);
-        return part(start, (int) (end - start));
+        return events;
     }
 
     /** The latest, the oldest first. */

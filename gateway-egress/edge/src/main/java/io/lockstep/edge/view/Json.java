@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 
 /** JSON as the edge writes it. Amounts are decimal text, so that no reader rounds them. */
 public final class Json {
@@ -45,6 +47,23 @@ public final class Json {
     /** Something that is JSON already. */
     public static void raw(JsonGenerator json, byte[] value) throws IOException {
         json.writeRawValue(new String(value, StandardCharsets.UTF_8));
+    }
+
+    /** The scalar fields of an object that the edge wrote, as text. */
+    public static Map<String, String> scalars(byte[] object) {
+        final Map<String, String> fields = new HashMap<>();
+        try (JsonParser parser = FACTORY.createParser(object)) {
+            parser.nextToken();
+            while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                if (parser.nextToken().isScalarValue()) {
+                    fields.put(parser.currentName(), parser.getText());
+                }
+                parser.skipChildren();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the edge wrote invalid JSON", e);
+        }
+        return fields;
     }
 
     /** Whether it is one object, and whole. */

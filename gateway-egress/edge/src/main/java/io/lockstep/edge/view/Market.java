@@ -1,5 +1,7 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.codecs.log.MessageHeaderDecoder;
+import io.lockstep.codecs.log.TradeDecoder;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
@@ -9,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** How the prices of the traded instruments went. */
@@ -27,6 +30,9 @@ public final class Market {
     }
 
     private final Map<Integer, Bars> byInstrument = new ConcurrentHashMap<>();
+    private final Map<Integer, Volumes> volumes = new ConcurrentHashMap<>();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final TradeDecoder trade = new TradeDecoder();
     private List<Watched> watched = List.of();
     private long secondNs;
 
@@ -69,5 +75,21 @@ public final class Market {
     /** Null for an instrument that no shard trades. */
     public @Nullable Bars bars(int instrumentId) {
         return byInstrument.get(instrumentId);
+    }
+
+    /** Counts the public trades of traded instruments. The engine does not keep their quantities. */
+    void onInput(long timeNs, DirectBuffer buffer, int offset, int length) {
+        final boolean isTrade = length >= MessageHeaderDecoder.ENCODED_LENGTH + TradeDecoder.BLOCK_LENGTH
+                && header.wrap(buffer, offset).templateId() == TradeDecoder.TEMPLATE_ID
+                && header.schemaId() == TradeDecoder.SCHEMA_ID;
+        if (isTrade
+                && byInstrument.containsKey(
+                        trade.wrapAndApplyHeader(buffer, offset, header).instrumentId())) {
+            volumes(trade.instrumentId()).onTrade(timeNs, trade.tradeId(), trade.quantityLots());
+        }
+    }
+
+    public Volumes volumes(int instrumentId) {
+        return volumes.computeIfAbsent(instrumentId, id -> new Volumes());
     }
 }

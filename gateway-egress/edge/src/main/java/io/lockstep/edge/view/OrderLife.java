@@ -1,11 +1,14 @@
 package io.lockstep.edge.view;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.Attempt;
+import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.wire.Names;
@@ -79,7 +82,6 @@ final class OrderLife {
     private byte[] data = {};
 
     private boolean isOpen = true;
-    private int shardId;
 
     OrderLife(long openedNs) {
         this.openedNs = openedNs;
@@ -138,10 +140,10 @@ final class OrderLife {
             touched.add(latest);
         }
         isOpen = !order.isEnded();
-        shardId = order.shard().shardId();
+
         data = Json.object(json -> {
             json.writeNumberField("id", order.orderId());
-            json.writeStringField("shard", names.shard(shardId));
+            json.writeStringField("shard", names.shard(order.shard().shardId()));
             json.writeStringField(
                     "strategy",
                     order.strategyId() == SyntheticOrder.NO_STRATEGY
@@ -192,6 +194,15 @@ final class OrderLife {
             final long average = worth.divide(BigInteger.valueOf(filledLots)).longValue();
             json.writeStringField("averagePrice", Amounts.price(instrument, average));
         }
+        if (terms.trailingPpm() != 0) {
+            json.writeStringField("trailingDistance", Unit.PPM.format(terms.trailingPpm()));
+        }
+        if (terms.algorithm() != Algorithm.NONE) {
+            json.writeStringField("algorithm", terms.algorithm().name());
+        }
+        if (order.listKind() != ListKind.SINGLE) {
+            json.writeStringField("list", order.listKind().name());
+        }
         if (terms.isPostOnly()) {
             json.writeBooleanField("postOnly", true);
         }
@@ -212,9 +223,5 @@ final class OrderLife {
 
     boolean isOpen() {
         return isOpen;
-    }
-
-    int shardId() {
-        return shardId;
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** All open orders, and the latest that ended. Written by the observer's thread, read by all. */
@@ -45,18 +46,17 @@ public final class Orders {
      *
      * @param before only older ones than this
      * @param isOpen null is all
-     * @param shardId null is all
+     * @param filter tests an order's JSON
      */
     public synchronized Map<Long, byte[]> list(
-            long before, @Nullable Boolean isOpen, @Nullable Integer shardId, int most) {
+            long before, @Nullable Boolean isOpen, Predicate<byte[]> filter, int most) {
         final Map<Long, byte[]> found = new LinkedHashMap<>();
         for (final Map.Entry<Long, OrderLife> each :
                 byId.headMap(before, false).descendingMap().entrySet()) {
             final OrderLife life = each.getValue();
-            final boolean isWanted =
-                    (isOpen == null || life.isOpen() == isOpen) && (shardId == null || life.shardId() == shardId);
-            if (isWanted && life.isDescribed()) {
-                found.put(each.getKey(), life.data());
+            final byte[] order = life.isDescribed() && (isOpen == null || life.isOpen() == isOpen) ? life.data() : null;
+            if (order != null && filter.test(order)) {
+                found.put(each.getKey(), order);
                 if (found.size() == most) {
                     break;
                 }

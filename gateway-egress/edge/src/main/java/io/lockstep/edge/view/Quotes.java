@@ -73,6 +73,7 @@ public final class Quotes {
         json.writeStringField("minValue", Amounts.money(i.minNotionalUnits()));
         json.writeStringField("makerFee", Decimals.text(i.makerFeePpm(), PPM_EXPONENT));
         json.writeStringField("takerFee", Decimals.text(i.takerFeePpm(), PPM_EXPONENT));
+        json.writeBooleanField("isFeeKnown", i.makerFeePpm() != 0 || i.takerFeePpm() != 0);
         json.writeEndObject();
     }
 
@@ -142,6 +143,21 @@ public final class Quotes {
             json.writeString(Amounts.price(instrument, bar.high()));
             json.writeString(Amounts.price(instrument, bar.low()));
             json.writeString(Amounts.price(instrument, bar.close()));
+            json.writeEndArray();
+        }
+        json.writeEndArray();
+    }
+
+    /** Volumes by interval: start in milliseconds, market volume, quantity bought, quantity sold. */
+    public static void volumes(JsonGenerator json, Instrument instrument, List<Volumes.Volume> volumes)
+            throws IOException {
+        json.writeStartArray();
+        for (final Volumes.Volume volume : volumes) {
+            json.writeStartArray();
+            json.writeNumber(volume.startNs() / 1_000_000);
+            json.writeString(Amounts.quantity(instrument, volume.marketLots()));
+            json.writeString(Amounts.quantity(instrument, volume.boughtLots()));
+            json.writeString(Amounts.quantity(instrument, volume.soldLots()));
             json.writeEndArray();
         }
         json.writeEndArray();

@@ -1,10 +1,9 @@
 package io.lockstep.edge.view;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.Unit;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.LimitUse;
 import io.lockstep.statemachine.engine.risk.PendingChange;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Trading states, limits with what is used of them, and changes that wait for a second person, as JSON. */
 public final class Risks {
-    private static final int MILLISECONDS = -6;
 
     private Risks() {}
 
@@ -77,53 +75,53 @@ public final class Risks {
             final Shard shard = scope.kind() == Scope.SHARD ? state.shards().find(scope.id()) : null;
             for (final RiskLimit limit : RiskLimit.values()) {
                 if (scope.limits().has(limit)) {
-                    limit(json, scope, limit, shard, use.of(scope, limit), names);
+                    limit(json, scope, limit, unit(limit, shard, state), use.of(scope, limit), names);
                 }
             }
         }
         json.writeEndArray();
     }
 
-    private static void limit(
-            JsonGenerator json, RiskScope scope, RiskLimit limit, @Nullable Shard shard, long used, Names names)
+    private static void limit(JsonGenerator json, RiskScope scope, RiskLimit limit, Unit unit, long used, Names names)
             throws IOException {
-        final Instrument instrument = shard == null ? null : shard.instrument();
         json.writeStartObject();
         scope(json, scope.kind(), scope.id(), names);
         json.writeStringField("limit", limit.name());
         json.writeStringField("meaning", limit.meaning());
-        json.writeStringField("value", text(limit, scope.limits().of(limit), instrument));
-        json.writeStringField("unit", unit(limit, instrument));
+        json.writeStringField("value", unit.number(scope.limits().of(limit)));
+        json.writeStringField("unit", unit.symbol());
         if (used != LimitUse.UNKNOWN) {
-            json.writeStringField("used", text(limit, used, instrument));
+            json.writeStringField("used", unit.number(used));
         }
         json.writeEndObject();
     }
 
-    /** 10^this of what people count a limit in is one. */
-    public static int exponent(RiskLimit limit, @Nullable Instrument instrument) {
-        if (limit.name().endsWith("_LOTS")) {
-            return instrument == null ? 0 : instrument.quantityExponent();
-        } else if (limit.name().endsWith("_NS")) {
-            return MILLISECONDS;
+    /** The limits that can be added to a scope. A shard's mandatory limits are not among them: they always exist. */
+    public static void limitTypes(JsonGenerator json, EngineState state, Names names) throws IOException {
+        json.writeStartArray();
+        for (final RiskLimit limit : RiskLimit.values()) {
+            if (limit.compareTo(RiskLimit.PLACE_WITHIN_NS) > 0
+                    || limit == RiskLimit.ORDERS_PER_WINDOW
+                    || limit == RiskLimit.WINDOW_NS) {
+                final Unit unit = unit(limit, null, state);
+                json.writeStartObject();
+                json.writeStringField("limit", limit.name());
+                json.writeStringField("meaning", limit.meaning());
+                json.writeStringField("unit", unit.symbol());
+                json.writeStringField("accepts", unit.description());
+                json.writeEndObject();
+            }
         }
-        return limit.name().endsWith("_UNITS") ? Instrument.UNIT_EXPONENT : 0;
+        json.writeEndArray();
     }
 
-    private static String text(RiskLimit limit, long value, @Nullable Instrument instrument) {
-        final String text = Decimals.text(value, exponent(limit, instrument));
-        return text.contains(".") ? text.replaceAll("\\.?0+$", "") : text;
+    private static Unit unit(RiskLimit limit, @Nullable Shard shard, EngineState state) {
+        return Units.of(limit, shard == null ? null : shard.instrument(), state);
     }
 
-    private static String unit(RiskLimit limit, @Nullable Instrument instrument) {
-        if (limit.name().endsWith("_LOTS")) {
-            return instrument == null ? "" : Names.quantityUnit(instrument);
-        } else if (limit.name().endsWith("_NS")) {
-            return "ms";
-        } else if (limit.name().endsWith("_PPM")) {
-            return "ppm";
-        }
-        return !limit.name().endsWith("_UNITS") || instrument == null ? "" : instrument.quoteAsset();
+    /** A limit's value with its unit. */
+    static String text(RiskLimit limit, long value, @Nullable Shard shard, EngineState state) {
+        return value == RiskLimit.NONE ? "none" : unit(limit, shard, state).format(value);
     }
 
     /** What waits for a second person. */
@@ -143,7 +141,7 @@ public final class Risks {
     }
 
     /** All that consent would change now: others may have changed limits since it was asked for. */
-    private static String differences(PendingChange.NewShardLimits to, @Nullable Shard shard) {
+    private static String differences(PendingChange.NewShardLimits to, @Nullable Shard shard, EngineState state) {
         if (shard == null) {
             return "new limits";
         }
@@ -152,24 +150,21 @@ public final class Risks {
             final RiskLimit limit = RiskLimit.values()[i];
             final long now = shard.scope().limits().of(limit);
             if (now != to.values()[i]) {
-                differences.add(limit + " " + text(limit, now, shard.instrument()) + " becomes "
-                        + text(limit, to.values()[i], shard.instrument()));
+                differences.add(limit + " " + text(limit, now, shard, state) + " → "
+                        + text(limit, to.values()[i], shard, state));
             }
         }
-        return differences.isEmpty() ? "its limits stay as they are" : String.join(", ", differences);
+        return differences.isEmpty() ? "no limit changes" : String.join(", ", differences);
     }
 
-    private static String text(PendingChange.Wanted wanted, EngineState state, Names names) {
+    static String text(PendingChange.Wanted wanted, EngineState state, Names names) {
         final String scope = name(wanted.scope(), wanted.scopeId(), names);
         final Shard shard = wanted.scope() == Scope.SHARD ? state.shards().find(wanted.scopeId()) : null;
         return switch (wanted) {
-            case PendingChange.NewState to -> scope + ": trading becomes " + to.state();
+            case PendingChange.NewState to -> scope + ": trading state → " + to.state();
             case PendingChange.NewLimit to ->
-                scope + ": " + to.limit() + " becomes "
-                        + (to.value() == RiskLimit.NONE
-                                ? "none"
-                                : text(to.limit(), to.value(), shard == null ? null : shard.instrument()));
-            case PendingChange.NewShardLimits to -> scope + ": " + differences(to, shard);
+                scope + ": " + to.limit() + " → " + text(to.limit(), to.value(), shard, state);
+            case PendingChange.NewShardLimits to -> scope + ": " + differences(to, shard, state);
             case PendingChange.Adjustment by ->
                 scope + ": the ledger is corrected by " + Amounts.money(by.amountUnits()) + " "
                         + names.asset(by.assetId());

@@ -35,12 +35,19 @@ public final class Sections {
         byName.put("profit", profits::rows);
         byName.put("strategies", Strategies::strategies);
         byName.put("limits", Risks::limits);
+        byName.put("limit-types", Risks::limitTypes);
         byName.put("trading-states", Risks::states);
         byName.put("changes", Risks::changes);
         byName.put("gateways", Accounts::leases);
         byName.put("members", members::members);
         byName.put("latency", history.hops()::hops);
-        byName.put("report", history.dealings()::report);
+        byName.put("report", (json, state, names) -> {
+            json.writeStartObject();
+            write(json, "profit", profits::totals, state, names);
+            write(json, "profitByDay", profits::rows, state, names);
+            history.dealings().writeFields(json);
+            json.writeEndObject();
+        });
     }
 
     /** By name, in the order in which people read them. */

@@ -1,6 +1,7 @@
 package io.lockstep.edge.view;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.lockstep.codecs.Unit;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.strategy.Parameter;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Strategies with their parameters, as JSON. */
 public final class Strategies {
+    /** Strategies declare a maximum of about this size only to prevent overflow. */
+    private static final long UNBOUNDED = Long.MAX_VALUE / 1_024;
+
     private Strategies() {}
 
     /** All of them. */
@@ -53,13 +57,18 @@ public final class Strategies {
         }
         json.writeArrayFieldStart("parameters");
         for (final Parameter parameter : Section.all(slot.context().parameters())) {
-            final Shard shard = slot.context().shard();
+            final Unit unit = Units.of(parameter, slot.context().shard().instrument());
             json.writeStartObject();
             json.writeStringField("name", parameter.name());
-            json.writeStringField("value", ParameterText.text(parameter.name(), parameter.get(), shard.instrument()));
-            json.writeStringField("unit", ParameterText.unit(parameter.name(), shard.instrument()));
-            json.writeStringField(
-                    "usual", ParameterText.text(parameter.name(), parameter.standard(), shard.instrument()));
+            json.writeStringField("value", unit.number(parameter.get()));
+            json.writeStringField("unit", unit.symbol());
+            json.writeStringField("usual", unit.number(parameter.standard()));
+            json.writeStringField("min", unit.number(parameter.min()));
+            if (parameter.max() < UNBOUNDED) {
+                json.writeStringField("max", unit.number(parameter.max()));
+            }
+            json.writeStringField("accepts", unit.description());
+            json.writeStringField("description", ParameterDescriptions.of(slot.kind(), parameter.name()));
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -32,28 +32,30 @@ final class FieldsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "\"1,000.5\"  | has a comma",
-                "\"1.000,5\"  | has a comma",
-                "\"1e-9\"     | write 0.000000001",
-                "1e-9         | write 0.000000001",
-                "1E3          | write 1000",
+                "\"1,000.5\"  | must not contain a comma",
+                "\"1.000,5\"  | must not contain a comma",
+                "\"1e-9\"     | Write 0.000000001",
+                "1e-9         | Write 0.000000001",
+                "1E3          | Write 1000",
                 "\"0.000001\" | at most 5 decimals",
-                "\"-1\"       | not less than 0",
-                "\"٣\"        | is no number",
-                "\"+1\"       | is no number",
-                "\"\"         | is no number",
-                "\" 1\"       | is no number",
-                "\"0x10\"     | is no number",
-                "\"NaN\"      | is no number",
-                "1e999999999  | is no number",
-                "\"99999999999999999999\" | is too large",
-                "true         | not true",
+                "\"-1\"       | must be positive",
+                "\"٣\"        | must be a number",
+                "\"+1\"       | must be a number",
+                "\"\"         | must be a number",
+                "\" 1\"       | must be a number",
+                "\"0x10\"     | must be a number",
+                "\"NaN\"      | must be a number",
+                "1e999999999  | must be a number",
+                "\"99999999999999999999\" | must fit in 64 bits",
+                "true         | but is true",
                 "[1]          | a single value",
             })
     void shouldSayWhatIsWrongWithANumber(String value, String words) {
         final Problem problem = catchThrowableOfType(
                 Problem.class, () -> parse("{\"quantity\": " + value + "}").decimal("quantity", EXPONENT));
-        assertThat(problem).hasMessageContaining(words).hasMessageStartingWith("quantity: ");
+        assertThat(problem).hasMessageStartingWith("quantity must ");
+        assertThat(new String(problem.answer("").body(), StandardCharsets.UTF_8))
+                .contains(words);
         assertThat(problem.trouble()).isEqualTo(Trouble.INVALID_VALUE);
     }
 
@@ -75,13 +77,14 @@ final class FieldsTest {
     void shouldRefuseWhatIsNoObject(String json) {
         final Problem problem = catchThrowableOfType(Problem.class, () -> parse(json));
         assertThat(problem.trouble()).isEqualTo(Trouble.MALFORMED_JSON);
+        assertThat(problem).hasMessageStartingWith("the body ").hasMessageNotContaining("REDACTED");
     }
 
     @Test
     void shouldRefuseWhatNobodyAskedFor() {
         final Fields fields = parse("{\"pirce\": \"5\"}");
         fields.optional("price");
-        assertThat(catchThrowableOfType(Problem.class, fields::end)).hasMessageContaining("these are: price");
+        assertThat(catchThrowableOfType(Problem.class, fields::end)).hasMessageContaining("the known fields are price");
     }
 
     /** Whatever is sent, the answer is one that says what is wrong. */

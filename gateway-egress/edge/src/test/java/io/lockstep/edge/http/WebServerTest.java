@@ -31,6 +31,7 @@ final class WebServerTest {
             return Answer.json(200, json -> {
                 json.writeStringField("path", request.path());
                 json.writeStringField("token", request.token());
+                json.writeStringField("key", request.key());
             });
         }
 
@@ -115,6 +116,38 @@ final class WebServerTest {
                     .as(path)
                     .startsWith("HTTP/1.1 404");
         }
+    }
+
+    private String request(String line, String header) throws IOException {
+        return say(line + " HTTP/1.1\r\n" + HOST + header + "\r\nConnection: close\r\n\r\n");
+    }
+
+    @Test
+    void shouldReadAcceptEncodingAsAList() throws IOException {
+        for (final String accepted : List.of("gzip, deflate, br", "br,GZIP", "br;q=1.0, gzip;q=0.5, *;q=0.1")) {
+            assertThat(request("GET /app.js", "Accept-Encoding: " + accepted))
+                    .as(accepted)
+                    .contains("Content-Encoding: gzip");
+        }
+        for (final String excluded : List.of("br", "gzip;q=0", "gzip; q=0.0, br", "notgzip")) {
+            assertThat(request("GET /app.js", "Accept-Encoding: " + excluded))
+                    .as(excluded)
+                    .doesNotContain("Content-Encoding");
+        }
+    }
+
+    @Test
+    void shouldSendTheHeadersThatHttpRequires() throws IOException {
+        assertThat(request("GET /v1/stream", "X: y")).startsWith("HTTP/1.1 401").contains("WWW-Authenticate: Bearer");
+        assertThat(request("POST /app.js", "X: y")).startsWith("HTTP/1.1 405").contains("Allow: GET, HEAD");
+        assertThat(request("HEAD /app.js", "X: y"))
+                .startsWith("HTTP/1.1 200")
+                .containsPattern("content-length: [1-9]")
+                .endsWith("\r\n\r\n");
+        assertThat(request("GET /v1", "Authorization: bearer bot.secret")).contains("\"key\":\"bot.secret\"");
+        assertThat(request("POST /v1", "Expect: 100-continue\r\nContent-Length: 9999999"))
+                .startsWith("HTTP/1.1 413")
+                .contains("/problems/too-large");
     }
 
     /** Whatever is sent, it answers with a status below 500 or closes the connection, and goes on. */

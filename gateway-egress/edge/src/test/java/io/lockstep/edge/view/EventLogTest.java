@@ -52,9 +52,10 @@ final class EventLogTest {
         }
         final List<Event> latest = log.latest(20);
         assertThat(latest).first().extracting(Event::timeNs).isEqualTo(41L);
-        final List<Event> older = log.before(latest.getFirst().at(), 100);
+        final List<Event> older =
+                log.newest(latest.getFirst().at(), data -> true, 100).reversed();
         assertThat(older).extracting(Event::timeNs).startsWith(11L).endsWith(40L);
-        assertThat(log.before(older.getFirst().at(), 100)).isEmpty();
+        assertThat(log.newest(older.getFirst().at(), data -> true, 100)).isEmpty();
     }
 
     @Test

@@ -36,6 +36,7 @@ final class DemoRun implements AutoCloseable {
     private boolean isWarm;
     private List<Cell.MemberStatus> members = List.of();
     private List<String> gateways = List.of();
+    private String printedLink = "";
     private long membersReadNs;
 
     /** Starts the cell, and waits until it trades. */
@@ -60,10 +61,18 @@ final class DemoRun implements AutoCloseable {
                 edge.history(),
                 (observer, aeronDirectory) -> {
                     edge.open(cell, observer, aeronDirectory);
-                    say("dashboard: " + edge.link());
+                    printNewLink();
                 });
         startNs = System.nanoTime();
         say(trading.ledger().orders() > 0 ? "trading" : "no order yet: the strategies run, and wait");
+    }
+
+    /** A sign-in link works once, so the next one is printed as soon as the last was used. */
+    private void printNewLink() {
+        if (!edge.link().equals(printedLink)) {
+            printedLink = edge.link();
+            say("dashboard: " + printedLink);
+        }
     }
 
     private static ArrayDeque<Duration> sorted(List<Duration> times) {
@@ -95,6 +104,7 @@ final class DemoRun implements AutoCloseable {
         if (isDue(gatewayKills)) {
             killGateway();
         }
+        printNewLink();
         killWhatIsWished();
         restartWhatIsDue(System.nanoTime());
         final long nowNs = System.nanoTime();

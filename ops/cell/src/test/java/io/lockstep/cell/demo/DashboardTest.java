@@ -108,7 +108,7 @@ final class DashboardTest {
         you.click("Sell");
         you.page().write("quantity", "1,000.5");
         you.page().write("price", "50000");
-        you.awaitText("has a comma");
+        you.awaitText("must not contain a comma");
         you.page().write("quantity", QUANTITY);
         you.page()
                 .write(
@@ -243,7 +243,7 @@ final class DashboardTest {
         assertThat(profit).isNotEqualByComparingTo(BigDecimal.ZERO);
 
         final String longAgo = you.ask(at("positions", "1999-12-31T23:59:59Z"));
-        assertThat(longAgo).contains("the log that is here begins after");
+        assertThat(longAgo).contains("before the start of the stored log");
         final String before = you.ask(at("positions", "' + new Date(Date.now() - 5000).toISOString() + '"));
         assertThat(before).contains("\"position\":\"", "\"time\":\"").doesNotContain(shown[0]);
         final String positions = you.ask(at("positions", shown[0]));

@@ -129,7 +129,7 @@ final class EdgeKillsTest {
             admin.page().write("principal", "operator-2");
             admin.ask("document.querySelector('input[value=trader]').click()");
             admin.click("Invite");
-            admin.awaitText("whoever runs it hands it over");
+            admin.awaitText("ask its operator to pass it on");
             assertThat(admin.ask("document.body.innerText")).doesNotContain("welcome=");
             assertThat(link("tina").getFragment()).startsWith("welcome=");
             admin.look("people");

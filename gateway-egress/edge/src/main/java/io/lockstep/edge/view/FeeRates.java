@@ -1,0 +1,40 @@
+package io.lockstep.edge.view;
+
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.outbox.Liquidity;
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Instrument;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Fee rates as the latest fills show them. Fees depend on the account, so most venues do not list them with the instrument. */
+public final class FeeRates {
+    private record Key(int shardId, boolean isMaker) {}
+
+    private final Map<Key, Long> latestPpm = new ConcurrentHashMap<>();
+
+    /** Ignores a fee in a third asset, whose rate would need that asset's price. */
+    void onFill(FillAppliedDecoder fill, Instrument instrument, String feeAsset) {
+        final long units = fill.quantityLots() * instrument.unitsPerLot();
+        final boolean isInBase = instrument.kind().isSpot() && feeAsset.equals(instrument.baseAsset());
+        final long basis = isInBase ? units : Math.abs(instrument.valueUnits(fill.priceTicks(), units));
+        if (basis > 0 && (isInBase || feeAsset.equals(instrument.settleAsset()))) {
+            latestPpm.put(
+                    new Key(fill.shardId(), fill.liquidity() == Liquidity.MAKER),
+                    Math.round((double) fill.feeUnits() * Money.PPM / basis));
+        }
+    }
+
+    /** The rate of the shard's latest such fill, or else the instrument's; empty if neither is known. */
+    public OptionalLong ppm(Shard shard, boolean isMaker) {
+        final Long observed = latestPpm.get(new Key(shard.shardId(), isMaker));
+        if (observed != null) {
+            return OptionalLong.of(observed);
+        }
+        final long listed =
+                isMaker ? shard.instrument().makerFeePpm() : shard.instrument().takerFeePpm();
+        return listed == 0 ? OptionalLong.empty() : OptionalLong.of(listed);
+    }
+}
