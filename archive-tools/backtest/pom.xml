@@ -23,4 +23,16 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The report embeds the dashboard's copy of the chart library. -->
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}/gateway-egress/edge/src/main/resources/io/lockstep/edge/web/vendor</directory>
+        <targetPath>io/lockstep/backtest/page</targetPath>
+        <includes><include>lightweight-charts.mjs</include><include>lightweight-charts.license.txt</include></includes>
+      </resource>
+    </resources>
+  </build>
 </project>

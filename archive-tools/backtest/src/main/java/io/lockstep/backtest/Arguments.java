@@ -8,15 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What people say on the command line. */
+/** The options of {@code ./lockstep backtest}. */
 final class Arguments {
     @Option(
             names = "--strategy",
             paramLabel = "KIND|FILE.jar",
             description =
-                    "An included strategy (market-maker, momentum, spot-perp, perp-perp), or a jar with your own; if"
-                            + " it has several, FILE.jar:NAME. The log of a cell has strategies itself, which trade if"
-                            + " you name none.")
+                    "An included strategy (market-maker, momentum, spot-perp, perp-perp) or a jar; FILE.jar:NAME selects one of several. With --cell, the jar or a folder of jars supplies the cell's strategies. Optional if --source is a cell's data directory.")
     @Nullable
     String strategy;
 
@@ -25,75 +23,89 @@ final class Arguments {
             required = true,
             arity = "1..*",
             paramLabel = "PATH",
-            description = "Market data: files, folders, a pattern in quotes, or the data directory of a cell.")
+            description = "Market data: files, folders, a quoted glob pattern, or a cell's data directory.")
     List<String> sources = new ArrayList<>();
 
     @Option(
             names = "--symbol",
             split = ",",
             paramLabel = "SYMBOL",
-            description = "What of it is traded: BTCUSDT, BTCUSDT.spot or BTCUSDT.usdm (default: all).")
+            description = "The instruments to trade: BTCUSDT, BTCUSDT.spot or BTCUSDT.usdm (default: all).")
     List<String> symbols = new ArrayList<>();
 
     @Option(
             names = "--from",
             paramLabel = "TIME",
-            description = "Trade from then on: 2024-08-08, or 2024-08-08T07:35. Without a zone it is UTC.")
+            description = "Start of trading: 2024-08-08 or 2024-08-08T07:35. UTC unless a zone is given.")
     @Nullable
     String from;
 
-    @Option(names = "--to", paramLabel = "TIME", description = "End there.")
+    @Option(names = "--to", paramLabel = "TIME", description = "End of the test, exclusive.")
     @Nullable
     String to;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "DURATION",
+            description =
+                    "Feed this much data before --from to the strategy without trading, so that its indicators are"
+                            + " ready: 30d or 12h. Without --from, the beginning of the data is used.")
+    @Nullable
+    String warmUp;
+
+    @Option(
+            names = "--legs",
+            paramLabel = "1|2",
+            description =
+                    "1 runs a copy of the strategy on each instrument; 2 runs one strategy on two instruments, in the"
+                            + " order of --symbol (default: 2 if the strategy uses a second leg).")
+    @Nullable
+    Integer legs;
 
     @Option(
             names = "--set",
             paramLabel = "NAME=VALUE",
             description =
-                    "A parameter of the strategy, in the unit that its name ends with: quantityLots=0.01 is in the"
-                            + " base asset, cooldownNs=1s a duration, thresholdPpm=0.1%% a part. Several values are all"
-                            + " tried: 10,20,40 or 10..50..10. May be repeated.")
+                    "A strategy parameter, in the unit that its name ends with: quantityLots=0.01 (base asset), cooldownNs=1s, thresholdPpm=0.1%%. A list or range starts a parameter search: 10,20,40 or 10..50..10. Repeatable.")
     Map<String, String> parameters = new LinkedHashMap<>();
 
     @Option(
             names = "--capital",
             paramLabel = "AMOUNT",
             description =
-                    "What each account begins with: 10000, or \"10000 USDT, 0.5 BTC\" (default: 10000; for the cell"
-                            + " of a log what its accounts were given).")
+                    "Starting balance of each account: 10000, or \"10000 USDT, 0.5 BTC\" (default: 10000; for a cell's data directory, the capital of its accounts).")
     @Nullable
     String capital;
 
     @Option(
             names = "--fees",
             paramLabel = "MAKER,TAKER",
-            description =
-                    "Parts of a trade's value: 0.02%%,0.05%% or 2bp,5bp (default: 10bp on spot, 2bp,5bp on USD-M).")
+            description = "Fee rates: 0.02%%,0.05%% or 2bp,5bp (default: 10bp on spot, 2bp,5bp on USD-M).")
     @Nullable
     String fees;
 
     @Option(
             names = "--latency",
             defaultValue = "3ms",
-            paramLabel = "THERE,BACK",
+            paramLabel = "ORDER,RESPONSE",
             description =
-                    "How long an order travels to the venue, and its answer back (default: ${DEFAULT-VALUE} each).")
+                    "One-way latency of an order to the venue, and of its response (default: ${DEFAULT-VALUE} each).")
     String latency = "";
 
     @Option(
             names = "--cell",
             paramLabel = "FILE",
-            description = "Test a whole cell instead: instruments, limits and strategies as in ops/config/cell.conf.")
+            description = "Take instruments, risk limits and strategies from a file like ops/config/cell.conf.")
     @Nullable
     Path cell;
 
-    @Option(names = "--json", description = "Print the result as one JSON object, for scripts.")
+    @Option(names = "--json", description = "Print the result as one JSON object.")
     boolean isJson;
 
     @Option(
             names = "--report",
             paramLabel = "FOLDER",
-            description = "Write a page with charts there, report.html, and all figures as JSON and csv.")
+            description = "Write report.html, result.json and CSV files to this folder.")
     @Nullable
     Path report;
 }

@@ -30,15 +30,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code ./lockstep backtest}: what a strategy would have done. */
+/** {@code ./lockstep backtest}: runs strategies on historical market data. */
 @Command(
         name = "lockstep backtest",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Tests strategies on market data of the past.",
-        description = {
-            "Plays the data through the engine, the order gateway and the paper venue, in one process and in virtual"
-                    + " time: the same code as in a running cell."
+        header = "Backtests strategies on historical market data.",
+        description = {"Runs the engine, order gateway and paper venue of a live cell in one process, in virtual time."
         },
         footer = {
             "",
@@ -46,9 +44,12 @@ import picocli.CommandLine.Spec;
             "  ./lockstep backtest --strategy market-maker --source usdm_btcusdt_20240808.gz",
             "  ./lockstep backtest --strategy momentum --source recordings \\",
             "      --symbol BTCUSDT.usdm --set thresholdPpm=20",
+            "  ./lockstep backtest --strategy my.jar --source candles \\",
+            "      --from 2021-06-01 --warm-up 30d --report result",
+            "  ./lockstep backtest --cell my-cell.conf --strategy my.jar --source candles",
             "  ./lockstep backtest --source data --from 2026-12-23 --set my-dips.buyBelowBp=10..50..10",
             "",
-            "Exit codes: 0 it traded, 1 it did not trade, 2 wrong options or unreadable data."
+            "Exit codes: 0 at least one fill, 1 no fill, 2 invalid options or unreadable data."
         })
 public final class BacktestMain implements Callable<Integer> {
     @Mixin
@@ -85,12 +86,16 @@ public final class BacktestMain implements Callable<Integer> {
         return 2;
     }
 
+    private void warn(String warning) {
+        spec.commandLine().getErr().println("lockstep backtest: warning: " + warning);
+    }
+
     private int run() throws IOException {
         final Grid grid = Grid.of(arguments.parameters);
         final Backtest.Span span = Setup.span(arguments);
         final PastMarket market =
-                Sources.open(arguments.sources, arguments.symbols, span.fromNs(), span.toNs(), reading.options());
-        final Plan plan = Setup.plan(arguments, grid.fixed(), market);
+                Sources.open(arguments.sources, arguments.symbols, span.dataFromNs(), span.toNs(), reading.options());
+        final Plan plan = Setup.plan(arguments, grid.fixed(), market, this::warn);
         if (grid.size() > 1) {
             return search(market, plan, grid, span);
         }
@@ -104,7 +109,7 @@ public final class BacktestMain implements Callable<Integer> {
             Summary.print(result, out);
         }
         if (arguments.report != null) {
-            final Path page = ReportFolder.write(arguments.report, result, command());
+            final Path page = ReportFolder.write(arguments.report, result, market, command());
             spec.commandLine().getErr().println("report: " + page);
         }
         return result.dealing().fills() > 0 ? 0 : 1;
@@ -129,7 +134,7 @@ public final class BacktestMain implements Callable<Integer> {
         return search.trials().getFirst().fills() > 0 ? 0 : 1;
     }
 
-    /** As it was typed: it comes to the same again. */
+    /** The command line, quoted for a shell, which reproduces the result. */
     private String command() {
         return "./lockstep backtest "
                 + spec.commandLine().getParseResult().originalArgs().stream()

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Options as people write them. Each method throws an IllegalArgumentException that says what can be written. */
+/** Parses option values. An invalid value throws an IllegalArgumentException that names the accepted forms. */
 final class OptionText {
     private static final int UNITS = -8;
     private static final Pattern MOMENT = Pattern.compile(
@@ -38,7 +38,7 @@ final class OptionText {
 
     private OptionText() {}
 
-    /** Where a moment begins, in nanoseconds since 1970: 2024-08-08, 2024-08-08T07:35, 2024-08, with or without a zone. */
+    /** A time, in nanoseconds since 1970: 2024-08-08, 2024-08-08T07:35, 2024-08, with or without a zone. */
     static long moment(String text) {
         try {
             final Matcher moment = MOMENT.matcher(MONTH.matcher(text).matches() ? text + "-01" : text);
@@ -52,23 +52,24 @@ final class OptionText {
                 return Math.addExact(Math.multiplyExact(at.toEpochSecond(), TimeUnit.SECONDS.toNanos(1)), at.getNano());
             }
         } catch (DateTimeException | ArithmeticException e) {
-            // the same answer as to anything else that is no time
+            // reported below, like any other invalid time
         }
         throw new IllegalArgumentException("'" + text
-                + "' is no time: write a date (2024-08-08), or a date and time (2024-08-08T07:35 is UTC,"
-                + " 2024-08-08T07:35+09:00 is elsewhere)");
+                + "' is not a valid time: use a date (2024-08-08), or a date and time (2024-08-08T07:35 is UTC,"
+                + " 2024-08-08T07:35+09:00 has a zone)");
     }
 
-    /** One or two of something, divided by a comma; one counts for both. */
+    /** Two comma-separated values; a single value stands for both. */
     private static List<String> two(String text) {
         final String[] both = text.split(",", -1);
         if (both.length > 2) {
-            throw new IllegalArgumentException("'" + text + "' are more than two");
+            throw new IllegalArgumentException(
+                    "'" + text + "' has more than two values: give one, or two separated by a comma");
         }
         return List.of(both[0].strip(), both[both.length - 1].strip());
     }
 
-    /** Parts of something, in millionths: 0.02%, 2bp or 200ppm. */
+    /** Rates in parts per million: 0.02%, 2bp or 200ppm. */
     static List<Long> parts(String text) {
         final List<Long> parts = new ArrayList<>();
         for (final String each : two(text)) {
@@ -77,7 +78,7 @@ final class OptionText {
                     part.matches() ? signed(part.group(1), PPM.getOrDefault(part.group(2), 0)) : Decimals.INVALID;
             if (ppm == Decimals.INVALID) {
                 throw new IllegalArgumentException(
-                        "'" + each + "' is no part: write 0.02% or 2bp, with a minus for a rebate");
+                        "'" + each + "' is not a valid rate: use 0.02% or 2bp, negative for a rebate");
             }
             parts.add(ppm);
         }
@@ -90,6 +91,14 @@ final class OptionText {
         return isNegative && size != Decimals.INVALID ? -size : size;
     }
 
+    /** One duration in nanoseconds. */
+    static long duration(String text) {
+        if (text.contains(",")) {
+            throw new IllegalArgumentException("'" + text + "' must be a single duration, such as 12h or 30d");
+        }
+        return durations(text).getFirst();
+    }
+
     /** Durations in nanoseconds: 5ms or 0.1s. */
     static List<Long> durations(String text) {
         final List<Long> durations = new ArrayList<>();
@@ -97,7 +106,8 @@ final class OptionText {
             final Matcher duration = DURATION.matcher(each);
             final long billionths = duration.matches() ? Decimals.parse(duration.group(1), -9) : Decimals.INVALID;
             if (billionths == Decimals.INVALID) {
-                throw new IllegalArgumentException("'" + each + "' is no duration: write 5ms or 0.1s");
+                throw new IllegalArgumentException("'" + each
+                        + "' is not a valid duration: use a number and a unit, such as 5ms, 0.1s, 12h or 30d");
             }
             durations.add(Math.round(billionths / 1e9 * NS.getOrDefault(duration.group(2), 1L)));
         }
@@ -117,7 +127,7 @@ final class OptionText {
             final String asset = amount.matches() && amount.group(2) != null ? amount.group(2) : usual;
             if (units == Decimals.INVALID || amounts.put(asset.toUpperCase(Locale.ROOT), units) != null) {
                 throw new IllegalArgumentException(
-                        "'" + text + "' is no amount: write 10000, or \"10000 USDT, 0.5 BTC\"");
+                        "'" + text + "' is not a valid amount: use 10000, or \"10000 USDT, 0.5 BTC\"");
             }
         }
         return amounts;

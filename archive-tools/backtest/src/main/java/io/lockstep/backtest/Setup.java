@@ -2,118 +2,150 @@ package io.lockstep.backtest;
 
 import io.lockstep.backtest.data.LoggedCell;
 import io.lockstep.backtest.data.PastMarket;
+import io.lockstep.backtest.data.Sources;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.CellFile;
 import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.Plan;
+import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.statemachine.engine.strategy.Strategies;
-import io.lockstep.strategies.StrategyJar;
-import io.lockstep.strategies.StrategyJars;
-import io.lockstep.strategies.StrategyKind;
 import io.lockstep.venue.exchange.Fees;
 import io.lockstep.venue.exchange.Latency;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a plan of what people said. */
+/** Turns the command-line options into a plan. Invalid options throw an IOException or an IllegalArgumentException. */
 final class Setup {
-    private static final Fees USUAL_FEES = new Fees(1_000, 1_000, 200, 500);
-    private static final String USUAL_CAPITAL = "10000";
-    private static final List<String> PAIRS = List.of("spot-perp", "perp-perp", "manual");
-
-    /** @param kind as the engine knows it */
-    private record Chosen(String kind, String name, StrategyJars jars) {}
+    private static final Fees DEFAULT_FEES = new Fees(1_000, 1_000, 200, 500);
+    private static final String DEFAULT_CAPITAL = "10000";
+    private static final long MAX_WARM_UP_DAYS = 36_500;
 
     private Setup() {}
 
-    static Backtest.Span span(Arguments said) {
-        final long fromNs = said.from == null ? Backtest.Span.ALL.fromNs() : OptionText.moment(said.from);
-        final long toNs = said.to == null ? Backtest.Span.ALL.toNs() : OptionText.moment(said.to);
+    static Backtest.Span span(Arguments options) {
+        final long fromNs = options.from == null ? Backtest.Span.ALL.fromNs() : OptionText.moment(options.from);
+        final long toNs = options.to == null ? Backtest.Span.ALL.toNs() : OptionText.moment(options.to);
         if (fromNs >= toNs) {
-            throw new IllegalArgumentException("--from " + said.from + " is not before --to " + said.to);
+            throw new IllegalArgumentException("--from " + options.from + " must be before --to " + options.to);
         }
-        return new Backtest.Span(fromNs, toNs);
-    }
-
-    /**
-     * @param parameters that have one value
-     * @throws IOException or an IllegalArgumentException that says what is wrong
-     */
-    static Plan plan(Arguments said, Map<String, String> parameters, PastMarket market) throws IOException {
-        final LoggedCell logged = said.strategy == null && said.cell == null ? market.cell() : null;
-        if (logged == null && (said.strategy == null) == (said.cell == null)) {
+        final long warmUpNs = options.warmUp == null ? 0 : OptionText.duration(options.warmUp);
+        if (warmUpNs > TimeUnit.DAYS.toNanos(MAX_WARM_UP_DAYS)) {
             throw new IllegalArgumentException(
-                    "say what is tested: --strategy KIND, --strategy FILE.jar, or --cell FILE. Only the log of a cell"
-                            + " has strategies itself");
+                    "--warm-up must be at most " + MAX_WARM_UP_DAYS + "d, but is " + options.warmUp);
         }
-        final Chosen chosen = strategy(said.strategy == null ? "" : said.strategy);
-        final List<Long> latency = OptionText.durations(said.latency);
-        return new Plan(
-                logged == null ? cell(said, chosen, market) : CellFile.fit(logged.config(), market.instruments()),
-                parameters,
-                logged == null ? chosen.jars : logged.strategies(),
-                fees(said),
-                new Latency.Bounds(latency.get(0), 0, latency.get(1), 0),
-                capital(said, logged, market));
+        return new Backtest.Span(fromNs, toNs, warmUpNs);
     }
 
-    private static Map<String, Long> capital(Arguments said, @Nullable LoggedCell logged, PastMarket market) {
-        if (said.capital == null && logged != null && !logged.capitalUnits().isEmpty()) {
+    /** @param parameters those that have a single value */
+    static Plan plan(Arguments options, Map<String, String> parameters, PastMarket market, Consumer<String> warnings)
+            throws IOException {
+        final boolean hasChoice = options.strategy != null || options.cell != null;
+        final LoggedCell logged = hasChoice ? null : market.cell();
+        if (!hasChoice && logged == null) {
+            throw new IllegalArgumentException("no strategy is selected: use --strategy KIND, --strategy FILE.jar or"
+                    + " --cell FILE. Only a cell's data directory brings its own strategies");
+        }
+        if (options.legs != null && (options.cell != null || logged != null)) {
+            throw new IllegalArgumentException("--legs does not apply to a cell, whose strategies name their shards");
+        }
+        final StrategyChoice choice = StrategyChoice.parse(options.strategy);
+        final List<Long> latency = OptionText.durations(options.latency);
+        return new Plan(
+                logged == null
+                        ? cell(options, choice, market, warnings)
+                        : CellFile.fit(logged.config(), market.instruments()),
+                parameters,
+                logged == null ? choice.jars() : logged.strategies(),
+                fees(options),
+                new Latency.Bounds(latency.get(0), 0, latency.get(1), 0),
+                capital(options, logged, market));
+    }
+
+    private static Map<String, Long> capital(Arguments options, @Nullable LoggedCell logged, PastMarket market) {
+        if (options.capital == null && logged != null && !logged.capitalUnits().isEmpty()) {
             return logged.capitalUnits();
         }
         return OptionText.amounts(
-                said.capital == null ? USUAL_CAPITAL : said.capital,
+                options.capital == null ? DEFAULT_CAPITAL : options.capital,
                 market.instruments().getFirst().terms().settleAsset());
     }
 
-    private static Fees fees(Arguments said) {
-        if (said.fees == null) {
-            return USUAL_FEES;
+    private static Fees fees(Arguments options) {
+        if (options.fees == null) {
+            return DEFAULT_FEES;
         }
-        final List<Long> ppm = OptionText.parts(said.fees);
+        final List<Long> ppm = OptionText.parts(options.fees);
         return new Fees(ppm.get(0), ppm.get(1), ppm.get(0), ppm.get(1));
     }
 
-    private static CellConfig cell(Arguments said, Chosen chosen, PastMarket market) throws IOException {
-        if (said.cell != null) {
-            return CellFile.fit(CellConfig.load(said.cell, List.of()), market.instruments());
+    private static CellConfig cell(
+            Arguments options, StrategyChoice choice, PastMarket market, Consumer<String> warnings) throws IOException {
+        final List<FeedInstrument> instruments = market.instruments();
+        if (options.cell != null) {
+            return choice.resolve(CellFile.load(options.cell, instruments), instruments);
         }
-        final boolean isPair = PAIRS.contains(chosen.kind);
-        if (isPair && market.instruments().size() != 2) {
-            throw new IOException(chosen.kind + " trades two instruments at once, and the data has "
-                    + market.instruments().size() + ": choose with --symbol, BTCUSDT say");
-        }
-        return PlainCell.of(market.instruments(), chosen.kind, chosen.name, isPair, market.pauseNs());
+        final int legs = legs(options.legs, choice, instruments, warnings);
+        // The included pairs expect spot as their first leg.
+        final List<String> order = Strategies.isIncluded(choice.name()) ? List.of() : options.symbols;
+        return PlainCell.of(
+                legs == 2 ? inLegOrder(instruments, order) : instruments,
+                choice.kind(),
+                choice.name(),
+                legs,
+                market.pauseNs());
     }
 
-    private static Chosen strategy(String said) throws IOException {
-        final int colon = said.lastIndexOf(".jar:");
-        final String file = colon < 0 ? said : said.substring(0, colon + ".jar".length());
-        if (!file.endsWith(".jar")) {
-            final String kind = said.toLowerCase(Locale.ROOT);
-            if (kind.isEmpty() || Strategies.isIncluded(kind)) {
-                return new Chosen(kind, kind, StrategyJars.NONE);
-            }
-            throw new IOException("there is no strategy " + said
-                    + ": market-maker, momentum, spot-perp and perp-perp are included, your own is in a jar");
+    private static int legs(
+            @Nullable Integer option,
+            StrategyChoice choice,
+            List<FeedInstrument> instruments,
+            Consumer<String> warnings)
+            throws IOException {
+        if (option != null && option != 1 && option != 2) {
+            throw new IllegalArgumentException("--legs must be 1 or 2, but is " + option);
         }
-        if (!Files.isReadable(Path.of(file))) {
-            throw new IOException("there is no file " + file);
+        final boolean wantsTwo = option == null ? choice.usesSecondLeg() : option == 2;
+        if (wantsTwo && instruments.size() == 2) {
+            return 2;
         }
-        final StrategyJars jars = StrategyJars.of(Path.of(file));
-        final StrategyJar jar = jars.jars().getFirst();
-        final List<String> names = jar.kinds().stream().map(StrategyKind::name).toList();
-        final String name = colon >= 0 ? said.substring(colon + ".jar:".length()) : names.getFirst();
-        if (!names.contains(name) || (colon < 0 && names.size() > 1)) {
-            throw new IOException(file + " has " + String.join(", ", names) + ": say which, with --strategy " + file
-                    + ":" + names.getFirst());
+        final boolean needsTwo = choice.usesSecondLeg() && !choice.acceptsOneLeg(instruments.getFirst());
+        if (needsTwo && !wantsTwo) {
+            throw new IOException(choice.name() + " needs two legs: leave out --legs 1");
         }
-        return new Chosen(jars.resolve(name), name, jars);
+        if (needsTwo || (wantsTwo && option != null)) {
+            throw new IOException(choice.name() + " trades two instruments, but the data has " + instruments.size()
+                    + (instruments.size() < 2
+                            ? ": add the second instrument to --source"
+                            : ": select two with --symbol FIRST,SECOND, or define the pairs with --cell"));
+        }
+        if (wantsTwo) {
+            warnings.accept(choice.name() + " uses a second leg, but runs without one: select exactly two instruments"
+                    + " with --source and --symbol, or confirm one leg with --legs 1");
+        }
+        return 1;
+    }
+
+    /** In the order of the symbols, then spot before perpetual. */
+    private static List<FeedInstrument> inLegOrder(List<FeedInstrument> instruments, List<String> symbols) {
+        return instruments.stream()
+                .sorted(Comparator.comparingInt((FeedInstrument each) -> position(each, symbols))
+                        .thenComparing(each -> each.kind() != InstrumentKind.SPOT))
+                .toList();
+    }
+
+    private static int position(FeedInstrument instrument, List<String> symbols) {
+        final boolean isSpot = instrument.kind() == InstrumentKind.SPOT;
+        return IntStream.range(0, symbols.size())
+                .filter(i -> Sources.isWanted(instrument.symbol(), isSpot, List.of(symbols.get(i))))
+                .findFirst()
+                .orElse(symbols.size());
     }
 }

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * user's may set some of them otherwise, and {@code --set path=value} has the last word.
  */
 public final class ConfigFiles {
+    private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\{\\??([^}]+)}");
+
     private ConfigFiles() {}
 
     /**
@@ -45,9 +49,27 @@ public final class ConfigFiles {
         final List<String> unknown = new ArrayList<>();
         findUnknown("", ours.root(), defaults.root(), unknown);
         if (!unknown.isEmpty()) {
+            unknown.removeAll(referenced(ours));
+        }
+        if (!unknown.isEmpty()) {
             throw new ConfigException.Generic("unknown settings " + unknown + ": see ops/config/" + name + ".conf");
         }
         return ours.withFallback(defaults).resolve().getConfig(name);
+    }
+
+    /** The paths that substitutions refer to, with their parents. Such helper keys are in use, so they are no typing errors. */
+    private static List<String> referenced(Config config) {
+        final List<String> paths = new ArrayList<>();
+        SUBSTITUTION
+                .matcher(config.root().render(ConfigRenderOptions.concise()))
+                .results()
+                .forEach(match -> {
+                    final List<String> keys = ConfigUtil.splitPath(match.group(1));
+                    for (int length = 1; length <= keys.size(); length++) {
+                        paths.add(String.join(".", keys.subList(0, length)));
+                    }
+                });
+        return paths;
     }
 
     private static Config parse(Path file) {

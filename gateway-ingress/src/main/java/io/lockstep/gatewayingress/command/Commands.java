@@ -162,6 +162,23 @@ public final class Commands {
         };
     }
 
+    /** Halts trading in the whole cell. */
+    public void halt() throws IOException {
+        trading(TradingState.HALTED, Directory.Target.EVERYTHING);
+    }
+
+    /** Ends {@link #halt}, with the four-eyes approval of another operator. */
+    public void resume(Commands approver) throws IOException {
+        try {
+            trading(TradingState.ACTIVE, Directory.Target.EVERYTHING);
+        } catch (IOException e) {
+            if (desk.pendingChange() == 0) {
+                throw e;
+            }
+            approver.decide(desk.pendingChange(), true);
+        }
+    }
+
     /** The kill switch, and back. */
     String trading(TradingState state, Directory.Target target) throws IOException {
         final TradingStateSetEncoder set = desk.begin(new TradingStateSetEncoder());

@@ -81,13 +81,12 @@ record CellInstruments(CellConfig cell, List<CellConfig.Instrument> instruments)
                 .toList();
     }
 
-    /** The first on which something can be traded. */
-    int firstShard() {
+    /** The shards whose instruments the source has. */
+    List<Integer> shardIds() {
         return cell.shards().stream()
                 .filter(shard -> has(shard.instrumentId()))
-                .mapToInt(CellConfig.Shard::id)
-                .findFirst()
-                .orElseThrow();
+                .map(CellConfig.Shard::id)
+                .toList();
     }
 
     private boolean has(int instrumentId) {

@@ -24,15 +24,22 @@ public record OwnStrategies(Path jar, StrategyJars kinds, Map<String, String> pa
         return "strategies=" + jar;
     }
 
-    /** All of them trade on the first shard. */
+    /** All strategies trade on the first shard; those with two legs also on the second, if there is one. */
     CellInstruments in(CellInstruments market) {
         final CellConfig cell = market.cell();
-        final int shardId = market.firstShard();
+        final List<Integer> shardIds = market.shardIds();
+        final int secondLeg = shardIds.size() > 1 ? shardIds.get(1) : CellConfig.NO_SHARD;
         final List<CellConfig.Strategy> strategies = new ArrayList<>();
         for (StrategyKind kind : kinds.jars().getFirst().kinds()) {
             final int id = strategies.size() + 1;
             strategies.add(new CellConfig.Strategy(
-                    id, kind.name(), kind.name(), shardId, CellConfig.NO_SHARD, true, parameters));
+                    id,
+                    kind.name(),
+                    kind.name(),
+                    shardIds.getFirst(),
+                    kind.usesSecondLeg() ? secondLeg : CellConfig.NO_SHARD,
+                    true,
+                    parameters));
         }
         return new CellInstruments(new CellConfig(cell.instruments(), cell.shards(), strategies), market.instruments());
     }

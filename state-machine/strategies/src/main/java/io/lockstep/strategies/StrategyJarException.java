@@ -20,7 +20,7 @@ public final class StrategyJarException extends IllegalArgumentException {
         this.findings = findings;
     }
 
-    StrategyJarException(String message) {
+    public StrategyJarException(String message) {
         super(message);
         findings = List.of();
     }

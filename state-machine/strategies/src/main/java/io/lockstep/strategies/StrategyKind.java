@@ -30,6 +30,13 @@ public record StrategyKind(String name, String version, Path jar, Constructor<? 
         return name + Strategies.BEFORE_VERSION + version;
     }
 
+    /** Whether its code calls {@code otherShard} or {@code otherHolding}, as a two-leg strategy does. */
+    public boolean usesSecondLeg() {
+        final Class<?> type = constructor.getDeclaringClass();
+        return type.getClassLoader() instanceof JarClasses jarClasses
+                && SecondLeg.isUsed(type.getName(), jarClasses.classes());
+    }
+
     /** Writes a jar with the classes that it was read with, whatever has become of the file. */
     void write(Path file) throws IOException {
         if (constructor.getDeclaringClass().getClassLoader() instanceof JarClasses classes) {

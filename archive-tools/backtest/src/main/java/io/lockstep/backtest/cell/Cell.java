@@ -55,6 +55,11 @@ public interface Cell {
     /** What an operator can do. */
     Commands commands();
 
+    /** Ends a halt of the whole cell, which takes two operators. */
+    default void resume() throws IOException {
+        throw new UnsupportedOperationException("this cell has only one operator");
+    }
+
     /** Where the market enters. */
     MarketData market();
 

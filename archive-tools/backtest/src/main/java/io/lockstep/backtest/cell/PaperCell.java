@@ -233,6 +233,11 @@ public final class PaperCell implements Cell {
     }
 
     @Override
+    public void resume() throws IOException {
+        commands.resume(new Commands(VirtualDesk.approver(log), ANSWERED_NS));
+    }
+
+    @Override
     public MarketData market() {
         return feed;
     }

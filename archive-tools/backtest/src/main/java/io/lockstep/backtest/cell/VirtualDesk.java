@@ -12,11 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The operator's desk of a cell whose log answers at once. */
 final class VirtualDesk implements Desk {
-    private static final int SOURCE = 2;
+    private static final int OPERATOR_SOURCE = 2;
+    private static final int APPROVER_SOURCE = 3;
     private static final int WINDOW = 1 << 18;
 
     private final VirtualLog log;
-    private final LogWriter writer = new LogWriter(SOURCE, 1, WINDOW, this::onRejection);
+    private final LogWriter writer;
     private final LogWriter.Ingress ingress;
     private final Map<Long, RejectReason> rejections = new HashMap<>();
     private final DirectoryReader told = new DirectoryReader();
@@ -24,8 +25,18 @@ final class VirtualDesk implements Desk {
     private long pendingChange;
 
     VirtualDesk(VirtualLog log) {
+        this(log, "backtest", OPERATOR_SOURCE);
+    }
+
+    /** The second operator for four-eyes approvals. */
+    static VirtualDesk approver(VirtualLog log) {
+        return new VirtualDesk(log, "approver", APPROVER_SOURCE);
+    }
+
+    private VirtualDesk(VirtualLog log, String name, int source) {
         this.log = log;
-        ingress = log.open("OPERATOR:backtest", this::onMessage);
+        writer = new LogWriter(source, 1, WINDOW, this::onRejection);
+        ingress = log.open("OPERATOR:" + name, this::onMessage);
         writer.onSessionOpened(log.nowNs());
         send();
     }

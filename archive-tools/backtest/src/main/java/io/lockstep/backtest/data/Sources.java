@@ -62,7 +62,7 @@ public final class Sources {
     }
 
     /** Whether a symbol of a market is one of those that are wanted. */
-    static boolean isWanted(String symbol, boolean isSpot, List<String> wanted) {
+    public static boolean isWanted(String symbol, boolean isSpot, List<String> wanted) {
         return wanted.isEmpty()
                 || wanted.stream().anyMatch(each -> {
                     final String name = each.toUpperCase(Locale.ROOT).replaceAll("[-/_]", "");

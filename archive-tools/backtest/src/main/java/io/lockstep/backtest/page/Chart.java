@@ -2,45 +2,47 @@ package io.lockstep.backtest.page;
 
 import io.lockstep.archivetools.page.Html;
 import io.lockstep.backtest.result.Series;
+import java.util.List;
 import java.util.Locale;
 
-/** A line over time, drawn as a picture within the page. */
+/** Draws time series as inline SVG. */
 final class Chart {
     private static final int WIDTH = 1_000;
     private static final int LEFT = 4;
     private static final int RIGHT = 920;
     private static final int TOP = 8;
     private static final int BELOW = 24;
-    /** As many as the eye tells apart. */
+    /** About one point per pixel. */
     private static final int MOST_POINTS = 900;
 
     private final Html page;
     private final int height;
     private final Scale values;
     private final TimeScale times;
-    private final Series line;
     private final double unit;
 
     /**
-     * @param unit what a 1 of the line is in the unit that is written
-     * @param hasZero whether 0 must be seen
+     * @param lines all that will be drawn; they cover the same times. The value axis includes 0
+     * @param unit the factor from the lines' values to the labels
      */
-    Chart(Html page, Series line, double unit, int height, boolean hasZero) {
+    Chart(Html page, List<Series> lines, double unit, int height) {
         this.page = page;
-        this.line = line;
         this.unit = unit;
         this.height = height;
-        double least = hasZero ? 0 : Double.MAX_VALUE;
-        double most = hasZero ? 0 : -Double.MAX_VALUE;
-        for (int i = 0; i < line.size(); i++) {
-            least = Math.min(least, line.low(i) * unit);
-            most = Math.max(most, line.high(i) * unit);
+        double least = 0;
+        double most = 0;
+        for (final Series each : lines) {
+            for (int i = 0; i < each.size(); i++) {
+                least = Math.min(least, each.low(i) * unit);
+                most = Math.max(most, each.high(i) * unit);
+            }
         }
+        final Series line = lines.getFirst();
         values = Scale.ofValues(least, most, height - BELOW, TOP);
         times = new TimeScale(line.timeNs(0), line.timeNs(line.size() - 1), LEFT, RIGHT);
     }
 
-    /** @param name for those who cannot see it */
+    /** @param name the label for screen readers */
     Chart begin(String name) {
         page.raw("<svg viewBox=\"0 0 " + WIDTH + " " + height + "\" role=\"img\" aria-label=\"")
                 .text(name)
@@ -61,8 +63,8 @@ final class Chart {
         return this;
     }
 
-    /** @param style of the area between the line and 0; empty is none */
-    Chart line(String style) {
+    /** @param hasArea whether the area between the line and 0 is shaded */
+    Chart line(Series line, String style, boolean hasArea) {
         final StringBuilder path = new StringBuilder();
         final int step = Math.ceilDiv(line.size(), MOST_POINTS);
         for (int i = 0; i < line.size(); i += step) {
@@ -84,21 +86,11 @@ final class Chart {
                         .append(y(line.last(last)));
             }
         }
-        if (!style.isEmpty()) {
+        if (hasArea) {
             page.raw("<path class=\"area " + style + "\" d=\"" + path + "L" + at(RIGHT) + " " + y(0) + "L" + at(LEFT)
                     + " " + y(0) + "Z\"/>");
         }
         page.raw("<path class=\"line " + style + "\" d=\"" + path + "\"/>");
-        return this;
-    }
-
-    /** A trade from its entry to its exit, with what is shown when the mouse is on it. */
-    Chart trade(long fromNs, double from, long toNs, double to, String style, String about) {
-        page.raw("<g class=\"trade " + style + "\"><title>")
-                .text(about)
-                .raw("</title><path d=\"M" + at(times.at(fromNs)) + " " + y(from) + "L" + at(times.at(toNs)) + " "
-                        + y(to) + "\"/><circle r=\"2.5\" cx=\"" + at(times.at(fromNs)) + "\" cy=\"" + y(from)
-                        + "\"/></g>");
         return this;
     }
 

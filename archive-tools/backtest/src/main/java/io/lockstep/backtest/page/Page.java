@@ -3,25 +3,24 @@ package io.lockstep.backtest.page;
 import io.lockstep.archivetools.page.Html;
 import io.lockstep.archivetools.page.PageHead;
 import io.lockstep.backtest.report.Figures;
-import io.lockstep.backtest.report.TradeRow;
+import io.lockstep.backtest.report.Table;
+import io.lockstep.backtest.report.Tables;
 import io.lockstep.backtest.report.WhyNot;
 import io.lockstep.backtest.report.Words;
 import io.lockstep.backtest.result.Days;
 import io.lockstep.backtest.result.Equity;
 import io.lockstep.backtest.result.Funnel;
+import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Series;
-import io.lockstep.backtest.result.Trade;
+import io.lockstep.backtest.result.TradeStats;
 import io.lockstep.codecs.Release;
+import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Writes a result as a page. */
-public final class Page {
+/** Writes a result as one self-contained HTML page. */
+final class Page {
     private static final double UNITS = 1e-8;
-    private static final int MOST_DRAWN = 1_000;
-    private static final int MOST_ROWS = 500;
     private static final int LARGE = 260;
     private static final int SMALL = 130;
 
@@ -32,17 +31,22 @@ public final class Page {
         this.result = result;
     }
 
-    /** @param command that comes to the same again */
-    public static String of(Result result, String command) {
+    /** @param command the command line that reproduces the result */
+    static String of(Result result, PriceHistory prices, String command) throws IOException {
         final Page page = new Page(result);
         page.begin();
         page.cards();
+        page.notes();
         page.charts();
-        page.orders();
+        CandleChart.write(page.page, result, prices);
+        page.table("Results by instrument", Tables.instruments(result));
+        page.table("Results by exit reason", Tables.exits(result));
         page.figures();
-        page.days("Days", result.days().days());
+        page.orders();
         page.days("Months", result.days().months());
-        page.trades();
+        page.days("Days", result.days().days());
+        page.table("Trades", Tables.trades(result));
+        page.table("Fills", Tables.fills(result));
         page.parameters();
         page.end(command);
         return page.page.toString();
@@ -70,19 +74,26 @@ public final class Page {
                 Words.money(equity.profitUnits(), result.asset()),
                 Words.percent(equity.profitPart()),
                 sign(equity.profitUnits()));
-        card("Drawdown", Words.percent(-equity.fallPart()), Words.money(-equity.fallUnits(), result.asset()), "");
+        card("Buy and hold", Words.percent(result.buyAndHoldPart()), "equal parts, without fees", "");
+        card(
+                "Max drawdown",
+                Words.percent(-equity.deepestDrawdown().part()),
+                "in money " + Words.money(-equity.largestDrawdown().units(), result.asset()),
+                "");
+        card("CAGR", Words.percent(equity.cagr()), "Calmar " + Words.number(equity.calmar()), "");
         card(
                 "Sharpe",
-                equity.isLongEnough() ? Words.number(equity.returns().sharpe()) : "–",
-                equity.isLongEnough()
-                        ? "Sortino " + Words.number(equity.returns().sortino())
-                        : "too short a time",
+                Words.number(Metric.SHARPE.of(result)),
+                "Sortino " + Words.number(Metric.SORTINO.of(result)),
                 "");
-        final long trades = result.trades().count();
+        final TradeStats trades = result.trades().total();
+        card("Trades", Words.count(trades.count()), "win rate " + Words.percent(trades.winRate()), "");
         card(
-                "Trades",
-                Words.count(trades),
-                trades == 0 ? "" : Words.percent((double) result.trades().won() / trades) + " won",
+                "Profit factor",
+                Words.number(trades.profitFactor()),
+                trades.count() == 0
+                        ? ""
+                        : "expectancy " + Words.money(trades.profitUnits() / trades.count(), result.asset()),
                 "");
         card(
                 "Fees",
@@ -100,7 +111,7 @@ public final class Page {
                 .raw("</div>");
     }
 
-    private static String sign(long value) {
+    static String sign(long value) {
         return value > 0 ? "up" : value < 0 ? "down" : "";
     }
 
@@ -109,59 +120,32 @@ public final class Page {
         if (equity.line().size() < 2) {
             return;
         }
-        heading("Profit, " + result.asset());
-        new Chart(page, equity.line(), UNITS, LARGE, true)
+        page.raw("<h2>Profit, ")
+                .text(result.asset())
+                .raw("<span class=\"key profit\">strategy</span><span class=\"key\">buy and hold</span></h2>");
+        new Chart(page, List.of(equity.line(), result.buyAndHold()), UNITS, LARGE)
                 .begin("Profit over time")
-                .line("profit")
+                .line(result.buyAndHold(), "benchmark", false)
+                .line(equity.line(), "profit", true)
                 .end();
-        heading("Below the peak, %");
-        new Chart(page, equity.drawdowns(), 100, SMALL, true)
+        heading("Drawdown, %");
+        new Chart(page, List.of(equity.drawdowns()), 100, SMALL)
                 .begin("Drawdown over time")
-                .line("fall")
+                .line(equity.drawdowns(), "fall", true)
                 .end();
-        for (final Result.Traded market : result.markets()) {
-            if (market.price().size() > 1) {
-                price(market);
-            }
-        }
     }
 
     private void heading(String text) {
         page.element("h2", text);
     }
 
-    private void price(Result.Traded market) {
-        final Series price = market.price();
-        heading("Price of " + Words.name(market.instrument()) + ", with trades");
-        final Chart chart = new Chart(
-                        page, price, Math.pow(10, market.instrument().priceExponent()), LARGE, false)
-                .begin("Price over time")
-                .line("");
-        final List<Trade> trades = result.trades().all().stream()
-                .filter(trade -> trade.shardId() == market.shardId())
-                .limit(MOST_DRAWN)
-                .toList();
-        final long endNs = price.timeNs(price.size() - 1);
-        for (final Trade trade : trades) {
-            chart.trade(
-                    trade.entryNs(),
-                    trade.entryTicks(),
-                    trade.isOpen() ? endNs : Math.min(endNs, trade.exitNs()),
-                    trade.isOpen() ? price.last(price.size() - 1) : trade.exitTicks(),
-                    sign(trade.profitUnits()),
-                    (trade.isLong() ? "long, " : "short, ") + Words.money(trade.profitUnits(), result.asset()) + "\n"
-                            + Words.millisecond(trade.entryNs()) + " " + trade.entryReason());
-        }
-        chart.end();
-    }
-
     private void orders() {
         final Funnel funnel = result.funnel();
-        heading("From a look to a fill");
+        heading("Order funnel");
         page.raw("<section class=\"funnel\">");
-        step("looks", funnel.looked(), 0);
-        step("wanted", funnel.wanted(), 0);
-        step("allowed", funnel.allowed(), funnel.wanted());
+        step("market events", funnel.looked(), 0);
+        step("proposed", funnel.wanted(), 0);
+        step("passed risk checks", funnel.allowed(), funnel.wanted());
         step("sent", funnel.sent(), 0);
         step("accepted", funnel.accepted(), funnel.sent());
         step("filled", funnel.filled(), funnel.accepted());
@@ -170,7 +154,7 @@ public final class Page {
         page.raw("</ul>");
     }
 
-    /** @param of the step before, where this is a part of it */
+    /** @param of the count of the previous step; 0 if this step is not a subset of it */
     private void step(String name, long count, long of) {
         page.raw("<div>")
                 .element("p", "value", Words.count(count))
@@ -179,14 +163,14 @@ public final class Page {
     }
 
     private void figures() {
-        heading("Figures");
+        heading("Metrics");
         page.raw("<table class=\"figures\">");
         for (final Figures.Figure figure : Figures.of(result)) {
             page.raw("<tr>")
                     .element("th", figure.name())
                     .raw("<td>")
                     .text(figure.text())
-                    .element("p", figure.meaning())
+                    .element("p", figure.definition())
                     .raw("</td></tr>");
         }
         page.raw("</table>");
@@ -216,28 +200,8 @@ public final class Page {
         page.raw("</table></div>");
     }
 
-    private void trades() {
-        final List<Trade> trades = result.trades().all();
-        if (trades.isEmpty()) {
-            return;
-        }
-        heading(trades.size() > MOST_ROWS ? "The first " + MOST_ROWS + " trades" : "Trades");
-        page.raw("<div class=\"scroll\"><table class=\"rows\"><tr>");
-        TradeRow.of(trades.getFirst(), result)
-                .forEach((name, cell) ->
-                        page.element("th", cell instanceof Number ? "number" : "", TradeRow.heading(name)));
-        page.raw("</tr>");
-        for (final Trade trade : trades.subList(0, Math.min(MOST_ROWS, trades.size()))) {
-            page.raw("<tr>");
-            for (final Map.Entry<String, Object> cell :
-                    TradeRow.of(trade, result).entrySet()) {
-                final boolean isNumber = cell.getValue() instanceof Number;
-                final String style = cell.getKey().equals("profit") ? "number " + sign(trade.profitUnits()) : "number";
-                page.element("td", isNumber ? style : "", TradeRow.shortText(cell.getValue()));
-            }
-            page.raw("</tr>");
-        }
-        page.raw("</table></div>");
+    private void table(String title, Table table) {
+        HtmlTable.write(page, title, table);
     }
 
     private void parameters() {
@@ -253,16 +217,22 @@ public final class Page {
         page.raw("</table></div>");
     }
 
-    private void end(String command) {
+    private void notes() {
         if (!result.notes().isEmpty()) {
             heading("Notes");
             page.raw("<ul>");
             result.notes().forEach(note -> page.element("li", note));
             page.raw("</ul>");
         }
-        heading("The same again");
+    }
+
+    private void end(String command) {
+        heading("Command");
         page.element("pre", command)
-                .element("footer", Release.NAME + ". Times are UTC.")
+                .element(
+                        "footer",
+                        Release.NAME
+                                + ". Times are UTC. The candle chart uses TradingView Lightweight Charts™, © TradingView, Inc., under the Apache License 2.0.")
                 .raw("</body></html>\n");
     }
 }

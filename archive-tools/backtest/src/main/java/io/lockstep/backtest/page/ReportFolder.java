@@ -1,15 +1,15 @@
 package io.lockstep.backtest.page;
 
+import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.report.ResultJson;
 import io.lockstep.backtest.report.SearchJson;
 import io.lockstep.backtest.report.SearchSummary;
-import io.lockstep.backtest.report.TradeRow;
-import io.lockstep.backtest.report.Words;
-import io.lockstep.backtest.result.Days;
+import io.lockstep.backtest.report.Table;
+import io.lockstep.backtest.report.Tables;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.result.Series;
-import io.lockstep.backtest.result.Trade;
 import io.lockstep.backtest.search.Search;
+import io.lockstep.codecs.Csv;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -17,28 +17,34 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
-/** All there is of a result, as files in a folder: a page, JSON, and tables for spreadsheets. */
+/** Writes the files of {@code --report}: an HTML page, JSON, and CSV tables. */
 public final class ReportFolder {
     private static final int UNITS = 8;
 
     private ReportFolder() {}
 
     /**
-     * @param command that comes to the same again
+     * @param market the data of the test, which is read again for the chart
+     * @param command the command line that reproduces the result
      * @return the page
      */
-    public static Path write(Path folder, Result result, String command) throws IOException {
+    public static Path write(Path folder, Result result, PastMarket market, String command) throws IOException {
         Files.createDirectories(folder);
         Files.writeString(folder.resolve("result.json"), ResultJson.of(result, command) + "\n");
-        table(folder.resolve("trades.csv"), trades(result));
-        table(folder.resolve("days.csv"), days(result.days()));
+        table(folder.resolve("trades.csv"), rows(Tables.trades(result)));
+        table(folder.resolve("fills.csv"), rows(Tables.fills(result)));
+        table(folder.resolve("instruments.csv"), rows(Tables.instruments(result)));
+        table(folder.resolve("exits.csv"), rows(Tables.exits(result)));
+        table(
+                folder.resolve("days.csv"),
+                rows(Tables.periods("day", result.days().days())));
         table(folder.resolve("profit.csv"), profit(result.equity().line()));
-        return Files.writeString(folder.resolve("report.html"), Page.of(result, command));
+        final PriceHistory prices = PriceHistory.read(market, result.fromNs(), result.toNs());
+        return Files.writeString(folder.resolve("report.html"), Page.of(result, prices, command));
     }
 
-    /** The same of a search. */
+    /** Writes the files of a parameter search. */
     public static Path write(Path folder, Search search, String command) throws IOException {
         Files.createDirectories(folder);
         Files.writeString(folder.resolve("search.json"), SearchJson.of(search, command) + "\n");
@@ -49,28 +55,10 @@ public final class ReportFolder {
         return Files.writeString(folder.resolve("search.html"), SearchPage.of(search, command));
     }
 
-    private static List<List<String>> trades(Result result) {
+    private static List<List<String>> rows(Table table) {
         final List<List<String>> rows = new ArrayList<>();
-        for (final Trade trade : result.trades().all()) {
-            final var row = TradeRow.of(trade, result);
-            if (rows.isEmpty()) {
-                rows.add(List.copyOf(row.keySet()));
-            }
-            rows.add(row.values().stream().map(TradeRow::text).toList());
-        }
-        return rows;
-    }
-
-    private static List<List<String>> days(Days days) {
-        final List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("day", "profit", "trades", "turnover"));
-        for (final Days.Row day : days.days()) {
-            rows.add(List.of(
-                    day.from().toString(),
-                    units(day.profitUnits()),
-                    Long.toString(day.trades()),
-                    BigDecimal.valueOf(day.turnover()).toPlainString()));
-        }
+        rows.add(table.columns());
+        table.rows().forEach(row -> rows.add(row.stream().map(Table::text).toList()));
         return rows;
     }
 
@@ -88,10 +76,6 @@ public final class ReportFolder {
     }
 
     private static void table(Path file, List<List<String>> rows) throws IOException {
-        final List<String> lines = new ArrayList<>();
-        for (final List<String> row : rows) {
-            lines.add(row.stream().map(Words::cell).collect(Collectors.joining(",")));
-        }
-        Files.write(file, lines);
+        Files.write(file, rows.stream().map(Csv::row).toList());
     }
 }

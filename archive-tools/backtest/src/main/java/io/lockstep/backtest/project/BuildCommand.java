@@ -1,7 +1,6 @@
 package io.lockstep.backtest.project;
 
 import io.lockstep.codecs.Release;
-import io.lockstep.strategies.StrategyJar;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -23,15 +23,22 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Compiles and tests a project with Maven, checks the jar, and says where it is.",
-            "The same by hand: ./lockstep package --install once, then mvn package in the project."
+            "Compiles and tests a project with Maven, checks the jar and its constructors, and prints its path.",
+            "To build manually, run ./lockstep package --install once, then mvn package in the project."
         })
 final class BuildCommand implements Callable<Integer> {
-    /** Maven writes some even where they mean nothing. */
+    /** Maven prints colour codes even in batch mode. */
     private static final Pattern COLOURS = Pattern.compile("\\x1b\\[[0-9;]*m");
 
-    @Parameters(arity = "0..1", paramLabel = "DIR", defaultValue = ".", description = "The project (default: here).")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "DIR",
+            defaultValue = ".",
+            description = "The project (default: the current folder).")
     private Path folder = Path.of(".");
+
+    @Mixin
+    private final JarReview review = new JarReview();
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -40,12 +47,13 @@ final class BuildCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (!Files.isRegularFile(folder.resolve("pom.xml"))) {
-            throw new IOException(folder + " has no pom.xml: name the folder of your project, or make one with"
+            throw new IOException(folder + " has no pom.xml: give the folder of your project, or create one with"
                     + " ./lockstep strategy new NAME");
         }
         final Path home = Path.of(System.getProperty("lockstep.home", "."));
         if (!Files.isRegularFile(home.resolve("pom.xml"))) {
-            throw new IOException("it needs Lockstep's source tree, and this is an installed package");
+            throw new IOException(
+                    "this command needs Lockstep's source tree: run it in a clone, not in an installed package");
         }
         final PrintWriter out = spec.commandLine().getOut();
         if (run(home, home.resolve("lockstep").toString(), "package", "--install") != 0) {
@@ -56,19 +64,19 @@ final class BuildCommand implements Callable<Integer> {
         if (run(folder, "mvn", "-B", "-ntp", "-q", "package") != 0) {
             spec.commandLine()
                     .getErr()
-                    .println("lockstep strategy build: it does not compile, or a test fails: see above");
+                    .println("lockstep strategy build: compilation or a test failed: see Maven's output above");
             return 1;
         }
         final Path jar = newestJar();
-        CheckCommand.print(StrategyJar.read(jar), out);
+        review.run(jar, out);
         out.printf("""
-            What it would have done:   ./lockstep backtest --strategy %s --source DATA
-            Let it trade on paper now: ./lockstep demo --strategy-jar %s
+            Backtest it:    ./lockstep backtest --strategy %s --source DATA
+            Paper-trade it: ./lockstep demo --strategy-jar %s
             """, jar, jar);
         return 0;
     }
 
-    /** Runs a program in a folder, and prints what it says. */
+    /** Runs a program in a folder, and prints its output. */
     private int run(Path directory, String... words) throws IOException {
         final ProcessBuilder builder =
                 new ProcessBuilder(words).directory(directory.toFile()).redirectErrorStream(true);
@@ -105,7 +113,7 @@ final class BuildCommand implements Callable<Integer> {
             }
         }
         if (newest == null) {
-            throw new IOException("Maven made no jar in " + folder.resolve("target"));
+            throw new IOException("Maven produced no jar in " + folder.resolve("target"));
         }
         return newest.normalize();
     }

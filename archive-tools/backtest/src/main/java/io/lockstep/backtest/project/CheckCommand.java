@@ -1,12 +1,10 @@
 package io.lockstep.backtest.project;
 
 import io.lockstep.codecs.Release;
-import io.lockstep.strategies.StrategyJar;
-import io.lockstep.strategies.StrategyKind;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -17,14 +15,17 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Says whether a jar may trade: whether all members, and every replay, come to the same decisions with it."
-                    + " Finds clocks, randomness, hash order, floating point, files, threads and fields that a snapshot"
-                    + " would lose, with class, method and line.",
-            "Members check each jar in the same way."
+            "Checks that a jar is deterministic, so that all members and every replay make the same decisions. Reports"
+                    + " clocks, randomness, hash order, floating point, files, threads and fields that a snapshot would"
+                    + " lose, with class, method and line. Members apply the same check.",
+            "It also runs each strategy's constructor, and fails if that throws."
         })
 final class CheckCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE.jar", description = "A jar with strategies.")
     private Path jar = Path.of("");
+
+    @Mixin
+    private final JarReview review = new JarReview();
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -32,15 +33,7 @@ final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        print(StrategyJar.read(jar), spec.commandLine().getOut());
+        review.run(jar, spec.commandLine().getOut());
         return 0;
-    }
-
-    static void print(StrategyJar jar, PrintWriter out) {
-        out.println(jar.file() + " may trade. Its strategies, as the log calls them:");
-        for (final StrategyKind kind : jar.kinds()) {
-            out.println("  " + kind.id());
-        }
-        out.flush();
     }
 }

@@ -16,15 +16,16 @@ import picocli.CommandLine.Spec;
         name = "new",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "Makes a project with a strategy that works, and a test of it.")
+        description = "Creates a Maven project with an example strategy and its test.")
 final class NewCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "NAME", description = "Of the strategy: dip-buyer, or DipBuyer.")
+    @Parameters(paramLabel = "NAME", description = "The name of the strategy: dip-buyer or DipBuyer.")
     private String name = "";
 
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            description = "Where to put it; must be new or empty (default: a folder with the strategy's name).")
+            description =
+                    "The project folder, which must be new or empty (default: a folder with the strategy's name).")
     private @Nullable Path folder;
 
     @Spec

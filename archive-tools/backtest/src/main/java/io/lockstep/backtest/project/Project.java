@@ -34,7 +34,7 @@ record Project(String className, String kind) {
     static Project named(String name) throws IOException {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("'" + name
-                    + "' is no name for a strategy: write letters from A to Z, digits and dashes, dip-buyer say");
+                    + "' is not a valid strategy name: use letters from A to Z, digits and dashes, such as dip-buyer");
         }
         final String className = Arrays.stream(name.split("-"))
                 .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
@@ -57,11 +57,11 @@ record Project(String className, String kind) {
     void write(Path folder) throws IOException {
         if (Files.exists(folder)) {
             if (!Files.isDirectory(folder)) {
-                throw new IOException(folder + " is a file: say where to put the project, with --folder DIR");
+                throw new IOException(folder + " is a file: choose another project folder with --folder DIR");
             }
             try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
                 if (files.iterator().hasNext()) {
-                    throw new IOException(folder + " is not empty: say where to put the project, with --folder DIR");
+                    throw new IOException(folder + " is not empty: choose another project folder with --folder DIR");
                 }
             }
         }

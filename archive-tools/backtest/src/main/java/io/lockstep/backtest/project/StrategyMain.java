@@ -8,15 +8,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** {@code ./lockstep strategy}: from an idea to a jar that may trade. */
+/** {@code ./lockstep strategy}: creates, builds and checks strategy projects. */
 @Command(
         name = "lockstep strategy",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "Your own strategy, in a project of its own.",
+        description = "Creates, builds and checks your own strategies.",
         subcommands = {NewCommand.class, BuildCommand.class, CheckCommand.class, VerifyCommand.class},
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Exit codes: 0 good, 1 the strategy is not, 2 wrong options or unreadable files."})
+        footer = {
+            "",
+            "Exit codes: 0 success, 1 the strategy failed a build or check, 2 invalid options or unreadable files."
+        })
 public final class StrategyMain {
     private StrategyMain() {}
 
@@ -40,7 +43,7 @@ public final class StrategyMain {
         return command.getCommandSpec().qualifiedName();
     }
 
-    /** Says what is wrong, where the usual way is to print all that is possible and hide it above. */
+    /** Prints only the error: the full usage would push it off the screen. */
     private static int onWrongOption(ParameterException e, String[] arguments) {
         final CommandLine command = e.getCommandLine();
         command.getErr().println(name(command) + ": " + e.getMessage());

@@ -26,8 +26,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Runs the same backtest in two JVMs with other settings (compiler, hash codes, time zone, language), and"
-                    + " compares every trade and figure. It finds what check cannot see.",
+            "Runs the same backtest in two JVMs with different settings (compiler, hash codes, time zone, language), and"
+                    + " compares every trade and figure. It detects non-determinism that the static check misses.",
             "The options are those of ./lockstep backtest."
         })
 final class VerifyCommand implements Callable<Integer> {
@@ -40,7 +40,7 @@ final class VerifyCommand implements Callable<Integer> {
             "-Duser.language=tr",
             "-Duser.country=TR");
 
-    /** What the backtest writes; the first has what people understand best. */
+    /** The files of a report, in the order in which a difference is easiest to understand. */
     private static final List<String> FILES = List.of("trades.csv", "days.csv", "profit.csv", "result.json");
 
     @Parameters(paramLabel = "FILE.jar", description = "A jar with a strategy; if it has several, FILE.jar:NAME.")
@@ -49,16 +49,22 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--source", required = true, arity = "1..*", paramLabel = "PATH", description = "Market data.")
     private List<String> sources = new ArrayList<>();
 
-    @Option(names = "--symbol", paramLabel = "SYMBOL", description = "What of it is traded.")
+    @Option(names = "--symbol", paramLabel = "SYMBOL", description = "The instruments to trade.")
     private @Nullable String symbol;
 
-    @Option(names = "--from", paramLabel = "TIME", description = "Trade from then on.")
+    @Option(names = "--from", paramLabel = "TIME", description = "Start of trading.")
     private @Nullable String from;
 
-    @Option(names = "--to", paramLabel = "TIME", description = "End there.")
+    @Option(names = "--to", paramLabel = "TIME", description = "End of the test, exclusive.")
     private @Nullable String to;
 
-    @Option(names = "--set", paramLabel = "NAME=VALUE", description = "A parameter of the strategy; may be repeated.")
+    @Option(names = "--warm-up", paramLabel = "DURATION", description = "Data to feed before --from without trading.")
+    private @Nullable String warmUp;
+
+    @Option(names = "--cell", paramLabel = "FILE", description = "A cell file that names the jar's strategies.")
+    private @Nullable String cell;
+
+    @Option(names = "--set", paramLabel = "NAME=VALUE", description = "A strategy parameter. Repeatable.")
     private Map<String, String> parameters = new LinkedHashMap<>();
 
     @Spec
@@ -74,14 +80,15 @@ final class VerifyCommand implements Callable<Integer> {
             run(folder.resolve("other"), OTHER_JVM);
             final String difference = difference(folder.resolve("usual"), folder.resolve("other"));
             if (difference != null) {
-                spec.commandLine().getErr().println("NOT THE SAME: members would decide differently.\n" + difference);
+                spec.commandLine()
+                        .getErr()
+                        .println("NOT DETERMINISTIC: the two runs differ, so members would diverge.\n" + difference);
                 return 1;
             }
             say(
                     hasTraded
-                            ? "the same, to the last trade"
-                            : "the same, but it did not trade: ./lockstep backtest says why. Take data in which it"
-                                    + " does");
+                            ? "both runs are identical"
+                            : "both runs are identical, but without any fill: ./lockstep backtest shows why. Use data on which the strategy trades");
             return hasTraded ? 0 : 1;
         } finally {
             delete(folder);
@@ -95,7 +102,7 @@ final class VerifyCommand implements Callable<Integer> {
 
     /** @return whether it traded */
     private boolean run(Path report, List<String> jvmOptions) throws IOException {
-        say(jvmOptions.isEmpty() ? "1 of 2: a JVM as usual …" : "2 of 2: a JVM with other settings …");
+        say(jvmOptions.isEmpty() ? "1 of 2: default JVM …" : "2 of 2: JVM with different settings …");
         final List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -106,6 +113,8 @@ final class VerifyCommand implements Callable<Integer> {
         add(words, "--symbol", symbol);
         add(words, "--from", from);
         add(words, "--to", to);
+        add(words, "--warm-up", warmUp);
+        add(words, "--cell", cell);
         parameters.forEach((name, value) -> add(words, "--set", name + "=" + value));
         final Path said = Path.of(report + ".txt");
         final Process process = new ProcessBuilder(words)
@@ -132,7 +141,7 @@ final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    /** The first line that is not the same, for people; null where there is none. */
+    /** Describes the first line that differs; null if there is none. */
     static @Nullable String difference(Path usual, Path other) throws IOException {
         for (final String file : FILES) {
             final List<String> these = lines(usual, file);

@@ -7,13 +7,13 @@ import io.lockstep.backtest.result.Exposure;
 import io.lockstep.backtest.result.Funnel;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.result.Returns;
-import io.lockstep.backtest.result.Trades;
+import io.lockstep.backtest.result.TradeStats;
 import java.util.List;
 
-/** What a result comes to, in a few lines: the same on the terminal and on the page. */
+/** The metrics of a result as lines of text, for the terminal and the report. */
 public final class Figures {
-    /** One line, and what it means. */
-    public record Figure(String name, String text, String meaning) {}
+    /** One line, with the definition of its metrics. */
+    public record Figure(String name, String text, String definition) {}
 
     private final Result result;
 
@@ -25,10 +25,13 @@ public final class Figures {
         final Figures figures = new Figures(result);
         return List.of(
                 figures.profit(),
-                figures.parts(),
+                figures.breakdown(),
+                figures.benchmark(),
                 figures.drawdown(),
+                figures.growth(),
                 figures.ratios(),
                 figures.trades(),
+                figures.expectancy(),
                 figures.fills(),
                 figures.turnover(),
                 figures.exposure(),
@@ -41,27 +44,56 @@ public final class Figures {
                 "profit",
                 Words.money(equity.profitUnits(), result.asset()) + ", " + Words.percent(equity.profitPart())
                         + " of the capital",
-                "Behind fees and funding, with open positions at the middle of the market.");
+                "Net PnL after fees and funding. Open positions are valued at the mid price.");
     }
 
-    private Figure parts() {
+    private Figure breakdown() {
         final Result.Money money = result.money();
         return new Figure(
-                "made of",
-                "trades " + Words.signed(money.closedUnits()) + ", still open " + Words.signed(money.openUnits())
+                "breakdown",
+                "realised " + Words.signed(money.closedUnits()) + ", unrealised " + Words.signed(money.openUnits())
                         + ", fees " + Words.signed(-money.feesUnits()) + ", funding "
                         + Words.signed(money.fundingUnits()),
-                "They add up to the profit, to the last unit of the ledger.");
+                "These amounts come from the ledger and add up exactly to the profit.");
+    }
+
+    private Figure benchmark() {
+        return new Figure(
+                "benchmark",
+                "buy and hold " + Words.percent(result.buyAndHoldPart()),
+                "The return of buying the instruments in equal parts at the start, without fees or funding.");
     }
 
     private Figure drawdown() {
-        final Equity equity = result.equity();
-        final String text = equity.fallUnits() == 0
-                ? "never below the capital"
-                : Words.money(-equity.fallUnits(), result.asset()) + ", " + Words.percent(-equity.fallPart())
-                        + " of the peak, within " + UnitWords.duration(equity.fallToNs() - equity.fallFromNs());
+        final Equity.Drawdown deepest = result.equity().deepestDrawdown();
+        final Equity.Drawdown largest = result.equity().largestDrawdown();
+        final String percent = Words.percent(-deepest.part());
+        final String money = Words.money(-largest.units(), result.asset());
+        final String text = largest.units() == 0
+                ? "none"
+                : deepest.equals(largest)
+                        ? percent + ", " + money + period(largest)
+                        : percent + period(deepest) + "; " + money + period(largest);
         return new Figure(
-                "drawdown", text, "The largest fall of capital and profit from a peak, looked at once a second.");
+                "drawdown",
+                text,
+                "The maximum decline of equity from a peak, in percent of that peak and in money. The two maxima can be"
+                        + " different declines. Equity is sampled at each candle's close, or once a second on tick data.");
+    }
+
+    private static String period(Equity.Drawdown drawdown) {
+        return " (" + Words.minute(drawdown.peakNs()) + " to " + Words.minute(drawdown.troughNs()) + ")";
+    }
+
+    private Figure growth() {
+        final Equity equity = result.equity();
+        return new Figure(
+                "CAGR",
+                Double.isNaN(equity.cagr())
+                        ? "not available: the test is shorter than a day"
+                        : Words.percent(equity.cagr()) + ", Calmar " + Words.number(equity.calmar()),
+                "CAGR is the compound annual growth rate, for a year of 365 days. The Calmar ratio is CAGR divided by the"
+                        + " maximum drawdown in percent.");
     }
 
     private Figure ratios() {
@@ -70,37 +102,51 @@ public final class Figures {
         final String text = equity.isLongEnough()
                 ? Words.number(returns.sharpe()) + ", Sortino " + Words.number(returns.sortino()) + ", from "
                         + returns.count() + " " + Words.period(returns) + " returns"
-                : equity.isLost() ? "none: the capital was lost" : "too short a time to say";
+                : "not available: " + (equity.isLost() ? "the capital was lost" : "the test is too short");
         return new Figure(
                 "Sharpe",
                 text,
-                "Sharpe: mean of the returns divided by their standard deviation. Sortino: by the root of the mean"
-                        + " square of the losses among them. Both for a year of 365 days, with a risk-free rate of 0.");
+                "The Sharpe ratio is the mean return divided by its standard deviation; the Sortino ratio divides by the"
+                        + " downside deviation. Both are annualised with 365 days and a risk-free rate of 0.");
     }
 
     private Figure trades() {
-        final Trades trades = result.trades();
+        final TradeStats trades = result.trades().total();
         final String text = trades.count() == 0
-                ? "none that ended"
-                : Words.count(trades.count()) + ", " + Words.percent((double) trades.won() / trades.count())
-                        + " of them won, held for " + UnitWords.duration(trades.heldNs() / trades.count())
-                        + " on average";
+                ? "none closed"
+                : Words.count(trades.count()) + ", win rate " + Words.percent(trades.winRate()) + ", average duration "
+                        + UnitWords.duration(trades.averageHeldNs());
         return new Figure(
-                "trades", text, "A trade is a position from its first fill until it is flat again, or turned around.");
+                "trades",
+                text,
+                "A trade is a position from its first fill until it is flat or reversed. Only closed trades count.");
+    }
+
+    private Figure expectancy() {
+        final TradeStats trades = result.trades().total();
+        final String text = trades.count() == 0
+                ? "not available: no trade was closed"
+                : Words.money(trades.profitUnits() / trades.count(), result.asset()) + " per trade, profit factor "
+                        + Words.number(trades.profitFactor());
+        return new Figure(
+                "expectancy",
+                text,
+                "Expectancy is the mean profit per trade. The profit factor is the gross profit of winning trades"
+                        + " divided by the gross loss of the others. Both include fees and funding.");
     }
 
     private Figure fills() {
         final Dealing dealing = result.dealing();
         final String text = dealing.fills() == 0
                 ? "none"
-                : Words.count(dealing.fills()) + ", " + Words.percent(dealing.filledPart()) + " of what was sent, "
-                        + Words.percent(dealing.makerPart()) + " as maker, slippage "
+                : Words.count(dealing.fills()) + ", fill ratio " + Words.percent(dealing.filledPart()) + ", maker "
+                        + Words.percent(dealing.makerPart()) + ", taker slippage "
                         + Words.number(dealing.slippagePart() * 1e4) + " bp";
         return new Figure(
                 "fills",
                 text,
-                "Parts are by value. Slippage: how much worse than the middle of the market when the order was sent;"
-                        + " negative is better.");
+                "Shares are by value. Slippage compares taker fills with the mid price when the order was sent; positive"
+                        + " is a cost. Resting orders fill at their own price and are left out.");
     }
 
     private Figure turnover() {
@@ -109,27 +155,28 @@ public final class Figures {
                 "turnover",
                 Words.amount(turnover, result.asset()) + ", "
                         + Words.number(turnover / (result.equity().capitalUnits() / 1e8)) + " times the capital",
-                "The value of all fills, bought and sold.");
+                "The value of all purchases and sales.");
     }
 
     private Figure exposure() {
         final Exposure exposure = result.exposure();
         return new Figure(
                 "exposure",
-                Words.percent(exposure.openPart()) + " of the time, "
-                        + Words.amount(exposure.average(), result.asset()) + " on average, "
-                        + Words.amount(exposure.most(), result.asset()) + " at most",
-                "The value of all positions, whether long or short.");
+                Words.percent(exposure.openPart()) + " of the time, average "
+                        + Words.amount(exposure.average(), result.asset()) + ", maximum "
+                        + Words.amount(exposure.most(), result.asset()),
+                "Gross exposure: the value of all long and short positions.");
     }
 
     private Figure orders() {
         final Funnel funnel = result.funnel();
         return new Figure(
                 "orders",
-                Words.count(funnel.looked()) + " looks, " + Words.count(funnel.wanted()) + " wanted, "
-                        + Words.count(funnel.allowed()) + " allowed; " + Words.count(funnel.sent()) + " sent, "
-                        + Words.count(funnel.accepted()) + " accepted, " + Words.count(funnel.filled()) + " filled",
-                "How often the strategy was told of news, how many orders it wanted, and how many of them the engine's"
-                        + " checks let through. Then requests to the venue: an order that is changed is sent again.");
+                Words.count(funnel.looked()) + " market events, " + Words.count(funnel.wanted()) + " proposed, "
+                        + Words.count(funnel.allowed()) + " passed risk checks; " + Words.count(funnel.sent())
+                        + " sent, " + Words.count(funnel.accepted()) + " accepted, " + Words.count(funnel.filled())
+                        + " filled",
+                "Orders that the strategy proposed, then requests to the venue. Amendments and the exits of brackets are"
+                        + " further requests.");
     }
 }

@@ -2,28 +2,23 @@ package io.lockstep.backtest.report;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.backtest.result.Days;
 import io.lockstep.backtest.result.Equity;
 import io.lockstep.backtest.result.Funnel;
+import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Trade;
-import io.lockstep.backtest.result.Trades;
+import io.lockstep.backtest.result.TradeStats;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** A result for scripts: money as exact decimal numbers, parts of something between 0 and 1, times in UTC. */
+/** A result as JSON: money as exact decimals, parts as fractions, times in UTC, and null for an undefined ratio. */
 public final class ResultJson {
     private static final JsonFactory FACTORY = new JsonFactory();
-    private static final int UNITS = 8;
-    private static final MathContext DIGITS = new MathContext(8);
 
     private final JsonGenerator json;
 
@@ -31,7 +26,7 @@ public final class ResultJson {
         this.json = json;
     }
 
-    /** @param command that comes to the same again */
+    /** @param command the command line that reproduces the result */
     public static String of(Result result, String command) {
         final StringWriter text = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(text)) {
@@ -41,7 +36,7 @@ public final class ResultJson {
             new ResultJson(json).write(result);
             json.writeEndObject();
         } catch (IOException e) {
-            throw new UncheckedIOException("memory does not fail", e);
+            throw new UncheckedIOException("cannot write JSON to a string", e);
         }
         return text.toString();
     }
@@ -51,26 +46,21 @@ public final class ResultJson {
         time("from", result.fromNs());
         time("to", result.toNs());
         money(result);
-        equity(result.equity());
-        trades(result.trades());
+        equity(result);
+        trades(result.trades().total());
+        json.writeNumberField("ambiguousCandles", result.ambiguousCandles());
+        json.writeNumberField("liquidations", result.liquidations());
         dealing(result);
         funnel(result.funnel());
         texts("whyNot", WhyNot.of(result));
-        rows("days", result.days().days());
-        rows("months", result.days().months());
-        parameters(result);
+        table("instruments", Tables.instruments(result));
+        table("exits", Tables.exits(result));
+        table("days", Tables.periods("from", result.days().days()));
+        table("months", Tables.periods("from", result.days().months()));
+        table("parameters", Tables.parameters(result));
         texts("notes", result.notes());
-        json.writeArrayFieldStart("tradeList");
-        for (final Trade trade : result.trades().all()) {
-            json.writeStartObject();
-            for (final Map.Entry<String, Object> cell :
-                    TradeRow.of(trade, result).entrySet()) {
-                json.writeFieldName(cell.getKey());
-                json.writeObject(cell.getValue());
-            }
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+        table("tradeList", Tables.trades(result));
+        table("fillList", Tables.fills(result));
     }
 
     private void money(Result result) throws IOException {
@@ -81,29 +71,34 @@ public final class ResultJson {
         units("open", result.money().openUnits());
         units("fees", result.money().feesUnits());
         units("funding", result.money().fundingUnits());
+        number("buyAndHoldPart", result.buyAndHoldPart());
     }
 
-    private void equity(Equity equity) throws IOException {
-        units("drawdown", equity.fallUnits());
-        number("drawdownPart", equity.fallPart());
-        if (equity.isLongEnough()) {
-            number("sharpe", equity.returns().sharpe());
-            number("sortino", equity.returns().sortino());
-        } else {
-            json.writeNullField("sharpe");
-            json.writeNullField("sortino");
+    private void equity(Result result) throws IOException {
+        final Equity equity = result.equity();
+        units("drawdown", equity.largestDrawdown().units());
+        time("drawdownFrom", equity.largestDrawdown().peakNs());
+        time("drawdownTo", equity.largestDrawdown().troughNs());
+        number("drawdownPart", equity.deepestDrawdown().part());
+        time("drawdownPartFrom", equity.deepestDrawdown().peakNs());
+        time("drawdownPartTo", equity.deepestDrawdown().troughNs());
+        for (final Metric metric : List.of(Metric.CAGR, Metric.CALMAR, Metric.SHARPE, Metric.SORTINO)) {
+            number(metric.key(), metric.of(result));
         }
         json.writeNumberField("returns", equity.returns().count());
         json.writeNumberField(
                 "returnSeconds", TimeUnit.NANOSECONDS.toSeconds(equity.returns().periodNs()));
     }
 
-    private void trades(Trades trades) throws IOException {
+    private void trades(TradeStats trades) throws IOException {
         json.writeNumberField("trades", trades.count());
         json.writeNumberField("won", trades.won());
+        number("winRate", trades.winRate());
         units("wonProfit", trades.wonUnits());
         units("lostProfit", -trades.lostUnits());
-        number("heldSeconds", trades.count() == 0 ? 0 : trades.heldNs() / 1e9 / trades.count());
+        number("profitFactor", trades.profitFactor());
+        number("expectancy", trades.expectancy());
+        number("heldSeconds", trades.averageHeldNs() / 1e9);
     }
 
     private void dealing(Result result) throws IOException {
@@ -128,26 +123,13 @@ public final class ResultJson {
         json.writeEndObject();
     }
 
-    private void rows(String name, List<Days.Row> rows) throws IOException {
+    private void table(String name, Table table) throws IOException {
         json.writeArrayFieldStart(name);
-        for (final Days.Row row : rows) {
+        for (final List<@Nullable Object> row : table.rows()) {
             json.writeStartObject();
-            json.writeStringField("from", row.from().toString());
-            units("profit", row.profitUnits());
-            json.writeNumberField("trades", row.trades());
-            number("turnover", row.turnover());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-    }
-
-    private void parameters(Result result) throws IOException {
-        json.writeArrayFieldStart("parameters");
-        for (final Result.Setting each : result.parameters()) {
-            json.writeStartObject();
-            json.writeStringField("strategy", each.strategy());
-            json.writeStringField("name", each.name());
-            json.writeStringField("value", each.value());
+            for (int i = 0; i < row.size(); i++) {
+                field(table.columns().get(i), row.get(i));
+            }
             json.writeEndObject();
         }
         json.writeEndArray();
@@ -162,26 +144,23 @@ public final class ResultJson {
     }
 
     private void time(String name, long timeNs) throws IOException {
-        json.writeStringField(
-                name, timeNs == 0 ? null : Instant.ofEpochSecond(0, timeNs).toString());
+        field(name, timeNs == 0 ? null : Tables.time(timeNs));
     }
 
     private void units(String name, long units) throws IOException {
-        json.writeFieldName(name);
-        json.writeNumber(plain(BigDecimal.valueOf(units, UNITS)));
+        field(name, Tables.money(units));
     }
 
-    /** Not a number, and too large a one, are null. */
     private void number(String name, double value) throws IOException {
-        json.writeFieldName(name);
-        if (Double.isFinite(value)) {
-            json.writeNumber(plain(BigDecimal.valueOf(value).round(DIGITS)));
-        } else {
-            json.writeNull();
-        }
+        field(name, Tables.ratio(value));
     }
 
-    private static String plain(BigDecimal value) {
-        return value.signum() == 0 ? "0" : value.stripTrailingZeros().toPlainString();
+    private void field(String name, @Nullable Object cell) throws IOException {
+        json.writeFieldName(name);
+        switch (cell) {
+            case null -> json.writeNull();
+            case BigDecimal number -> json.writeNumber(number.toPlainString());
+            default -> json.writeString(cell.toString());
+        }
     }
 }

@@ -1,12 +1,14 @@
 package io.lockstep.backtest.report;
 
 import io.lockstep.backtest.result.Result;
+import io.lockstep.backtest.result.TradeStats;
 import java.io.PrintWriter;
 
-/** A result on one screen of 80 columns. */
+/** Prints a result for a terminal of 80 columns. */
 public final class Summary {
     private static final int WIDTH = 80;
     private static final int NAME = 10;
+    private static final String TABLE_ROW = "%-20s %13s %7s %9s %14s %12s";
 
     private Summary() {}
 
@@ -15,11 +17,46 @@ public final class Summary {
         out.println();
         Figures.of(result).forEach(figure -> row(figure.name(), figure.text(), out));
         WhyNot.of(result).forEach(line -> row("", line, out));
-        result.notes().forEach(line -> row("note", line, out));
+        if (result.markets().size() > 1) {
+            heading("instrument", "buy and hold", out);
+            for (final Result.Traded each : result.markets()) {
+                final String buyAndHold = Words.percent(each.buyAndHoldPart());
+                tableRow(Words.name(each.instrument()), each.money().profitUnits(), each.trades(), buyAndHold, out);
+            }
+        }
+        if (result.trades().count() > 0) {
+            heading("exit reason", "", out);
+            result.trades()
+                    .byExit()
+                    .forEach((type, trades) -> tableRow(type.label(), trades.profitUnits(), trades, "", out));
+        }
+        if (!result.notes().isEmpty()) {
+            out.println();
+            result.notes().forEach(line -> row("note", line, out));
+        }
         out.flush();
     }
 
-    /** Breaks long text between words. */
+    private static void heading(String first, String last, PrintWriter out) {
+        out.println();
+        out.println(TABLE_ROW
+                .formatted(first, "profit", "trades", "win rate", "profit factor", last)
+                .stripTrailing());
+    }
+
+    private static void tableRow(String name, long profitUnits, TradeStats trades, String last, PrintWriter out) {
+        out.println(TABLE_ROW
+                .formatted(
+                        name,
+                        Words.signed(profitUnits),
+                        Words.count(trades.count()),
+                        Words.percent(trades.winRate()),
+                        Words.number(trades.profitFactor()),
+                        last)
+                .stripTrailing());
+    }
+
+    /** Wraps long text between words. */
     private static void row(String name, String text, PrintWriter out) {
         final StringBuilder line = new StringBuilder(String.format("%-" + NAME + "s", name));
         for (final String word : text.split(" ", -1)) {

@@ -9,10 +9,14 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Numbers and times for people. */
+/** Formats numbers and times for the terminal and the report. */
 public final class Words {
     private static final int UNITS = -8;
     private static final long CENT = 1_000_000;
+
+    /** Annualising a short test gives numbers that need an exponent. */
+    private static final double HUGE = 1e7;
+
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter MILLISECOND =
@@ -20,7 +24,7 @@ public final class Words {
 
     private Words() {}
 
-    /** In hundredths where it is at least one, otherwise in all its places. */
+    /** With two decimal places from 0.01 on, and with all places below that. */
     public static String signed(long units) {
         final String sign = units < 0 ? "−" : units > 0 ? "+" : "";
         final long size = Math.abs(units);
@@ -32,27 +36,27 @@ public final class Words {
     }
 
     public static String amount(double value, String asset) {
-        return String.format(Locale.ROOT, "%,.0f %s", value, asset);
+        return String.format(Locale.ROOT, value == 0 || value >= 100 ? "%,.0f %s" : "%.4g %s", value, asset);
     }
 
     public static String percent(double part) {
-        return String.format(Locale.ROOT, "%.2f %%", part * 100).replace('-', '−');
+        if (!Double.isFinite(part)) {
+            return "–";
+        }
+        return String.format(Locale.ROOT, Math.abs(part) < HUGE ? "%.2f %%" : "%.2e %%", part * 100)
+                .replace('-', '−');
     }
 
     public static String count(long value) {
         return String.format(Locale.ROOT, "%,d", value);
     }
 
-    /** A ratio has no value where nothing ever changed. */
+    /** A dash stands for an undefined ratio. */
     public static String number(double value) {
         return !Double.isFinite(value)
                 ? "–"
-                : String.format(Locale.ROOT, "%.2f", value).replace('-', '−');
-    }
-
-    /** A cell of a csv file. */
-    public static String cell(String text) {
-        return text.matches("[^\",\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
+                : String.format(Locale.ROOT, Math.abs(value) < HUGE ? "%.2f" : "%.2e", value)
+                        .replace('-', '−');
     }
 
     public static String minute(long timeNs) {
@@ -65,16 +69,19 @@ public final class Words {
 
     public static String span(long fromNs, long toNs) {
         return fromNs == 0
-                ? "no strategy was started: there was no price to go by"
+                ? "no strategy was started: the data has no price in the selected period"
                 : minute(fromNs) + " to " + minute(toNs) + " UTC, " + UnitWords.duration(toNs - fromNs);
     }
 
     /** Spot and perpetual often have the same symbol. */
     public static String name(Instrument instrument) {
-        return instrument.symbol() + (instrument.kind().isSpot() ? " spot" : " perpetual");
+        return instrument.symbol() + " " + market(instrument);
     }
 
-    /** What returns are of. */
+    public static String market(Instrument instrument) {
+        return instrument.kind().isSpot() ? "spot" : "perpetual";
+    }
+
     public static String period(Returns returns) {
         final long periodNs = returns.periodNs();
         return periodNs == TimeUnit.DAYS.toNanos(1)

@@ -3,68 +3,69 @@ package io.lockstep.backtest.result;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
-/** What each day came to, in UTC. A day without news has no row. */
+/** Results by UTC day. A trade counts on the day of its exit. A day without data has no row. */
 public final class Days {
-    /** A span of time. */
-    public record Row(LocalDate from, long profitUnits, long trades, double turnover) {}
+    private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
-    private final List<Row> rows = new ArrayList<>();
-    private long day = Long.MIN_VALUE;
-    private Row before = new Row(LocalDate.EPOCH, 0, 0, 0);
-    private Row now = before;
-
-    /** Where everything stands at a moment, since the beginning. */
-    public void on(long timeNs, long profitUnits, long trades, double turnover) {
-        final long today = Math.floorDiv(timeNs, TimeUnit.DAYS.toNanos(1));
-        if (today != day && day != Long.MIN_VALUE) {
-            end();
+    /** A day or a month. */
+    public record Row(LocalDate from, long profitUnits, long trades, double turnover) {
+        private Row plus(Row later) {
+            return new Row(from, profitUnits + later.profitUnits, trades + later.trades, turnover + later.turnover);
         }
-        day = today;
-        now = new Row(LocalDate.ofEpochDay(today), profitUnits, trades, turnover);
     }
 
-    private void end() {
-        rows.add(now());
-        before = now;
+    private static final class Totals {
+        private long profitUnits;
+        private long trades;
+        private double turnover;
     }
 
-    private Row now() {
-        return new Row(
-                now.from,
-                now.profitUnits - before.profitUnits,
-                now.trades - before.trades,
-                now.turnover - before.turnover);
+    private final Map<Long, Totals> byDay = new TreeMap<>();
+    private long cachedDay = Long.MIN_VALUE;
+    private Totals cached = new Totals();
+    private long profitUnits;
+
+    /** @param newProfitUnits since the start of the test */
+    void onProfit(long timeNs, long newProfitUnits) {
+        at(timeNs).profitUnits += newProfitUnits - profitUnits;
+        profitUnits = newProfitUnits;
     }
 
-    /** The oldest first. */
+    void onTrade(long exitNs) {
+        at(exitNs).trades++;
+    }
+
+    void onFill(long timeNs, double value) {
+        at(timeNs).turnover += value;
+    }
+
+    private Totals at(long timeNs) {
+        final long day = Math.floorDiv(timeNs, DAY_NS);
+        if (day != cachedDay) {
+            cachedDay = day;
+            cached = byDay.computeIfAbsent(day, _ -> new Totals());
+        }
+        return cached;
+    }
+
+    /** Oldest first. */
     public List<Row> days() {
-        final List<Row> all = new ArrayList<>(rows);
-        if (day != Long.MIN_VALUE) {
-            all.add(now());
-        }
-        return all;
+        final List<Row> rows = new ArrayList<>();
+        byDay.forEach((day, totals) ->
+                rows.add(new Row(LocalDate.ofEpochDay(day), totals.profitUnits, totals.trades, totals.turnover)));
+        return rows;
     }
 
-    /** The oldest first, each from its first day. */
+    /** Oldest first, each dated on its first day. */
     public List<Row> months() {
-        final List<Row> months = new ArrayList<>();
-        for (final Row each : days()) {
-            final LocalDate month = each.from.withDayOfMonth(1);
-            final Row last = months.isEmpty() ? null : months.getLast();
-            if (last == null || !last.from.equals(month)) {
-                months.add(new Row(month, each.profitUnits, each.trades, each.turnover));
-            } else {
-                months.set(
-                        months.size() - 1,
-                        new Row(
-                                month,
-                                last.profitUnits + each.profitUnits,
-                                last.trades + each.trades,
-                                last.turnover + each.turnover));
-            }
-        }
-        return months;
+        return List.copyOf(days().stream()
+                .map(day -> new Row(day.from.withDayOfMonth(1), day.profitUnits, day.trades, day.turnover))
+                .collect(Collectors.toMap(Row::from, row -> row, Row::plus, TreeMap::new))
+                .values());
     }
 }

@@ -1,60 +1,71 @@
 package io.lockstep.backtest.result;
 
-/** How orders were filled: how much of them, as whom, and at what price compared with the market when they were wanted. */
+import java.util.ArrayList;
+import java.util.List;
+
+/** Execution statistics, and the first {@link #KEPT} fills. Values are in the reporting asset. */
 public final class Dealing {
+    public static final int KEPT = 20_000;
+
+    private final List<Fill> kept = new ArrayList<>();
     private long fills;
-    private long makerFills;
-    private double turnover;
     private double makerTurnover;
+    private double takerTurnover;
     private double slippage;
-    private double wantedValue;
+    private double sentValue;
 
     /**
-     * A fill.
-     *
-     * @param value price times quantity, in the settlement asset
-     * @param slippagePart how much worse than the middle of the market when the order was wanted, as a part of that
+     * @param value price times quantity
+     * @param arrivalTicks the mid price when the order was sent; 0 if unknown
      */
-    void onFill(double value, boolean isMaker, double slippagePart) {
+    void onFill(Fill fill, double value, double arrivalTicks) {
         fills++;
-        turnover += value;
-        slippage += value * slippagePart;
-        if (isMaker) {
-            makerFills++;
+        if (kept.size() < KEPT) {
+            kept.add(fill);
+        }
+        if (fill.isMaker()) {
             makerTurnover += value;
+        } else {
+            takerTurnover += value;
+            if (arrivalTicks > 0) {
+                slippage += value * Long.signum(fill.lots()) * (fill.priceTicks() - arrivalTicks) / arrivalTicks;
+            }
         }
     }
 
-    /** An attempt came to the venue: so much could have been filled. */
     void onSent(double value) {
-        wantedValue += value;
+        sentValue += value;
     }
 
     public long fills() {
         return fills;
     }
 
-    public long makerFills() {
-        return makerFills;
+    /** Oldest first. */
+    public List<Fill> fillList() {
+        return kept;
     }
 
-    /** The value of all that was traded, buying and selling. */
+    /** The value of all purchases and sales. */
     public double turnover() {
-        return turnover;
+        return makerTurnover + takerTurnover;
     }
 
-    /** By value. */
+    /** The share of the turnover that was filled as maker. */
     public double makerPart() {
-        return turnover == 0 ? 0 : makerTurnover / turnover;
+        return makerTurnover == 0 ? 0 : makerTurnover / turnover();
     }
 
-    /** Of what was sent to the venue, by value. */
+    /** The share of the value sent to the venue that was filled. */
     public double filledPart() {
-        return wantedValue == 0 ? 0 : Math.min(1, turnover / wantedValue);
+        return sentValue == 0 ? 0 : Math.min(1, turnover() / sentValue);
     }
 
-    /** By value: positive is worse than the middle of the market at the moment in which the order was wanted. */
+    /**
+     * Value-weighted slippage of taker fills against the mid price when the order was sent; positive is a cost. A resting order
+     * fills at its own price, so it has no slippage and is left out.
+     */
     public double slippagePart() {
-        return turnover == 0 ? 0 : slippage / turnover;
+        return takerTurnover == 0 ? 0 : slippage / takerTurnover;
     }
 }

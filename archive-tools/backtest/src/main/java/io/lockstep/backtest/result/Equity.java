@@ -4,117 +4,146 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Capital and profit over time, looked at once a second at most, whenever the market has news: what was open is valued at the
- * middle of the market. Profit is exact, in 10^-8 of the settlement asset; only statistics of it are not.
+ * The equity curve: capital plus PnL, with open positions valued at the mid price. Amounts are exact, in 10^-8 of the reporting
+ * asset.
  */
 public final class Equity {
-    private static final int ENOUGH = 30;
+    private static final int MIN_RETURNS = 30;
+    private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
+    private static final double YEAR_NS = 365.0 * DAY_NS;
 
-    private long capitalUnits;
+    /**
+     * A decline from a peak of the equity to a later trough.
+     *
+     * @param part the decline as a fraction of the peak
+     */
+    public record Drawdown(long units, double part, long peakNs, long troughNs) {
+        private static final Drawdown NONE = new Drawdown(0, 0, 0, 0);
+    }
+
     private final Series line = new Series();
     private final Series drawdowns = new Series();
 
-    /** The longest period first. */
+    /** Longest period first. */
     private final List<Returns> returns = List.of(
-            new Returns(TimeUnit.DAYS.toNanos(1)),
-            new Returns(TimeUnit.HOURS.toNanos(1)),
-            new Returns(TimeUnit.MINUTES.toNanos(1)));
+            new Returns(DAY_NS), new Returns(TimeUnit.HOURS.toNanos(1)), new Returns(TimeUnit.MINUTES.toNanos(1)));
 
+    private long capitalUnits;
     private long profitUnits;
+    private long startNs;
+    private long endNs;
     private long peakUnits;
     private long peakNs;
-    private long fallUnits;
-    private long fallPeakUnits;
-    private long fallFromNs;
-    private long fallToNs;
+    private Drawdown largest = Drawdown.NONE;
+    private Drawdown deepest = Drawdown.NONE;
     private boolean isLost;
 
-    public Equity(long capitalUnits) {
+    Equity(long capitalUnits) {
         this.capitalUnits = capitalUnits;
     }
 
-    /** There is this much when trading begins. */
-    public void begin(long newCapitalUnits) {
+    void begin(long timeNs, long newCapitalUnits) {
         capitalUnits = newCapitalUnits;
+        startNs = timeNs;
+        endNs = timeNs;
+        peakNs = timeNs;
+        returns.forEach(each -> each.begin(timeNs, (double) newCapitalUnits));
     }
 
-    public void on(long timeNs, long newProfitUnits) {
+    /** @param periodNs the time that decides to which day, hour and minute the sample belongs */
+    void on(long timeNs, long periodNs, long newProfitUnits) {
+        endNs = timeNs;
         profitUnits = newProfitUnits;
-        if (profitUnits > peakUnits || peakNs == 0) {
-            peakUnits = Math.max(peakUnits, profitUnits);
+        if (profitUnits >= peakUnits) {
+            peakUnits = profitUnits;
             peakNs = timeNs;
         }
-        if (peakUnits - profitUnits > fallUnits) {
-            fallUnits = peakUnits - profitUnits;
-            fallPeakUnits = peakUnits;
-            fallFromNs = peakNs;
-            fallToNs = timeNs;
+        final long units = peakUnits - profitUnits;
+        final double part = (double) units / Math.max(1, capitalUnits + peakUnits);
+        if (units > largest.units) {
+            largest = new Drawdown(units, part, peakNs, timeNs);
+        }
+        if (part > deepest.part) {
+            deepest = new Drawdown(units, part, peakNs, timeNs);
         }
         isLost |= capitalUnits + profitUnits <= 0;
         line.add(timeNs, (double) profitUnits);
-        drawdowns.add(timeNs, (double) (profitUnits - peakUnits) / Math.max(1, capitalUnits + peakUnits));
-        if (!isLost) {
-            returns.forEach(each -> each.on(timeNs, (double) (capitalUnits + profitUnits)));
+        drawdowns.add(timeNs, 0 - part);
+        for (int i = 0; !isLost && i < returns.size(); i++) {
+            returns.get(i).on(periodNs, (double) (capitalUnits + profitUnits));
         }
+    }
+
+    /** Ends the test: the last period counts, even if it is incomplete. */
+    void finish() {
+        returns.forEach(Returns::finish);
     }
 
     public long capitalUnits() {
         return capitalUnits;
     }
 
-    /** At the end. */
     public long profitUnits() {
         return profitUnits;
     }
 
-    /** Of the capital. */
+    /** The total return. */
     public double profitPart() {
         return (double) profitUnits / capitalUnits;
     }
 
-    /** Profit over time. */
+    /** PnL over time. */
     public Series line() {
         return line;
     }
 
-    /** How far below its peak the equity was, as a part of that; never above 0. */
+    /** Drawdown over time, as a negative fraction of the peak. */
     public Series drawdowns() {
         return drawdowns;
     }
 
-    /** The largest fall from a peak. */
-    public long fallUnits() {
-        return fallUnits;
+    /** The maximum drawdown in money. */
+    public Drawdown largestDrawdown() {
+        return largest;
     }
 
-    /** The same as a part of the equity at the peak. */
+    /** The maximum drawdown in percent, which can be another decline than {@link #largestDrawdown}. */
+    public Drawdown deepestDrawdown() {
+        return deepest;
+    }
+
+    /** The maximum drawdown as a fraction of its peak. */
     public double fallPart() {
-        return (double) fallUnits / Math.max(1, capitalUnits + fallPeakUnits);
+        return deepest.part;
     }
 
-    public long fallFromNs() {
-        return fallFromNs;
+    /** Compound annual growth rate, for a year of 365 days; NaN for a test that is shorter than a day. */
+    public double cagr() {
+        return endNs - startNs < DAY_NS
+                ? Double.NaN
+                : Math.pow(Math.max(0, 1 + profitPart()), YEAR_NS / (endNs - startNs)) - 1;
     }
 
-    public long fallToNs() {
-        return fallToNs;
+    /** CAGR divided by the maximum drawdown in percent. */
+    public double calmar() {
+        return cagr() / deepest.part;
     }
 
-    /** Whether there was a moment without any capital left: then no statistics of returns mean anything. */
+    /** Whether the equity ever reached zero, which makes statistics of returns meaningless. */
     public boolean isLost() {
         return isLost;
     }
 
-    /** Of the longest period of which there are enough; of minutes where there is none. */
+    /** Daily returns, or hourly or minutely returns if there are too few of the longer period. */
     public Returns returns() {
         return returns.stream()
-                .filter(each -> each.count() >= ENOUGH)
+                .filter(each -> each.count() >= MIN_RETURNS)
                 .findFirst()
                 .orElse(returns.getLast());
     }
 
-    /** Whether there are enough returns to say anything. */
+    /** Whether there are enough returns for the Sharpe and Sortino ratios. */
     public boolean isLongEnough() {
-        return !isLost && returns().count() >= ENOUGH;
+        return !isLost && returns().count() >= MIN_RETURNS;
     }
 }

@@ -1,6 +1,6 @@
 package io.lockstep.backtest.result;
 
-/** How much was in the market, and for how long. */
+/** Gross exposure over time, in the reporting asset. */
 public final class Exposure {
     private long sinceNs = -1;
     private double value;
@@ -9,7 +9,7 @@ public final class Exposure {
     private double valueNs;
     private double most;
 
-    /** @param newValue of all positions at a moment, none of them counted as negative */
+    /** @param newValue the absolute value of all positions */
     public void on(long timeNs, double newValue) {
         if (sinceNs >= 0) {
             final double passedNs = timeNs - sinceNs;
@@ -22,12 +22,12 @@ public final class Exposure {
         most = Math.max(most, newValue);
     }
 
-    /** The part of the time in which there was a position. */
+    /** The share of the time with an open position. */
     public double openPart() {
         return totalNs == 0 ? 0 : openNs / totalNs;
     }
 
-    /** Over all the time, in the settlement asset. */
+    /** Time-weighted, over the whole test. */
     public double average() {
         return totalNs == 0 ? 0 : valueNs / totalNs;
     }

@@ -1,18 +1,16 @@
 package io.lockstep.backtest.result;
 
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Slots;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How far wishes came: what strategies looked at, wanted, were allowed, sent and got, with the reasons for what they did not
- * get. So that no trades never stand there without a reason.
- */
+/** The order funnel: how many orders were proposed, passed the risk checks, were sent and were filled, and why others were not. */
 public final class Funnel {
-    /** How often something happened, and when first. */
+    /** How often something happened, and when it happened first. */
     public static final class Count {
         private final long firstNs;
         private long count;
@@ -30,8 +28,34 @@ public final class Funnel {
         }
     }
 
+    /** The activity of one strategy. */
+    public static final class Activity {
+        private final int shardId;
+        private final Map<String, Reason> reasons = new LinkedHashMap<>();
+        private long wanted;
+
+        private Activity(int shardId) {
+            this.shardId = shardId;
+        }
+
+        /** The strategy's first shard. */
+        public int shardId() {
+            return shardId;
+        }
+
+        /** What it passed to {@code because}, by name. */
+        public Map<String, Reason> reasons() {
+            return reasons;
+        }
+
+        /** The number of orders it proposed. */
+        public long wanted() {
+            return wanted;
+        }
+    }
+
     private final long[] closed = new long[RejectReason.values().length];
-    private final Map<String, Reason> reasons = new LinkedHashMap<>();
+    private final Slots<Activity> strategies = new Slots<>();
     private final Map<RejectReason, Count> refusals = new EnumMap<>(RejectReason.class);
     private final Map<Integer, Count> venueRefusals = new TreeMap<>();
     private @Nullable Count notSent;
@@ -42,23 +66,29 @@ public final class Funnel {
     private long accepted;
     private long filled;
 
-    void onNews(RejectReason gate) {
+    void addStrategy(int strategyId, int shardId) {
+        strategies.put(strategyId, new Activity(shardId));
+    }
+
+    void onMarketEvent(RejectReason gate) {
         looked++;
         closed[gate.ordinal()]++;
     }
 
-    Reason onReason(int strategyId, String name, long value, long threshold) {
-        Reason reason = reasons.get(name);
-        if (reason == null) {
-            reason = new Reason(strategyId);
-            reasons.put(name, reason);
-        }
-        reason.on(value, threshold);
-        return reason;
+    void onReason(int strategyId, String name, long value, long threshold) {
+        strategies
+                .get(strategyId)
+                .reasons
+                .computeIfAbsent(name, _ -> new Reason())
+                .on(value, threshold);
     }
 
-    void onWanted(long timeNs, RejectReason refusal) {
+    void onWanted(int strategyId, long timeNs, RejectReason refusal) {
         wanted++;
+        final Activity activity = strategies.find(strategyId);
+        if (activity != null) {
+            activity.wanted++;
+        }
         if (refusal != RejectReason.NONE) {
             refusals.computeIfAbsent(refusal, _ -> new Count(timeNs)).count++;
         }
@@ -76,12 +106,10 @@ public final class Funnel {
         accepted++;
     }
 
-    /** @param code the venue's */
-    void onVenueRefusal(long timeNs, int code) {
-        venueRefusals.computeIfAbsent(code, _ -> new Count(timeNs)).count++;
+    void onVenueRefusal(long timeNs, int venueCode) {
+        venueRefusals.computeIfAbsent(venueCode, _ -> new Count(timeNs)).count++;
     }
 
-    /** The gateway's own check did not let it out. */
     void onNotSent(long timeNs) {
         notSent = notSent == null ? new Count(timeNs) : notSent;
         notSent.count++;
@@ -91,12 +119,12 @@ public final class Funnel {
         filled++;
     }
 
-    /** How often strategies were told of news. */
+    /** The number of market events delivered to strategies. */
     public long looked() {
         return looked;
     }
 
-    /** At how many of these no order at all would have been let through, by the reason; NONE where one would. */
+    /** The number of market events at which every order would have been rejected, by reason. */
     public Map<RejectReason, Long> closed() {
         final Map<RejectReason, Long> counts = new EnumMap<>(RejectReason.class);
         for (final RejectReason reason : RejectReason.values()) {
@@ -107,22 +135,28 @@ public final class Funnel {
         return counts;
     }
 
-    /** What strategies said that they looked at, by name. */
-    public Map<String, Reason> reasons() {
-        return reasons;
+    /** By strategy id. */
+    public Map<Integer, Activity> strategies() {
+        final Map<Integer, Activity> all = new TreeMap<>();
+        for (int id = 0; id < strategies.end(); id++) {
+            if (strategies.find(id) != null) {
+                all.put(id, strategies.get(id));
+            }
+        }
+        return all;
     }
 
-    /** What a strategy threw first, for which it was stopped; null where none did. */
+    /** The first exception that stopped a strategy, or null. */
     public @Nullable RuntimeException thrown() {
         return thrown;
     }
 
-    /** New orders that strategies proposed. */
+    /** The number of new orders that strategies proposed. */
     public long wanted() {
         return wanted;
     }
 
-    /** Of these, what the engine's checks let through. */
+    /** The number of proposed orders that passed the risk checks. */
     public long allowed() {
         return wanted - refusals.values().stream().mapToLong(Count::count).sum();
     }
@@ -131,7 +165,7 @@ public final class Funnel {
         return refusals;
     }
 
-    /** What was meant for the venue; an order that is changed is sent again. */
+    /** The number of requests for the venue; an amended order is sent again. */
     public long sent() {
         return sent;
     }
@@ -140,17 +174,17 @@ public final class Funnel {
         return accepted;
     }
 
-    /** By the venue's code. */
+    /** By the venue's error code. */
     public Map<Integer, Count> venueRefusals() {
         return venueRefusals;
     }
 
-    /** What the gateway did not let out, by its own check; null where there was nothing. */
+    /** Requests that failed the gateway's own checks, or null. */
     public @Nullable Count notSent() {
         return notSent;
     }
 
-    /** How many of what was sent were filled, in part or whole. */
+    /** The number of requests that were filled fully or partly. */
     public long filled() {
         return filled;
     }

@@ -1,52 +1,44 @@
 package io.lockstep.backtest.result;
 
-/** A shard's position while it is not flat, and a little longer: what its fills and funding come to. */
+/** Accumulates the fills and funding payments of one trade. */
 final class OpenTrade {
-    private final int shardId;
-    private final boolean isLong;
-    private final long entryNs;
-    private final String entryReason;
+    private final Fill entry;
+    private Fill exit;
     private long lots;
-    private long mostLots;
+    private long maxLots;
     private long openedLots;
     private double openedTicks;
-    private long closedLots;
     private double closedTicks;
     private long profitUnits;
     private long feesUnits;
-    private String exitReason = "";
-    private long exitNs;
 
-    OpenTrade(int shardId, boolean isLong, long entryNs, String entryReason) {
-        this.shardId = shardId;
-        this.isLong = isLong;
-        this.entryNs = entryNs;
-        this.entryReason = entryReason;
+    OpenTrade(Fill entry) {
+        this.entry = entry;
+        exit = entry;
     }
 
     boolean isLong() {
-        return isLong;
+        return entry.isBuy();
     }
 
-    /** Not signed. */
+    /** The open quantity, without sign. */
     long lots() {
         return lots;
     }
 
-    void open(long moreLots, long priceTicks, long fees) {
+    void open(Fill fill, long moreLots, long fees) {
         lots += moreLots;
-        mostLots = Math.max(mostLots, lots);
+        maxLots = Math.max(maxLots, lots);
         openedLots += moreLots;
-        openedTicks += (double) moreLots * priceTicks;
+        openedTicks += (double) moreLots * fill.priceTicks();
         pay(fees);
     }
 
-    void close(long lessLots, long priceTicks, long realisedUnits, long fees, String reason) {
+    void close(Fill fill, long lessLots, long fees) {
         lots -= lessLots;
-        closedLots += lessLots;
-        closedTicks += (double) lessLots * priceTicks;
-        profitUnits += realisedUnits;
-        exitReason = reason;
+        closedTicks += (double) lessLots * fill.priceTicks();
+        profitUnits += fill.realisedUnits();
+        exit = fill;
         pay(fees);
     }
 
@@ -59,27 +51,34 @@ final class OpenTrade {
         profitUnits += receivedUnits;
     }
 
-    /** It is flat: only funding may still come. */
-    void end(long timeNs) {
-        exitNs = timeNs;
+    /** A closed trade can still receive funding, which the venue reports with a delay. */
+    boolean isClosed() {
+        return lots == 0;
     }
 
-    boolean isEnded() {
-        return exitNs != 0;
+    Trade asClosed() {
+        final String reason = exit.reason().isEmpty() ? exit.exitType().label() : exit.reason();
+        return asTrade(exit.timeNs(), closedTicks, 0, reason, exit.exitType());
     }
 
-    Trade asTrade() {
+    Trade asOpen(long midTicks, long unrealisedUnits) {
+        return asTrade(0, closedTicks + (double) lots * midTicks, unrealisedUnits, "", ExitType.OPEN);
+    }
+
+    private Trade asTrade(long exitNs, double exitSumTicks, long unrealisedUnits, String exitReason, ExitType type) {
         return new Trade(
-                shardId,
-                isLong,
-                entryNs,
+                entry.shardId(),
+                isLong(),
+                entry.timeNs(),
                 exitNs,
-                mostLots,
-                openedTicks / Math.max(1, openedLots),
-                closedTicks / Math.max(1, closedLots),
+                maxLots,
+                openedTicks / openedLots,
+                exitSumTicks / openedLots,
                 profitUnits,
                 feesUnits,
-                entryReason,
-                exitReason);
+                unrealisedUnits,
+                entry.reason(),
+                exitReason,
+                type);
     }
 }

@@ -1,56 +1,34 @@
 package io.lockstep.backtest.result;
 
-/** What a strategy said that it looked at, and how near that came to what it had to reach. */
+/** The range of one value that a strategy passed to {@code because}, and how often it reached its threshold. */
 public final class Reason {
-    private final int strategyId;
-    private long count;
     private long reached;
     private long threshold;
-    private long least = Long.MAX_VALUE;
-    private long most = Long.MIN_VALUE;
-    private long latest;
-
-    Reason(int strategyId) {
-        this.strategyId = strategyId;
-    }
+    private long min = Long.MAX_VALUE;
+    private long max = Long.MIN_VALUE;
 
     void on(long value, long newThreshold) {
-        count++;
         threshold = newThreshold;
-        latest = value;
-        reached += newThreshold >= 0 ? (value >= newThreshold ? 1 : 0) : (value <= newThreshold ? 1 : 0);
-        least = Math.min(least, value);
-        most = Math.max(most, value);
+        reached += (newThreshold >= 0 ? value >= newThreshold : value <= newThreshold) ? 1 : 0;
+        min = Math.min(min, value);
+        max = Math.max(max, value);
     }
 
-    /** The first that said it. */
-    public int strategyId() {
-        return strategyId;
-    }
-
-    public long count() {
-        return count;
-    }
-
-    /** How often the value was the threshold, or further from zero. */
+    /** How often the value was at the threshold or further from zero. */
     public long reached() {
         return reached;
     }
 
-    /** The latest. */
+    /** The latest threshold. */
     public long threshold() {
         return threshold;
     }
 
-    public long least() {
-        return least;
+    public long min() {
+        return min;
     }
 
-    public long most() {
-        return most;
-    }
-
-    long latest() {
-        return latest;
+    public long max() {
+        return max;
     }
 }

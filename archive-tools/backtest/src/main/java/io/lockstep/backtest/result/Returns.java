@@ -1,13 +1,11 @@
 package io.lockstep.backtest.result;
 
-/**
- * Returns of equal periods, of which only the sums are kept. Periods without news count as returns of nothing.
- */
+/** The moments of the returns of equal periods. A period without data has a return of zero. */
 public final class Returns {
     private static final double YEAR_NS = 365 * 86_400e9;
 
     private final long periodNs;
-    private long period = -1;
+    private long period;
     private double equity;
     private double latest;
     private long count;
@@ -21,19 +19,29 @@ public final class Returns {
         this.periodNs = periodNs;
     }
 
-    /** The equity at a moment; what counts is the last of each period. */
+    void begin(long timeNs, double capital) {
+        period = timeNs / periodNs;
+        equity = capital;
+        latest = capital;
+    }
+
+    /** The last equity of each period counts. */
     void on(long timeNs, double newEquity) {
-        final long now = timeNs / periodNs;
-        if (period < 0) {
-            equity = newEquity;
-            latest = newEquity;
-        } else if (now > period) {
+        if (timeNs - period * periodNs >= periodNs) {
+            final long now = timeNs / periodNs;
             add(latest / equity - 1);
             count += now - period - 1;
             equity = latest;
+            period = now;
         }
-        period = now;
         latest = newEquity;
+    }
+
+    /** Adds the return of the last period. */
+    void finish() {
+        if (equity > 0) {
+            add(latest / equity - 1);
+        }
     }
 
     private void add(double ret) {
@@ -61,17 +69,17 @@ public final class Returns {
         return Math.max(0, (squares - count * mean() * mean()) / (count - 1));
     }
 
-    /** Of one period; not a number where nothing ever changed. */
+    /** Not annualised; NaN if the equity never changed. */
     public double sharpeOfPeriod() {
         return mean() / Math.sqrt(variance());
     }
 
-    /** For a year, with a risk-free rate of 0. */
+    /** Annualised, with a risk-free rate of 0. */
     public double sharpe() {
         return sharpeOfPeriod() * Math.sqrt(YEAR_NS / periodNs);
     }
 
-    /** As Sharpe, but only losses count as risk: the root of the mean of their squares over all periods. */
+    /** Annualised; the downside deviation is taken over all periods, with a target return of 0. */
     public double sortino() {
         return mean() / Math.sqrt(downSquares / count) * Math.sqrt(YEAR_NS / periodNs);
     }
@@ -83,7 +91,7 @@ public final class Returns {
         return third / Math.pow(variance(), 1.5);
     }
 
-    /** The fourth standardised moment; 3 where normal. */
+    /** The fourth standardised moment; 3 for a normal distribution. */
     public double kurtosis() {
         final double mean = mean();
         final double fourth =

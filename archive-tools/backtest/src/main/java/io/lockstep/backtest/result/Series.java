@@ -2,10 +2,7 @@ package io.lockstep.backtest.result;
 
 import java.util.Arrays;
 
-/**
- * A line over time that needs the same memory however long it is: when it is full, neighbours become one, which keeps the lowest,
- * the highest and the last value of both.
- */
+/** A time series in constant memory: when it is full, neighbouring points are merged, keeping their low, high and last value. */
 public final class Series {
     private static final int POINTS = 2_048;
 
@@ -17,7 +14,7 @@ public final class Series {
     private int merged = 1;
     private int inLast;
 
-    /** Times rise. */
+    /** Times must not decrease. */
     public void add(long timeNs, double value) {
         if (size > 0 && inLast < merged) {
             final int last = size - 1;
@@ -55,7 +52,7 @@ public final class Series {
         return size;
     }
 
-    /** When the last value of a point was. */
+    /** The time of the point's last value. */
     public long timeNs(int point) {
         return timesNs[point];
     }

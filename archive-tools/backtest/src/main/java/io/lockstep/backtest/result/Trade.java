@@ -1,17 +1,18 @@
 package io.lockstep.backtest.result;
 
 /**
- * A position of a shard from its first fill until it is flat again, or was turned around.
+ * A shard's position from its first fill until it is flat or reversed. Amounts are in 10^-8 of the instrument's settlement
+ * asset.
  *
- * @param shardId where
- * @param isLong whether it was bought first
- * @param exitNs 0 while it is open; then the profit is that of what was closed
- * @param mostLots how large it was at most
- * @param entryTicks average price of what opened it
- * @param exitTicks average price of what closed it
- * @param profitUnits with fees and funding, in the settlement asset
- * @param feesUnits paid; part of the profit
- * @param entryReason what the strategy said it looked at; empty where it said nothing
+ * @param exitNs 0 while the trade is open
+ * @param mostLots the largest size of the position
+ * @param entryTicks average entry price
+ * @param exitTicks average exit price; a quantity that is still open counts at the last mid price
+ * @param profitUnits realised PnL, after fees and funding
+ * @param feesUnits fees paid, which are included in the profit
+ * @param unrealisedUnits PnL of the quantity that is still open, at the last mid price
+ * @param entryReason what the strategy passed to {@code because} for the entry; may be empty
+ * @param exitReason the same for the last exit order; the exit type if the strategy gave no reason
  */
 public record Trade(
         int shardId,
@@ -23,9 +24,11 @@ public record Trade(
         double exitTicks,
         long profitUnits,
         long feesUnits,
+        long unrealisedUnits,
         String entryReason,
-        String exitReason) {
+        String exitReason,
+        ExitType exitType) {
     public boolean isOpen() {
-        return exitNs == 0;
+        return exitType == ExitType.OPEN;
     }
 }

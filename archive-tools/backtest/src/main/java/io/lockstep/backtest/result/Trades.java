@@ -1,6 +1,8 @@
 package io.lockstep.backtest.result;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,150 +10,112 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Puts fills together to trades, as the ledger books them: the profits of all trades add up to the ledger's, to the last unit.
- * The first some thousand are kept, and all are counted.
+ * Groups fills into trades. The amounts come from the ledger, so the trades add up exactly to the realised PnL. All trades are
+ * counted, but only the first {@link #KEPT} are stored, so that memory does not grow with the data.
  */
 public final class Trades {
-    /** So many are kept to be shown. */
     public static final int KEPT = 5_000;
 
-    /** What the ledger had of a shard at its last fill. */
-    private record Booked(long realisedUnits, long feesUnits, long fundingUnits) {
-        static final Booked NOTHING = new Booked(0, 0, 0);
-    }
-
-    /** By shard: funding is booked some time after it was paid, so each is kept until the next one begins. */
+    /** By shard. A closed trade stays here until the next one opens, because its funding can be booked late. */
     private final Map<Integer, OpenTrade> latest = new TreeMap<>();
 
-    private final Map<Integer, Booked> booked = new HashMap<>();
     private final List<Trade> kept = new ArrayList<>();
+    private final TradeStats total = new TradeStats();
+    private final Map<Integer, TradeStats> byShard = new HashMap<>();
+    private final Map<ExitType, TradeStats> byExit = new EnumMap<>(ExitType.class);
+    private final Valuation valuation;
+    private final Days days;
     private final Consumer<Trade> sink;
-    private long count;
-    private long won;
-    private long wonUnits;
-    private long lostUnits;
-    private long heldNs;
 
-    /** @param sink takes each trade that ended */
-    public Trades(Consumer<Trade> sink) {
+    /** @param sink receives each closed trade */
+    Trades(Valuation valuation, Days days, Consumer<Trade> sink) {
+        this.valuation = valuation;
+        this.days = days;
         this.sink = sink;
     }
 
-    /**
-     * A fill, and what the ledger has of the shard behind it.
-     *
-     * @param lots signed: what was sold is negative
-     * @param positionLots behind it
-     * @param reason what the strategy said when it wanted the order
-     */
-    void onFill(
-            int shardId,
-            long timeNs,
-            long lots,
-            long priceTicks,
-            long positionLots,
-            long realisedUnits,
-            long feesUnits,
-            long fundingUnits,
-            String reason) {
-        final Booked before = book(shardId, realisedUnits, feesUnits, fundingUnits);
-        final long fees = feesUnits - before.feesUnits;
-        final boolean isBuy = lots > 0;
-        final OpenTrade trade = latest.get(shardId);
+    /** A fill that reverses the position closes one trade and opens the next; they share its fee by quantity. */
+    void onFill(Fill fill) {
+        final long lots = Math.abs(fill.lots());
+        final OpenTrade trade = latest.get(fill.shardId());
         long closing = 0;
         long closingFees = 0;
-        if (trade != null && !trade.isEnded() && trade.isLong() != isBuy) {
-            closing = Math.min(Math.abs(lots), trade.lots());
-            closingFees = closing == Math.abs(lots) ? fees : Math.round((double) fees * closing / Math.abs(lots));
-            trade.close(closing, priceTicks, realisedUnits - before.realisedUnits, closingFees, reason);
-            if (positionLots == 0 || trade.lots() == 0) {
-                trade.end(timeNs);
-            }
+        if (trade != null && !trade.isClosed() && trade.isLong() != fill.isBuy()) {
+            closing = Math.min(lots, trade.lots());
+            closingFees = closing == lots ? fill.feeUnits() : Math.round((double) fill.feeUnits() * closing / lots);
+            trade.close(fill, closing, closingFees);
         }
-        final long opening = Math.abs(lots) - closing;
-        if (opening > 0) {
-            openFor(shardId, isBuy, timeNs, reason).open(opening, priceTicks, fees - closingFees);
+        if (lots > closing) {
+            tradeFor(fill).open(fill, lots - closing, fill.feeUnits() - closingFees);
         }
     }
 
-    /** Funding was booked: what the ledger has of the shard behind it. */
-    void onFunding(int shardId, long realisedUnits, long feesUnits, long fundingUnits) {
-        book(shardId, realisedUnits, feesUnits, fundingUnits);
-    }
-
-    /** Funding belongs to the latest trade. @return what was booked before */
-    private Booked book(int shardId, long realisedUnits, long feesUnits, long fundingUnits) {
-        final Booked before = booked.getOrDefault(shardId, Booked.NOTHING);
-        booked.put(shardId, new Booked(realisedUnits, feesUnits, fundingUnits));
+    /** Funding belongs to the shard's latest trade. */
+    void onFunding(int shardId, long receivedUnits) {
         final OpenTrade trade = latest.get(shardId);
         if (trade != null) {
-            trade.fund(fundingUnits - before.fundingUnits);
+            trade.fund(receivedUnits);
         }
-        return before;
     }
 
-    private OpenTrade openFor(int shardId, boolean isBuy, long timeNs, String reason) {
-        final OpenTrade before = latest.get(shardId);
-        if (before != null && !before.isEnded()) {
+    private OpenTrade tradeFor(Fill fill) {
+        final OpenTrade before = latest.get(fill.shardId());
+        if (before != null && !before.isClosed()) {
             return before;
         }
         if (before != null) {
-            tell(before.asTrade());
+            record(before.asClosed());
         }
-        final OpenTrade trade = new OpenTrade(shardId, isBuy, timeNs, reason);
-        latest.put(shardId, trade);
+        final OpenTrade trade = new OpenTrade(fill);
+        latest.put(fill.shardId(), trade);
         return trade;
     }
 
-    private void tell(Trade trade) {
-        count++;
-        heldNs += trade.exitNs() - trade.entryNs();
-        if (trade.profitUnits() > 0) {
-            won++;
-            wonUnits += trade.profitUnits();
-        } else {
-            lostUnits -= trade.profitUnits();
-        }
+    private void record(Trade trade) {
+        final long profitUnits = valuation.convert(trade.shardId(), trade.profitUnits());
+        final long heldNs = trade.exitNs() - trade.entryNs();
+        total.add(profitUnits, heldNs);
+        ofShard(trade.shardId()).add(profitUnits, heldNs);
+        byExit.computeIfAbsent(trade.exitType(), _ -> new TradeStats()).add(profitUnits, heldNs);
+        days.onTrade(trade.exitNs());
         if (kept.size() < KEPT) {
             kept.add(trade);
         }
         sink.accept(trade);
     }
 
-    /** Nothing more happens. */
-    public void finish() {
-        latest.values().stream().filter(OpenTrade::isEnded).forEach(trade -> tell(trade.asTrade()));
-        latest.values().removeIf(OpenTrade::isEnded);
+    /** Ends the test: records the last trade of each shard. */
+    void finish() {
+        latest.values().stream().filter(OpenTrade::isClosed).forEach(trade -> record(trade.asClosed()));
+        kept.sort(Comparator.comparingLong(Trade::entryNs).thenComparingInt(Trade::shardId));
+        latest.forEach((shardId, trade) -> {
+            if (!trade.isClosed()) {
+                kept.add(trade.asOpen(valuation.midTicks(shardId), valuation.unrealisedUnits(shardId)));
+            }
+        });
+        latest.clear();
     }
 
-    /** At the end: those that ended, the first of them, and behind them those that are open. */
+    /** The stored closed trades in order of entry, followed by the open trades. */
     public List<Trade> all() {
-        final List<Trade> all = new ArrayList<>(kept);
-        latest.values().forEach(trade -> all.add(trade.asTrade()));
-        return all;
+        return kept;
     }
 
-    /** How many ended. */
+    /** The number of closed trades. */
     public long count() {
-        return count;
+        return total.count();
     }
 
-    /** How many of them with a profit, behind fees and funding. */
-    public long won() {
-        return won;
+    public TradeStats total() {
+        return total;
     }
 
-    public long wonUnits() {
-        return wonUnits;
+    public TradeStats ofShard(int shardId) {
+        return byShard.computeIfAbsent(shardId, _ -> new TradeStats());
     }
 
-    /** Not negative. */
-    public long lostUnits() {
-        return lostUnits;
-    }
-
-    /** Of all that ended, together. */
-    public long heldNs() {
-        return heldNs;
+    /** Only exit types that occurred. */
+    public Map<ExitType, TradeStats> byExit() {
+        return byExit;
     }
 }

@@ -22,10 +22,27 @@ public final class Backtest {
     }
 
     /**
-     * When strategies may trade: from the first moment on, to the second, which is not part of it. In nanoseconds since 1970.
+     * The period in which strategies trade, in nanoseconds since 1970; its end is excluded.
+     *
+     * @param warmUpNs how long strategies receive data before that without trading. If the period has no start, the warm-up is
+     *     the beginning of the data
      */
-    public record Span(long fromNs, long toNs) {
+    public record Span(long fromNs, long toNs, long warmUpNs) {
         public static final Span ALL = new Span(Long.MIN_VALUE, Long.MAX_VALUE);
+
+        public Span(long fromNs, long toNs) {
+            this(fromNs, toNs, 0);
+        }
+
+        /** When strategies begin to receive data. */
+        public long dataFromNs() {
+            return fromNs == Long.MIN_VALUE ? fromNs : fromNs - warmUpNs;
+        }
+
+        /** When trading begins, for data that begins at this time. */
+        long tradingFromNs(long firstDataNs) {
+            return fromNs == Long.MIN_VALUE && warmUpNs > 0 ? firstDataNs + warmUpNs : fromNs;
+        }
     }
 
     private static final int TELL_EVERY = 1 << 14;
@@ -56,7 +73,7 @@ public final class Backtest {
                 final long nowNs = playback.timeNs();
                 if (runs.isEmpty()) {
                     for (final Plan plan : plans) {
-                        runs.add(new Run(nowNs, span.fromNs, market, cells, plan, trades));
+                        runs.add(new Run(nowNs, span, market, cells, plan, trades));
                     }
                     crowd.set(runs.stream().map(Run::market).toList());
                 }
@@ -74,7 +91,7 @@ public final class Backtest {
             }
         }
         if (runs.isEmpty()) {
-            throw new IOException("there is no market data in that time");
+            throw new IOException("the selected period has no market data: check --from and --to");
         }
         final List<Result> results = new ArrayList<>();
         for (final Run run : runs) {

@@ -3,20 +3,33 @@ package io.lockstep.backtest.run;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** A cell as its file describes it, as far as there is data: what trades on anything else is left out. */
+/** Restricts a cell to the instruments of the data. Shards and strategies on other instruments are left out. */
 public final class CellFile {
     private CellFile() {}
 
+    /** @throws IOException if the file is invalid, or no strategy of it can run on the data */
+    public static CellConfig load(Path file, List<FeedInstrument> instruments) throws IOException {
+        final CellConfig cell;
+        try {
+            cell = CellConfig.load(file, List.of());
+        } catch (RuntimeException e) {
+            throw new IOException("--cell " + file + ": " + e.getMessage(), e);
+        }
+        return fit(cell, instruments);
+    }
+
     /**
-     * @param instruments of the data, which have other numbers than in the file
-     * @throws IOException where nothing of the cell is in the data
+     * @param instruments of the data, whose ids replace those of the cell
+     * @throws IOException if no strategy of the cell can run on the data
      */
     public static CellConfig fit(CellConfig cell, List<FeedInstrument> instruments) throws IOException {
         final Map<Integer, Integer> numbers = new HashMap<>();
@@ -42,9 +55,16 @@ public final class CellFile {
                 .filter(each -> ids.contains(each.shardId()) && (!each.isPair() || ids.contains(each.otherShardId())))
                 .toList();
         if (strategies.isEmpty()) {
-            throw new IOException("no strategy of the cell trades what is in the data: "
-                    + known.stream().map(CellConfig.Instrument::symbol).toList());
+            throw new IOException("no strategy of the cell can run on this data: the cell trades "
+                    + names(cell.instruments()) + ", but the data has " + names(known)
+                    + ". Add the missing instruments to --source, or set the market of the files with --market");
         }
         return new CellConfig(known, shards, strategies);
+    }
+
+    private static String names(List<CellConfig.Instrument> instruments) {
+        return instruments.stream()
+                .map(each -> each.symbol() + " (" + each.venue() + ")")
+                .collect(Collectors.joining(", "));
     }
 }

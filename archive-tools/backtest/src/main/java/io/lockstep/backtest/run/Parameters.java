@@ -32,6 +32,7 @@ final class Parameters {
     private final List<Of> strategies;
     private final Set<Parameter> set = new HashSet<>();
     private final Set<String> warnings = new TreeSet<>();
+    private final List<String> fitted = new ArrayList<>();
 
     Parameters(Cell cell, List<Of> strategies) {
         this.cell = cell;
@@ -65,7 +66,8 @@ final class Parameters {
         if (!isFound) {
             final Set<String> names = new TreeSet<>();
             strategies.forEach(each -> all(each.context).forEach(parameter -> names.add(parameter.name())));
-            throw new IOException("there is no parameter " + name + ", only " + String.join(", ", names));
+            throw new IOException("--set " + name + ": unknown parameter; the strategy has "
+                    + (names.isEmpty() ? "none" : String.join(", ", names)));
         }
     }
 
@@ -99,20 +101,18 @@ final class Parameters {
     }
 
     /**
-     * Gives quantities that nobody has set, and that the venue would not take, a size that fits.
+     * Replaces a default quantity that is below the venue's minimum with about 1 % of the capital.
      *
      * @param capitalUnits in the settlement asset
-     * @return what was done, for people; null where nothing was
      */
-    @Nullable
-    String fit(Of strategy, long capitalUnits) throws IOException {
+    void fit(Of strategy, long capitalUnits) throws IOException {
         final Instrument instrument = strategy.context.shard().instrument();
         final long priceTicks = strategy.context.shard().book().twiceMidTicks() / 2;
         final Parameter quantity = find(strategy.context, "quantityLots");
         if (quantity == null
                 || set.contains(quantity)
                 || isUsable(instrument, priceTicks, quantity.get(), capitalUnits)) {
-            return null;
+            return;
         }
         final long step = instrument.quantityStepLots();
         final long wanted = lots(instrument, priceTicks, capitalUnits / PART_OF_CAPITAL) / step * step;
@@ -123,8 +123,14 @@ final class Parameters {
         if (most != null && !set.contains(most) && most.get() < lots * MOST_ORDERS) {
             set(strategy, most, lots * MOST_ORDERS, instrument);
         }
-        return quantity.name() + " of " + strategy.name + " was not set, and is now "
-                + UnitWords.of(quantity.name(), lots, instrument) + ", about 1 % of the capital";
+        fitted.add(UnitWords.of(quantity.name(), lots, instrument));
+    }
+
+    List<String> notes() {
+        return fitted.isEmpty()
+                ? List.of()
+                : List.of("the default quantityLots is too small to trade, so about 1 % of the capital is used: "
+                        + String.join(", ", fitted));
     }
 
     private static boolean isUsable(Instrument instrument, long priceTicks, long lots, long capitalUnits) {

@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A cell without a file: one strategy of a kind on each instrument, or one pair on the first two, spot before perpetual. Its
- * limits are there to stop what is absurd.
- */
+/** The cell for {@code --strategy} without a cell file. Its risk limits are wide and only stop absurd orders. */
 public final class PlainCell {
     private static final int NO_SHARD = 65_535;
     private static final long COLLAR_PPM = 50_000;
@@ -20,14 +17,23 @@ public final class PlainCell {
 
     private PlainCell() {}
 
-    /**
-     * @param kind of the strategies, as the engine knows it
-     * @param name what people call it
-     * @param isPair whether it trades two instruments at once
-     * @param pauseNs the market's usual pause between two news: with older prices nothing is sent
-     */
+    /** A pair has spot as its first leg. */
     public static CellConfig of(
             List<FeedInstrument> instruments, String kind, String name, boolean isPair, long pauseNs) {
+        final List<FeedInstrument> spotFirst = instruments.stream()
+                .sorted(Comparator.comparing(each -> Market.of(each.venue()) != Market.SPOT))
+                .toList();
+        return of(isPair ? spotFirst : instruments, kind, name, isPair ? 2 : 1, pauseNs);
+    }
+
+    /**
+     * @param kind the strategy's name in the engine
+     * @param name its name in results
+     * @param legs 1 for a copy of the strategy on each instrument, 2 for one strategy on the first two
+     * @param pauseNs the usual interval between market events; older prices count as stale
+     */
+    public static CellConfig of(List<FeedInstrument> instruments, String kind, String name, int legs, long pauseNs) {
+        final boolean isPair = legs == 2;
         final long second = TimeUnit.SECONDS.toNanos(1);
         final CellConfig.Limits limits = new CellConfig.Limits(
                 "1000000000", "1000000000", COLLAR_PPM, "1000000000", MOST_ORDERS, second, 3 * pauseNs, 10 * second);
@@ -42,11 +48,8 @@ public final class PlainCell {
             }
         }
         if (isPair) {
-            final List<FeedInstrument> legs = instruments.stream()
-                    .sorted(Comparator.comparing(each -> Market.of(each.venue()) != Market.SPOT))
-                    .toList();
-            final int first = legs.get(0).instrumentId();
-            final int other = legs.get(1).instrumentId();
+            final int first = instruments.get(0).instrumentId();
+            final int other = instruments.get(1).instrumentId();
             strategies.add(new CellConfig.Strategy(0, name, kind, first, other, true, Map.of()));
         }
         return new CellConfig(

@@ -5,14 +5,9 @@ import io.lockstep.backtest.cell.CandleStep;
 import io.lockstep.backtest.cell.Cell;
 import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.backtest.data.PastMarket;
-import io.lockstep.backtest.result.Days;
-import io.lockstep.backtest.result.Equity;
-import io.lockstep.backtest.result.Exposure;
-import io.lockstep.backtest.result.Recorder;
+import io.lockstep.backtest.result.Measurements;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Series;
 import io.lockstep.backtest.result.Trade;
-import io.lockstep.backtest.result.Trades;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.MarketData;
@@ -24,49 +19,46 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One plan on its way through a market: a cell, and what is written down of it. */
+/** Runs one plan through a market: starts its strategies, ends the warm-up, and takes measurements. */
 final class Run {
     private static final long SAMPLE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** By then everything that was on its way has arrived, and funding was read. */
+    /** Long enough for orders in flight to arrive and for funding to be booked. */
     private static final long SETTLED_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** More than a venue's usual maintenance takes. */
+    /** Longer than a venue's usual maintenance. */
     private static final long LONG_GAP_NS = TimeUnit.HOURS.toNanos(12);
 
+    private final long dataFromNs;
     private final long fromNs;
     private final long longGapNs;
     private final Cell cell;
-    private final Recorder recorder;
-    private final Worth worth;
     private final Parameters parameters;
-    private final long accounts;
-    private final Map<String, Long> capitalUnits;
-    private final Equity equity;
-    private final Exposure exposure = new Exposure();
-    private final Days days = new Days();
-    private final Map<Shard, Series> prices = new TreeMap<>((a, b) -> Integer.compare(a.shardId(), b.shardId()));
+    private final Measurements measurements;
+    private final Readiness readiness;
     private final List<String> notes = new ArrayList<>();
     private final List<Parameters.Of> toStart = new ArrayList<>();
     private final Supplier<List<String>> warnings;
+    private boolean isWarmingUp;
+
+    /** When the first strategy was started; 0 before that. */
     private long startedNs;
+
+    private long tradingNs;
     private long sampledNs;
     private long nowNs;
     private int gaps;
     private long longestGapNs;
 
-    /**
-     * @param fromNs strategies may start then
-     * @param trades takes each trade that ended
-     */
-    Run(long startNs, long fromNs, PastMarket market, Cell.Opener cells, Plan plan, Consumer<Trade> trades)
+    /** @param trades receives each closed trade */
+    Run(long startNs, Backtest.Span span, PastMarket market, Cell.Opener cells, Plan plan, Consumer<Trade> trades)
             throws IOException {
-        this.fromNs = fromNs;
+        dataFromNs = span.dataFromNs();
+        fromNs = span.tradingFromNs(startNs);
         longGapNs = Math.max(LONG_GAP_NS, 2 * market.pauseNs());
         notes.addAll(market.notes());
         warnings = market::warnings;
@@ -79,15 +71,6 @@ final class Run {
                         new Latency(plan.latency(), 1),
                         plan.capitalUnits()),
                 plan.strategies());
-        recorder = new Recorder(cell.engine(), new Trades(trades));
-        cell.attach(recorder, recorder);
-        worth = new Worth(cell.engine());
-        accounts = plan.cell().shards().stream()
-                .mapToInt(CellConfig.Shard::accountId)
-                .distinct()
-                .count();
-        capitalUnits = plan.capitalUnits();
-        equity = new Equity(settledUnits());
         final List<Parameters.Of> strategies = new ArrayList<>();
         for (final CellConfig.Strategy each : plan.cell().strategies()) {
             final StrategyContext context = Objects.requireNonNull(
@@ -95,10 +78,17 @@ final class Run {
                     .context();
             final var strategy = new Parameters.Of(each.id(), each.name(), context);
             strategies.add(strategy);
-            prices.put(context.shard(), new Series());
             if (each.start()) {
                 toStart.add(strategy);
             }
+        }
+        final List<StrategyContext> contexts =
+                strategies.stream().map(Parameters.Of::context).toList();
+        measurements = new Measurements(cell, contexts, plan.capitalUnits(), trades);
+        readiness = new Readiness(toStart.stream().map(Parameters.Of::context).toList());
+        isWarmingUp = span.warmUpNs() > 0;
+        if (isWarmingUp) {
+            cell.commands().halt();
         }
         parameters = new Parameters(cell, strategies);
         for (final Map.Entry<String, String> parameter : plan.parameters().entrySet()) {
@@ -107,12 +97,7 @@ final class Run {
         notes.addAll(parameters.warnings());
     }
 
-    /** The capital in the asset that money is counted in. */
-    private long settledUnits() {
-        return accounts * capitalUnits.getOrDefault(worth.asset(), 0L);
-    }
-
-    private static CellConfig stopped(CellConfig cell) {
+    static CellConfig stopped(CellConfig cell) {
         return new CellConfig(
                 cell.instruments(),
                 cell.shards(),
@@ -132,18 +117,17 @@ final class Run {
         return cell.market();
     }
 
-    /** It is so late, and the market has news: they follow. */
+    /** Advances the clock to the time of the next market event. */
     void advance(long newNowNs) throws IOException {
         if (newNowNs - sampledNs >= SAMPLE_NS) {
             sample();
         }
-        if (startedNs != 0 && newNowNs - nowNs >= longGapNs) {
+        if (measurements.hasBegun() && newNowNs - nowNs >= longGapNs) {
             gaps++;
             longestGapNs = Math.max(longestGapNs, newNowNs - nowNs);
         }
-        nowNs = newNowNs;
-        cell.advance(nowNs);
-        if (nowNs >= fromNs && !toStart.isEmpty()) {
+        moveTo(newNowNs);
+        if (nowNs >= dataFromNs && !toStart.isEmpty()) {
             start();
         }
     }
@@ -158,78 +142,84 @@ final class Run {
         if (step.isOpening()) {
             advance(nowNs);
         } else if (step.closeNs() < toNs) {
-            nowNs = Math.max(nowNs, step.closeNs());
-            cell.advance(nowNs);
+            moveTo(Math.max(nowNs, step.closeNs()));
             cell.publish(step);
-            if (nowNs >= fromNs && !toStart.isEmpty()) {
+            if (nowNs >= dataFromNs && !toStart.isEmpty()) {
                 start();
             }
         }
     }
 
-    /** Starts what has a price to go by, of the time that is tested. */
+    private void moveTo(long newNowNs) throws IOException {
+        if (isWarmingUp && newNowNs >= fromNs) {
+            endWarmUp(newNowNs);
+        }
+        nowNs = newNowNs;
+        cell.advance(nowNs);
+    }
+
+    /** Trading resumes just before the period, so that the bar that closes at its start can be traded. */
+    private void endWarmUp(long firstEventNs) throws IOException {
+        isWarmingUp = false;
+        cell.advance(Math.max(nowNs, fromNs - 1));
+        cell.resume();
+        if (startedNs == 0) {
+            notes.add("--warm-up had no effect, because there is no data before --from");
+        } else {
+            tradingNs = firstEventNs;
+            measurements.begin(tradingNs);
+        }
+    }
+
+    /** Starts each strategy as soon as its instruments have a price. */
     private void start() throws IOException {
         for (final Parameters.Of strategy : List.copyOf(toStart)) {
             final Shard other = strategy.context().otherShard();
             if (hasPrice(strategy.context().shard()) && (other == null || hasPrice(other))) {
                 toStart.remove(strategy);
-                final String note = parameters.fit(strategy, settledUnits());
-                if (note != null) {
-                    notes.add(note);
+                parameters.fit(strategy, measurements.cashUnits());
+                startedNs = startedNs == 0 ? nowNs : startedNs;
+                if (!isWarmingUp && !measurements.hasBegun()) {
+                    tradingNs = nowNs;
+                    measurements.begin(tradingNs);
+                    measurements.sample(nowNs);
                 }
                 cell.commands().tell(strategy.name(), StrategyAction.START);
-                if (startedNs == 0) {
-                    startedNs = nowNs;
-                    equity.begin(worth.capitalUnits(capitalUnits));
-                }
             }
         }
     }
 
-    /** One of before the time that is tested does not count. */
+    /** A price from before the warm-up and the tested period does not count. */
     private boolean hasPrice(Shard shard) {
-        return shard.book().twiceMidTicks() > 0 && shard.book().updatedNs() >= fromNs;
+        return shard.book().twiceMidTicks() > 0 && shard.book().updatedNs() >= dataFromNs;
     }
 
     private void sample() {
-        if (startedNs == 0) {
-            return;
-        }
         sampledNs = nowNs;
-        final long profitUnits = worth.profitUnits();
-        equity.on(nowNs, profitUnits);
-        exposure.on(nowNs, worth.exposureUnits() / 1e8);
-        days.on(
-                nowNs,
-                profitUnits,
-                recorder.trades().count(),
-                recorder.dealing().turnover());
-        prices.forEach((shard, line) -> {
-            if (hasPrice(shard)) {
-                line.add(nowNs, shard.book().twiceMidTicks() / 2.0);
-            }
-        });
+        measurements.sample(nowNs);
+        readiness.sample(nowNs);
     }
 
-    /** The market has ended: strategies are stopped, and what is on its way arrives. */
+    /** The data has ended: stops the strategies, and lets orders in flight arrive. */
     Result finish() throws IOException {
+        readiness.sample(nowNs);
         for (final Parameters.Of strategy : parameters.all()) {
             if (!toStart.contains(strategy)) {
                 cell.commands().tell(strategy.name(), StrategyAction.STOP);
             }
         }
-        final long endNs = nowNs;
         cell.advance(nowNs + SETTLED_NS);
-        sample();
-        recorder.trades().finish();
         notes.addAll(warnings.get());
+        notes.addAll(parameters.notes());
+        if (isWarmingUp) {
+            notes.add("the data ends during the warm-up: shorten --warm-up, or choose an earlier --from");
+        } else if (measurements.hasBegun()) {
+            notes.addAll(readiness.notes(tradingNs, tradingNs - startedNs));
+        }
         if (gaps > 0) {
             notes.add("the data has " + (gaps == 1 ? "a gap of " : gaps + " gaps of up to ")
                     + UnitWords.duration(longestGapNs)
-                    + ", over which positions and old prices are kept: choose a time with --from and --to");
-        }
-        if (recorder.trades().count() > Trades.KEPT) {
-            notes.add("of " + recorder.trades().count() + " trades only the first " + Trades.KEPT + " are listed");
+                    + ", during which positions stay open at the last price: select a period with --from and --to");
         }
         if (cell.ambiguousCandles() > 0) {
             notes.add(
@@ -240,26 +230,7 @@ final class Run {
             notes.add("liquidations: " + cell.liquidations() + ". The margin balance fell below the maintenance margin,"
                     + " and trading in the liquidated instruments was halted");
         }
-        cell.closedGates().forEach(why -> notes.add("from then on the order gateway sent nothing: " + why));
-        return new Result(
-                worth.asset(),
-                startedNs,
-                endNs,
-                worth.money(),
-                equity,
-                exposure,
-                recorder.trades(),
-                days,
-                recorder.dealing(),
-                recorder.funnel(),
-                prices.entrySet().stream()
-                        .map(each -> new Result.Traded(
-                                each.getKey().shardId(),
-                                each.getKey().instrument(),
-                                each.getValue(),
-                                each.getKey().position().lots()))
-                        .toList(),
-                parameters.now(),
-                List.copyOf(notes));
+        cell.closedGates().forEach(why -> notes.add("the order gateway stopped sending: " + why));
+        return measurements.finish(nowNs, parameters.now(), notes);
     }
 }

@@ -65,6 +65,29 @@ final class StrategyMainTest {
                 .hasMessageContaining("DipBuyer.java:22");
     }
 
+    /** {@code build} applies the same check to the jar that Maven produced. */
+    @Test
+    void shouldFailIfTheConstructorThrows() throws IOException {
+        assertThat(run("check", jar("\"stopBelowBp\", \"30 bp\"", "\"fast\", \"12\"")))
+                .isEqualTo(1);
+        assertThat(said.toString())
+                .contains(
+                        "the constructor of dip-buyer threw", "parameter(name, default, min, max)", "DipBuyer.java:23")
+                .doesNotContain("may trade");
+    }
+
+    @Test
+    void shouldAcceptAConstructorThatNeedsOtherAssetsAndTwoLegs() throws IOException {
+        final Path jar = jar(
+                "\"0.01\");",
+                "\"0.01 ETH\"); context.parameter(\"sizeUnits\", \"500 USDC\"); context.otherShard().instrument();");
+
+        assertThat(run("check", jar)).as(said.toString()).isZero();
+        assertThat(said.toString()).contains("(two legs)");
+        assertThat(run("check", jar, "--symbol", "SOLUSDC,ETHUSDC")).isEqualTo(1);
+        assertThat(said.toString()).contains("is not an amount of SOL");
+    }
+
     @Test
     void shouldSayWhatIsMissing() {
         assertThat(run("check", folder.resolve("no.jar"))).isNotZero();

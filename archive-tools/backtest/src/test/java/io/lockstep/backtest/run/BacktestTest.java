@@ -149,6 +149,6 @@ public final class BacktestTest {
     @Test
     void shouldNameTheParametersThatThereAre() {
         assertThatThrownBy(() -> play(plan("market-maker").with(Map.of("spread", "1")), Backtest.Span.ALL))
-                .hasMessageContaining("no parameter spread, only halfSpreadPpm");
+                .hasMessageContaining("--set spread: unknown parameter; the strategy has halfSpreadPpm");
     }
 }

@@ -11,6 +11,7 @@ public final class Atr {
     Atr(Memory memory, Parameter length) {
         average = new Smoothed(memory, length, true);
         lastClose = new Variable(memory, 0);
+        memory.register(this::isFull);
     }
 
     /** The bar that was completed last. */

@@ -18,6 +18,16 @@ final class BarList {
         return bars;
     }
 
+    /** A strategy that passes a missing second leg to {@code bars} declares bars that never complete. */
+    boolean hasAnyWithoutShard() {
+        for (int i = 0; i < all.end(); i++) {
+            if (all.get(i).shard() == null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     void begin() {
         for (int i = 0; i < all.end(); i++) {
             all.get(i).begin(clock.nowNs());

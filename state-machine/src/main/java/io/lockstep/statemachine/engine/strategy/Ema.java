@@ -9,6 +9,7 @@ public final class Ema {
 
     Ema(Memory memory, Parameter length) {
         average = new Smoothed(memory, length, false);
+        memory.register(this::isFull);
     }
 
     public void add(long value) {

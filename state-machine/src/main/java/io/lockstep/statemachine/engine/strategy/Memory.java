@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.strategy;
 
+import io.lockstep.statemachine.engine.Slots;
+
 /** All numbers that a strategy remembers, in the order in which it declared them: what a snapshot has of it. */
 public final class Memory {
     /** Of one strategy: a snapshot must not take long. */
@@ -10,6 +12,7 @@ public final class Memory {
 
     private long[] initial = new long[16];
     private int size;
+    private final Slots<Indicator> indicators = new Slots<>();
 
     /**
      * Makes room behind what there is.
@@ -43,6 +46,20 @@ public final class Memory {
     /** Everything is as it was declared. */
     void forget() {
         System.arraycopy(initial, 0, values, 0, size);
+    }
+
+    /** Registers an indicator whose values are kept here. */
+    void register(Indicator indicator) {
+        indicators.add(indicator);
+    }
+
+    /** The number of declared indicators and windows that have not yet received their full length of data. */
+    public int unreadyIndicators() {
+        int count = 0;
+        for (int i = 0; i < indicators.end(); i++) {
+            count += indicators.get(i).isReady() ? 0 : 1;
+        }
+        return count;
     }
 
     public int size() {

@@ -19,6 +19,7 @@ public final class Rsi {
         falls = new Smoothed(memory, length, true);
         hasLast = new Variable(memory, 0);
         last = new Variable(memory, 0);
+        memory.register(this::isFull);
     }
 
     public void add(long value) {

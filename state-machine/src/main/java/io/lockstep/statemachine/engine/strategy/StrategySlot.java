@@ -70,6 +70,11 @@ public final class StrategySlot {
         return strategy;
     }
 
+    /** Whether it declared bars on a second leg that it does not have. */
+    public boolean hasBarsWithoutShard() {
+        return context.bars().hasAnyWithoutShard();
+    }
+
     boolean isSame(String otherKind, Shard shard) {
         return kind.equals(otherKind) && context.shard() == shard;
     }

@@ -29,15 +29,42 @@ final class UnitText {
             return lots(text, instrument);
         } else if (name.endsWith("Units")) {
             final String[] assets = {instrument.settleAsset()};
-            return among(text, assets, new long[] {UNITS}, 1, "an amount of " + assets[0]);
+            requireAsset(text, false, assets[0]);
+            return among(
+                    text,
+                    assets,
+                    new long[] {UNITS},
+                    1,
+                    "an amount of " + assets[0] + ", such as \"500 " + assets[0] + '"');
         }
-        throw new IllegalArgumentException(name + " = \"" + text + "\": its name must end with what it is counted in:"
-                + " Ns, Ppm, Bp, Lots or Units");
+        throw new IllegalArgumentException(name + " = \"" + text + "\": the name must end with its unit: Ns, Ppm, Bp,"
+                + " Lots or Units. For a plain number, use parameter(name, default, min, max)");
+    }
+
+    /** Throws if the text ends with the name of another asset. */
+    private static void requireAsset(String text, boolean isQuantity, String asset) {
+        final String name = text.substring(numberEnd(text)).strip();
+        boolean isAsset = !name.isEmpty();
+        for (int i = 0; i < name.length(); i++) {
+            isAsset &= isDigit(name.charAt(i)) || (name.charAt(i) >= 'A' && name.charAt(i) <= 'Z');
+        }
+        if (isAsset && !name.equals(asset)) {
+            throw new WrongAssetException(text, isQuantity, asset, name);
+        }
+    }
+
+    private static int numberEnd(String text) {
+        int end = 0;
+        while (end < text.length() && (text.charAt(end) == '.' || isDigit(text.charAt(end)))) {
+            end++;
+        }
+        return end;
     }
 
     /** At least what the instrument allows, in its steps: "0.01" is good for every instrument. */
     private static long lots(String text, Instrument instrument) {
         final String asset = instrument.kind().isInverse() ? instrument.quoteAsset() : instrument.baseAsset();
+        requireAsset(text, true, asset);
         final long units = among(text, new String[] {asset, ""}, new long[] {UNITS, UNITS}, 1, "an amount of " + asset);
         final long step = instrument.quantityStepLots();
         final long lots = Math.ceilDiv(units, instrument.unitsPerLot());
@@ -46,10 +73,7 @@ final class UnitText {
 
     /** A decimal number and one of these units. */
     private static long among(String text, String[] names, long[] worth, long unit, String what) {
-        int end = 0;
-        while (end < text.length() && (text.charAt(end) == '.' || isDigit(text.charAt(end)))) {
-            end++;
-        }
+        final int end = numberEnd(text);
         final String name = text.substring(end).strip();
         for (int i = 0; i < names.length; i++) {
             if (names[i].equals(name)) {

@@ -56,6 +56,7 @@ public final class Window {
         at = memory.declare(TOTAL + SUMS * (1 + capacity), 0);
         highest = new Extreme(memory, capacity, 1);
         lowest = new Extreme(memory, capacity, -1);
+        memory.register(this::wasFull);
     }
 
     public void add(long value) {
@@ -158,8 +159,13 @@ public final class Window {
     /** Whether it has what is in it for its whole length; until then its results are of less. */
     public boolean isFull() {
         goOn(0);
+        return wasFull();
+    }
+
+    /** As of the last time the window was used. */
+    private boolean wasFull() {
         final long parts = memory.values[at + NUMBER] - memory.values[at + SINCE] + (isTime ? 0 : 1);
-        return total() > 0 && parts >= memory.values[at + PARTS];
+        return memory.values[at + TOTAL + WEIGHT] > 0 && parts >= memory.values[at + PARTS];
     }
 
     /** How many samples it has, or the sum of their weights: a volume. */

@@ -1,0 +1,129 @@
+package io.lockstep.backtest.result;
+
+import io.lockstep.backtest.cell.Cell;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Observes a cell during a backtest and produces its {@link Result}. */
+public final class Measurements {
+    private final Cell cell;
+    private final EngineState engine;
+    private final Map<String, Long> capitalUnits;
+    private final List<Integer> shardIds;
+    private final Valuation valuation;
+    private final Equity equity;
+    private final BuyAndHold buyAndHold;
+    private final Exposure exposure = new Exposure();
+    private final Days days = new Days();
+    private final Recorder recorder;
+    private long startNs;
+
+    /**
+     * @param strategies of the cell
+     * @param capitalUnits the starting balances of each account, by asset
+     * @param trades receives each closed trade
+     * @throws IOException if the shards' settlement assets cannot be converted to one asset
+     */
+    public Measurements(
+            Cell cell, List<StrategyContext> strategies, Map<String, Long> capitalUnits, Consumer<Trade> trades)
+            throws IOException {
+        this.cell = cell;
+        engine = cell.engine();
+        this.capitalUnits = capitalUnits;
+        shardIds = strategies.stream()
+                .flatMap(context -> Stream.of(context.shard(), context.otherShard()))
+                .filter(Objects::nonNull)
+                .map(Shard::shardId)
+                .distinct()
+                .sorted()
+                .toList();
+        valuation = new Valuation(engine);
+        equity = new Equity(cashUnits());
+        buyAndHold = new BuyAndHold(valuation, shardIds);
+        recorder = new Recorder(engine, valuation, days, trades);
+        cell.attach(recorder, recorder);
+    }
+
+    /** The part of the starting capital of all accounts that is held in the reporting asset. */
+    public long cashUnits() {
+        return valuation.capitalUnits(Map.of(valuation.asset(), capitalUnits.getOrDefault(valuation.asset(), 0L)));
+    }
+
+    /** Trading begins. What the strategies proposed before, during the warm-up, is not counted. */
+    public void begin(long nowNs) {
+        startNs = nowNs;
+        recorder.begin();
+        equity.begin(nowNs, valuation.capitalUnits(capitalUnits));
+    }
+
+    public boolean hasBegun() {
+        return startNs != 0;
+    }
+
+    /** Records equity and exposure at the current prices. */
+    public void sample(long nowNs) {
+        if (!hasBegun()) {
+            return;
+        }
+        // A candle that closes at midnight shows the move of the day that has just ended.
+        final long periodNs = Math.max(startNs, nowNs - 1);
+        final long profitUnits = valuation.profitUnits();
+        equity.on(nowNs, periodNs, profitUnits);
+        days.onProfit(periodNs, profitUnits);
+        exposure.on(nowNs, valuation.exposureUnits() / 1e8);
+        buyAndHold.sample(nowNs, equity.capitalUnits());
+    }
+
+    /** @param endNs the time of the last market event */
+    public Result finish(long endNs, List<Result.Setting> parameters, List<String> runNotes) {
+        sample(endNs);
+        equity.finish();
+        final Trades trades = recorder.trades();
+        trades.finish();
+        final List<Result.Traded> markets = shardIds.stream()
+                .map(id -> new Result.Traded(
+                        id,
+                        engine.shards().get(id).instrument(),
+                        valuation.money(id),
+                        trades.ofShard(id),
+                        buyAndHold.returnOf(id)))
+                .toList();
+        final List<String> notes = new ArrayList<>(runNotes);
+        noteTruncation(notes, "trades", trades.count(), Trades.KEPT);
+        noteTruncation(notes, "fills", recorder.dealing().fills(), Dealing.KEPT);
+        return new Result(
+                valuation.asset(),
+                startNs,
+                endNs,
+                valuation.money(),
+                equity,
+                exposure,
+                trades,
+                days,
+                recorder.dealing(),
+                recorder.funnel(),
+                cell.ambiguousCandles(),
+                cell.liquidations(),
+                markets,
+                buyAndHold.line(),
+                parameters,
+                Notes.merge(
+                        notes,
+                        markets.stream().map(each -> each.instrument().symbol()).toList()));
+    }
+
+    private static void noteTruncation(List<String> notes, String what, long count, int kept) {
+        if (count > kept) {
+            notes.add("only the first " + kept + " of " + count + " " + what
+                    + " are listed; the metrics include all of them");
+        }
+    }
+}

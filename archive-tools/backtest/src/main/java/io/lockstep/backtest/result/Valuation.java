@@ -1,0 +1,173 @@
+package io.lockstep.backtest.result;
+
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.ledger.Position;
+import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.market.Instrument;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Values PnL and positions at the mid price, in the reporting asset: the settlement asset of the first shard. Another settlement
+ * asset is converted at the mid price of an instrument that trades it for the reporting asset.
+ */
+final class Valuation {
+    /** @param rate the book that prices the shard's settlement asset; null if that is the reporting asset */
+    private record Part(Shard shard, @Nullable Book rate) {
+        long convert(long units) {
+            return rate == null || units == 0 ? units : rate.instrument().valueUnits(midTicks(rate), units);
+        }
+
+        long unrealisedUnits() {
+            final Position position = shard.position();
+            return position.units() == 0 ? 0 : position.unrealisedUnits(shard.instrument(), midTicks(shard.book()));
+        }
+
+        long profitUnits() {
+            final Position position = shard.position();
+            return convert(
+                    position.realisedUnits() + position.fundingUnits() - position.feesUnits() + unrealisedUnits());
+        }
+
+        long exposureUnits() {
+            final long units = shard.position().units();
+            return units == 0 ? 0 : Math.abs(convert(shard.instrument().valueUnits(midTicks(shard.book()), units)));
+        }
+
+        Result.Money money() {
+            final long closed = convert(shard.position().realisedUnits());
+            final long fees = convert(shard.position().feesUnits());
+            final long funding = convert(shard.position().fundingUnits());
+            return new Result.Money(closed, fees, funding, profitUnits() - closed + fees - funding);
+        }
+    }
+
+    private final List<Part> parts = new ArrayList<>();
+    private final Slots<Part> byShard = new Slots<>();
+    private final String asset;
+    private final EngineState engine;
+
+    /** @throws IOException if a settlement asset cannot be converted */
+    Valuation(EngineState engine) throws IOException {
+        this.engine = engine;
+        String first = "";
+        for (int id = 0; id < engine.shards().end(); id++) {
+            final Shard shard = engine.shards().find(id);
+            if (shard != null) {
+                final Instrument instrument = shard.instrument();
+                first = first.isEmpty() ? instrument.settleAsset() : first;
+                parts.add(new Part(shard, instrument.settleAsset().equals(first) ? null : rate(instrument, first)));
+                byShard.put(id, parts.getLast());
+            }
+        }
+        asset = first;
+    }
+
+    private Book rate(Instrument of, String reportingAsset) throws IOException {
+        final Book book = find(of.settleAsset(), reportingAsset);
+        if (book == null) {
+            throw new IOException(of.symbol() + " settles in " + of.settleAsset() + " and other instruments in "
+                    + reportingAsset + ", but the data has no " + of.settleAsset() + reportingAsset
+                    + " price to convert between them: add that instrument, or test them separately with --symbol");
+        }
+        return book;
+    }
+
+    private @Nullable Book find(String baseAsset, String settleAsset) {
+        for (int id = 0; id < engine.books().end(); id++) {
+            final Book book = engine.books().find(id);
+            if (book != null
+                    && book.instrument().baseAsset().equals(baseAsset)
+                    && book.instrument().settleAsset().equals(settleAsset)) {
+                return book;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * The capital of all accounts at current prices. Only spot accounts can use other assets than their settlement asset.
+     *
+     * @param perAccount the starting balances of each account, by asset
+     */
+    long capitalUnits(Map<String, Long> perAccount) {
+        final Set<Integer> accounts = new HashSet<>();
+        final Set<Integer> spotAccounts = new HashSet<>();
+        for (final Part part : parts) {
+            final int accountId = part.shard.account().accountId();
+            accounts.add(accountId);
+            if (part.shard.instrument().kind().isSpot()) {
+                spotAccounts.add(accountId);
+            }
+        }
+        long others = 0;
+        for (final Map.Entry<String, Long> each : perAccount.entrySet()) {
+            final Book price = find(each.getKey(), asset);
+            if (price != null && midTicks(price) > 0) {
+                others += price.instrument().valueUnits(midTicks(price), each.getValue());
+            }
+        }
+        return accounts.size() * perAccount.getOrDefault(asset, 0L) + spotAccounts.size() * others;
+    }
+
+    private static long midTicks(Book book) {
+        return book.twiceMidTicks() / 2;
+    }
+
+    long midTicks(int shardId) {
+        return midTicks(byShard.get(shardId).shard.book());
+    }
+
+    /** Proportional to the price of a shard's instrument in the reporting asset; 0 while it is unknown. */
+    double convertedMid(int shardId) {
+        final Part part = byShard.get(shardId);
+        return (double) part.shard.book().twiceMidTicks() * (part.rate == null ? 1 : part.rate.twiceMidTicks());
+    }
+
+    /** In the shard's settlement asset. */
+    long unrealisedUnits(int shardId) {
+        return byShard.get(shardId).unrealisedUnits();
+    }
+
+    /** Converts an amount of a shard's settlement asset to the reporting asset. */
+    long convert(int shardId, long units) {
+        return byShard.get(shardId).convert(units);
+    }
+
+    String asset() {
+        return asset;
+    }
+
+    /** Realised and unrealised PnL of all shards, after fees and funding. */
+    long profitUnits() {
+        long sum = 0;
+        for (int i = 0; i < parts.size(); i++) {
+            sum += parts.get(i).profitUnits();
+        }
+        return sum;
+    }
+
+    Result.Money money() {
+        return parts.stream().map(Part::money).reduce(Result.Money.ZERO, Result.Money::plus);
+    }
+
+    Result.Money money(int shardId) {
+        return byShard.get(shardId).money();
+    }
+
+    /** Gross exposure of all shards. */
+    long exposureUnits() {
+        long sum = 0;
+        for (int i = 0; i < parts.size(); i++) {
+            sum += parts.get(i).exposureUnits();
+        }
+        return sum;
+    }
+}

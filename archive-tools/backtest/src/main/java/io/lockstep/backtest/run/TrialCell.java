@@ -1,0 +1,101 @@
+package io.lockstep.backtest.run;
+
+import io.lockstep.backtest.cell.PaperCell;
+import io.lockstep.codecs.log.InstrumentKind;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FeedTerms;
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
+import io.lockstep.venue.exchange.Fees;
+import io.lockstep.venue.exchange.Latency;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A cell without market data or fees, for unit tests of strategies and for trying their constructors. */
+public final class TrialCell {
+    /** Midnight UTC, so that bars of up to a day start with the cell. */
+    public static final long START_NS = 1_700_006_400_000_000_000L;
+
+    public static final String STRATEGY = "tested";
+    public static final long MAX_LOTS = 1_000_000_000_000L;
+
+    private static final int QUANTITY_EXPONENT = -5;
+    private static final int PRICE_EXPONENT = -2;
+    private static final long MIN_NOTIONAL_UNITS = 500_000_000;
+    private static final long CAPITAL_UNITS = 100_000 * 100_000_000L;
+    private static final long LATENCY_NS = TimeUnit.MILLISECONDS.toNanos(3);
+    private static final long QUOTE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Pattern SYMBOL = Pattern.compile(
+            "(?:([A-Z0-9]+)/([A-Z0-9]+)|([A-Z0-9]+?)(FDUSD|USDT|USDC|BTC|ETH|BNB|EUR|USD))(\\.SPOT|\\.USDM)?");
+
+    private TrialCell() {}
+
+    /**
+     * An instrument with a tick size of 0.01, a lot size of 0.00001 and a minimum notional of 5.
+     *
+     * @param symbol {@code BTCUSDT} or {@code BTC/USDT} for spot, {@code BTCUSDT.usdm} for the perpetual
+     */
+    public static FeedInstrument instrument(int id, String symbol) {
+        final Matcher parts = SYMBOL.matcher(symbol.toUpperCase(Locale.ROOT));
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(
+                    "'" + symbol + "' is not a valid symbol: use the form BTCUSDT, BTC/USDT or BTCUSDT.usdm");
+        }
+        final int first = parts.group(1) == null ? 3 : 1;
+        final String base = parts.group(first);
+        final String quote = parts.group(first + 1);
+        final boolean isSpot = !".USDM".equals(parts.group(5));
+        return new FeedInstrument(
+                id,
+                isSpot ? Venue.BINANCE_SPOT : Venue.BINANCE_USDM,
+                isSpot ? InstrumentKind.SPOT : InstrumentKind.LINEAR_PERPETUAL,
+                base + quote,
+                base,
+                quote,
+                PRICE_EXPONENT,
+                QUANTITY_EXPONENT,
+                1,
+                1,
+                1,
+                MAX_LOTS,
+                MIN_NOTIONAL_UNITS,
+                isSpot ? FeedTerms.spot(quote) : FeedTerms.perpetual(quote));
+    }
+
+    /**
+     * Opens a cell with running strategies. Each account has 100,000 of the first instrument's settlement asset.
+     *
+     * @param legs 1 for a strategy on each instrument, 2 for one strategy on the first two
+     * @throws IOException if a constructor throws
+     */
+    public static PaperCell open(List<FeedInstrument> instruments, int legs, StrategyFactory strategies)
+            throws IOException {
+        return open(instruments, PlainCell.of(instruments, STRATEGY, STRATEGY, legs, QUOTE_INTERVAL_NS), strategies);
+    }
+
+    /** Like {@link #open}, but only runs the constructors. */
+    public static PaperCell construct(List<FeedInstrument> instruments, int legs, StrategyFactory strategies)
+            throws IOException {
+        final CellConfig cell = PlainCell.of(instruments, STRATEGY, STRATEGY, legs, QUOTE_INTERVAL_NS);
+        return open(instruments, Run.stopped(cell), strategies);
+    }
+
+    private static PaperCell open(List<FeedInstrument> instruments, CellConfig cell, StrategyFactory strategies)
+            throws IOException {
+        return new PaperCell(
+                START_NS,
+                new PaperCell.Settings(
+                        instruments,
+                        cell,
+                        new Fees(0, 0, 0, 0),
+                        new Latency(new Latency.Bounds(LATENCY_NS, 0, LATENCY_NS, 0), 1),
+                        Map.of(instruments.getFirst().terms().settleAsset(), CAPITAL_UNITS)),
+                strategies);
+    }
+}
