@@ -250,6 +250,13 @@
         <field name="target" id="4" type="NameDigest" sinceVersion="2" description="Of the shard or the strategy."/>
     </sbe:message>
 
+    <sbe:message name="OpenAttemptsQuery" id="57" sinceVersion="3" description="How many of an account's attempts within a scope may be open at the venue. Response: OpenAttemptsInfo.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="accountId" id="2" type="AccountId"/>
+        <field name="scopeKind" id="3" type="Scope"/>
+        <field name="scopeId" id="4" type="ScopeId"/>
+    </sbe:message>
+
     <sbe:message name="ChangeDecided" id="27" description="A second person consents to a pending change, or anybody drops it.">
         <field name="origin" id="1" type="origin"/>
         <field name="changeId" id="2" type="ChangeId"/>
@@ -403,7 +410,7 @@
         <field name="quantityLots" id="12" type="Lots" description="Of a fill. With ACCEPTED, if not 0: the quantity with which the venue completed the attempt."/>
         <field name="feeUnits" id="13" type="Units" description="Of a fill; negative is a rebate."/>
         <field name="venueTimeNs" id="14" type="TimeNs"/>
-        <field name="venueCode" id="15" type="VenueCode" description="Of a rejection."/>
+        <field name="venueCode" id="15" type="VenueCode" description="Of a rejection, negative. Of NOT_SENT and ABSENT, the positive code of a NotSentCause."/>
         <field name="fillOrigin" id="16" type="FillOrigin" description="Of a fill; ORDER otherwise."/>
         <field name="feeAsset" id="17" type="Asset" description="Of a fill; empty is the instrument's settlement asset."/>
     </sbe:message>
@@ -444,6 +451,20 @@
         <field name="positionLots" id="4" type="Lots" description="Negative is short."/>
         <field name="isSettled" id="5" type="uint8" description="As in BalanceReport."/>
         <field name="venueTimeNs" id="6" type="TimeNs"/>
+    </sbe:message>
+
+    <sbe:message name="MarginReport" id="65" sinceVersion="3" description="How the venue margins a derivative shard. Counts only from the lease holder.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="shardId" id="2" type="ShardId"/>
+        <field name="epoch" id="3" type="Epoch"/>
+        <field name="marginMode" id="4" type="MarginMode"/>
+        <field name="leverage" id="5" type="uint16"/>
+        <field name="floorsInLots" id="6" type="uint8" description="1: floors are position sizes in lots. 0: they are values in units of the settlement asset."/>
+        <group name="brackets" id="7" dimensionType="groupSizeEncoding" description="At least one; floors rise from 0.">
+            <field name="floor" id="1" type="int64"/>
+            <field name="maintenancePpm" id="2" type="PartsPerMillion"/>
+            <field name="deductionUnits" id="3" type="Units" description="Maintenance margin is value x rate - deduction."/>
+        </group>
     </sbe:message>
 
     <sbe:message name="GateClosed" id="49" description="The gateway's own last check was breached: it sends nothing more, and the account's shards are halted.">

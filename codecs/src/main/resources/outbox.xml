@@ -96,6 +96,14 @@
             <validValue name="OTHER_TARGET">63</validValue>
             <validValue name="LEVEL_UNKNOWN">64</validValue>
             <validValue name="PRICES_NOT_LIVE">65</validValue>
+            <validValue name="MARGIN_UNKNOWN">66</validValue>
+            <validValue name="LIMIT_NOT_APPLICABLE">67</validValue>
+            <validValue name="MIXED_ASSETS">68</validValue>
+            <validValue name="SEND_DEADLINE">69</validValue>
+            <validValue name="GATEWAY_FAILOVER">70</validValue>
+            <validValue name="VENUE_UNREACHABLE">71</validValue>
+            <validValue name="VENUE_RATE_LIMIT">72</validValue>
+            <validValue name="GATEWAY_BLOCKED">73</validValue>
         </enum>
         <enum name="StateCause" encodingType="uint8" description="Why a trading state changed.">
             <validValue name="COMMAND">1</validValue>
@@ -478,5 +486,11 @@
         <field name="index" id="1" type="Count"/>
         <field name="position" id="2" type="Position"/>
         <field name="digest" id="3" type="Hash" description="Of the state that events do not cover: books and positions."/>
+    </sbe:message>
+
+    <sbe:message name="OpenAttemptsInfo" id="65" description="Response to OpenAttemptsQuery.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="gatewayId" id="2" type="GatewayId" description="The lease holder; 65535 is none."/>
+        <field name="count" id="3" type="uint32"/>
     </sbe:message>
 </sbe:messageSchema>

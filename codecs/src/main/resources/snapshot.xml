@@ -244,6 +244,15 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="ShardBracketsRow" id="38" sinceVersion="3" description="The margin brackets that a gateway reported for the latest shard.">
+        <field name="floorsInLots" id="1" type="uint8"/>
+        <group name="brackets" id="2" dimensionType="groupSizeEncoding">
+            <field name="floor" id="1" type="int64"/>
+            <field name="maintenancePpm" id="2" type="PartsPerMillion"/>
+            <field name="deductionUnits" id="3" type="Units"/>
+        </group>
+    </sbe:message>
+
     <sbe:message name="ChangeRow" id="22" description="A change that waits for a second person.">
         <field name="changeId" id="1" type="ChangeId"/>
         <field name="kind" id="2" type="ChangeKind"/>
@@ -335,6 +344,8 @@
         <field name="attemptFilledLots" id="43" type="Lots"/>
         <field name="venueOrderId" id="44" type="VenueOrderId"/>
         <field name="venueCode" id="45" type="VenueCode"/>
+        <field name="retryWindowNs" id="46" type="int64" sinceVersion="3"/>
+        <field name="retryUntilNs" id="47" type="TimeNs" sinceVersion="3"/>
     </sbe:message>
 
     <sbe:message name="OutboxRow" id="14" description="A request that is not settled.">

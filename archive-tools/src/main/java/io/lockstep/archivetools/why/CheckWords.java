@@ -64,6 +64,7 @@ public final class CheckWords {
                     PRICE_BAND,
                     ORDER_RATE,
                     REDUCE_ONLY,
+                    MARGIN_KNOWN,
                     DUPLICATE -> Unit.YES_NO;
         };
     }

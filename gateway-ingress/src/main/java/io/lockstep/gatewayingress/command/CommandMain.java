@@ -193,7 +193,7 @@ public final class CommandMain {
             name = "limit",
             description =
                     "Sets a risk limit of everything, an account, a strategy or a shard. Loosening one needs a second"
-                            + " person. Meanings: ops/docs/reference.md.")
+                            + " person. A limit that cannot be evaluated is rejected. See ops/docs/risk.md.")
     int limit(
             @Parameters(
                             paramLabel = "LIMIT",

@@ -355,7 +355,7 @@ public final class Commands {
                             + " the new build first");
         }
         if (reason != RejectReason.NONE) {
-            throw new IOException(what + " rejected: " + reason);
+            throw new IOException(what + " rejected: " + reason + LimitRemedies.of(reason));
         }
     }
 }

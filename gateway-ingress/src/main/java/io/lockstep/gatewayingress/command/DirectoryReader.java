@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.command;
 import io.lockstep.codecs.outbox.DirectoryEndDecoder;
 import io.lockstep.codecs.outbox.InstrumentInfoDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.OpenAttemptsInfoDecoder;
 import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
 import io.lockstep.codecs.outbox.ParameterInfoDecoder;
 import io.lockstep.codecs.outbox.ShardInfoDecoder;
@@ -38,6 +39,7 @@ public final class DirectoryReader {
     private final Map<Long, Long> orders = new HashMap<>();
     private final RiskStatusReader risk = new RiskStatusReader();
     private int parameterCount;
+    private CancelConfirmation.@Nullable OpenAttempts openAttempts;
     private @Nullable Directory directory;
 
     /** One of the engine's answers. */
@@ -51,6 +53,10 @@ public final class DirectoryReader {
             case DirectoryEndDecoder.TEMPLATE_ID -> onEnd(directoryEnd.wrapAndApplyHeader(buffer, offset, header));
             case ParameterInfoDecoder.TEMPLATE_ID ->
                 onParameter(parameterInfo.wrapAndApplyHeader(buffer, offset, header));
+            case OpenAttemptsInfoDecoder.TEMPLATE_ID -> {
+                final var m = new OpenAttemptsInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
+                openAttempts = new CancelConfirmation.OpenAttempts(m.accountId(), m.gatewayId(), m.count());
+            }
             case OrdersOpenedDecoder.TEMPLATE_ID -> {
                 ordersOpened.wrapAndApplyHeader(buffer, offset, header);
                 orders.put(ordersOpened.sequence(), ordersOpened.firstOrderId());
@@ -105,6 +111,7 @@ public final class DirectoryReader {
         parameters.clear();
         risk.reset();
         parameterCount = -1;
+        openAttempts = null;
         directory = null;
     }
 
@@ -132,5 +139,9 @@ public final class DirectoryReader {
 
     RiskStatusReader risk() {
         return risk;
+    }
+
+    CancelConfirmation.@Nullable OpenAttempts openAttempts() {
+        return openAttempts;
     }
 }

@@ -9,10 +9,13 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** {@code command kill}: stops the gateways on this machine, halts trading in the engine, and reports what it could not stop. */
 final class Kill {
+    private static final long CONFIRMATION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+
     private final OperatorConfig config;
     private final PrintStream out;
     private final PrintStream err;
@@ -35,7 +38,7 @@ final class Kill {
             final Commands commands = new Commands(desk, config.timeoutNs());
             final Directory.Target target = CommandMain.TradingScope.target(scope, commands);
             out.println(commands.trading(TradingState.HALTED, target));
-            afterHalt();
+            afterHalt(new CancelConfirmation(desk, commands), target);
             return 0;
         } catch (IOException | RuntimeException e) {
             err.println("lockstep command: " + e.getMessage());
@@ -55,11 +58,14 @@ final class Kill {
     }
 
     /** A failure here does not change the exit code, because the halt holds. */
-    private void afterHalt() {
+    private void afterHalt(CancelConfirmation confirmation, Directory.Target target) {
         try {
             gateways.release();
+            list(
+                    "WARNING: orders may still be open at the venue:",
+                    confirmation.await(target, CONFIRMATION_TIMEOUT_NS));
         } catch (IOException e) {
-            err.println("lockstep command: warning: " + e.getMessage());
+            err.println("WARNING: trading is halted, but the cancellations could not be confirmed: " + e.getMessage());
         }
     }
 

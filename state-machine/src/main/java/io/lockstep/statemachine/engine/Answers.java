@@ -62,4 +62,7 @@ public interface Answers {
 
     /** To the holder: an earlier epoch may have sent it. */
     void resolveOrder(Account account, OutboxEntry entry, long previousSequence);
+
+    /** Response to a query of the attempts that may be open at the venue. */
+    void openAttempts(long sessionId, Account account, int count);
 }

@@ -107,7 +107,15 @@ public enum Behaviour {
     LIVE_PRICES_FOR_LIVE_ACCOUNTS(
             6,
             "The engine records what feeds and gateways are connected to. A live account takes no new risk on prices that do not come from the exchange.",
-            "A live gateway traded real money on the prices of a synthetic market or the paper venue.");
+            "A live gateway traded real money on the prices of a synthetic market or the paper venue."),
+    ENFORCED_LIMITS(
+            6,
+            "Gateways report leverage, margin mode and brackets; FUNDS_UNITS counts exposure divided by that leverage. Margin limits and DUPLICATE_WINDOW_NS apply in every scope, and the liquidation distance is that of the position after the order. A limit that cannot be evaluated is rejected.",
+            "Margin limits were accepted and never evaluated, and limits on amounts added up different assets."),
+    UNSENT_ORDERS(
+            6,
+            "An order that ends NOT_SENT has the cause as its reason. A strategy's order is first retried for up to 30 s, while it passes the risk checks.",
+            "An entry that a failover kept from the venue was dropped without a cause.");
 
     private final int level;
     private final String what;

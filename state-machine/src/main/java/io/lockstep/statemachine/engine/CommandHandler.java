@@ -212,4 +212,20 @@ final class CommandHandler implements CommandInputs {
         }
         return RejectReason.NONE;
     }
+
+    @Override
+    public RejectReason onOpenAttemptsQuery(long sessionId, int accountId, Scope kind, int scopeId) {
+        final RiskScope scope = scopes.find(kind, scopeId);
+        if (scope == null) {
+            return RejectReason.UNKNOWN_SCOPE;
+        }
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null && shard.account().accountId() == accountId) {
+                out.openAttempts(sessionId, shard.account(), desk.openAttempts(shard.account(), scope));
+                return RejectReason.NONE;
+            }
+        }
+        return RejectReason.UNKNOWN_ACCOUNT;
+    }
 }

@@ -53,4 +53,7 @@ public interface CommandInputs {
     RejectReason onRiskStatusQuery(long sessionId);
 
     RejectReason onParametersQuery(long sessionId, int strategyId);
+
+    /** How many of an account's attempts within a scope may be open at the venue. */
+    RejectReason onOpenAttemptsQuery(long sessionId, int accountId, Scope scope, int scopeId);
 }

@@ -11,6 +11,7 @@ import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
+import io.lockstep.statemachine.engine.risk.LimitValidator;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskLimitsView;
@@ -22,7 +23,6 @@ import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 
 /** What operators, and for instruments feeds, define. */
 final class ConfigurationHandler implements ConfigurationInputs {
-    private static final int MOST_LEVERAGE = 1_000;
 
     private final Limits limits;
     private final Books books;
@@ -32,6 +32,7 @@ final class ConfigurationHandler implements ConfigurationInputs {
     private final Ledger ledger;
     private final Valuation valuation;
     private final ChangeDesk changes;
+    private final LimitValidator validator;
     private final RiskScopes scopes;
     private final StrategyRuntime strategies;
     private final Leases leases;
@@ -45,6 +46,7 @@ final class ConfigurationHandler implements ConfigurationInputs {
             Ledger ledger,
             Valuation valuation,
             ChangeDesk changes,
+            LimitValidator validator,
             RiskScopes scopes,
             StrategyRuntime strategies,
             Leases leases) {
@@ -56,6 +58,7 @@ final class ConfigurationHandler implements ConfigurationInputs {
         this.ledger = ledger;
         this.valuation = valuation;
         this.changes = changes;
+        this.validator = validator;
         this.scopes = scopes;
         this.strategies = strategies;
         this.leases = leases;
@@ -73,7 +76,13 @@ final class ConfigurationHandler implements ConfigurationInputs {
 
     @Override
     public RejectReason onShard(int shardId, int accountId, int instrumentId, PositionSide side) {
-        final RejectReason reason = defineShard(shardId, accountId, instrumentId, side);
+        final Book book = books.find(instrumentId);
+        RejectReason reason = book == null || shards.find(shardId) != null
+                ? RejectReason.NONE
+                : validator.checkNewShard(accountId, book.instrument().settleAssetId());
+        if (reason == RejectReason.NONE) {
+            reason = defineShard(shardId, accountId, instrumentId, side);
+        }
         if (reason == RejectReason.NONE) {
             leases.tellShard(shardId);
         }
@@ -122,7 +131,11 @@ final class ConfigurationHandler implements ConfigurationInputs {
     @Override
     public RejectReason onRiskLimit(long sessionId, Scope kind, int scopeId, RiskLimit limit, long value) {
         final RiskScope scope = scopes.find(kind, scopeId);
-        return scope == null ? RejectReason.UNKNOWN_SCOPE : changes.setLimit(sessionId, scope, limit, value);
+        if (scope == null) {
+            return RejectReason.UNKNOWN_SCOPE;
+        }
+        final RejectReason reason = validator.checkLimit(scope, limit, value);
+        return reason == RejectReason.NONE ? changes.setLimit(sessionId, scope, limit, value) : reason;
     }
 
     @Override
@@ -141,9 +154,7 @@ final class ConfigurationHandler implements ConfigurationInputs {
         if (shard == null) {
             return RejectReason.UNKNOWN_SHARD;
         }
-        if (leverage < 1
-                || leverage > MOST_LEVERAGE
-                || shard.instrument().kind().isSpot()) {
+        if (!shard.permitsLeverage(leverage)) {
             return RejectReason.INVALID_VALUE;
         }
         shard.setMargin(mode, leverage);

@@ -17,6 +17,7 @@ import io.lockstep.statemachine.engine.outbox.Outbox;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.risk.Disks;
+import io.lockstep.statemachine.engine.risk.LimitValidator;
 import io.lockstep.statemachine.engine.risk.LossReview;
 import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.risk.Portfolio;
@@ -79,7 +80,8 @@ public final class Engine implements Inputs {
         strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
         outbox = new Outbox(clock, out, levels);
         final Portfolio portfolio = new Portfolio(shards, strategies, valuation);
-        risk = new RiskEngine(clock, scopes, portfolio, new Margins(clock, shards, valuation), levels);
+        final Margins margins = new Margins(clock, shards, valuation);
+        risk = new RiskEngine(clock, scopes, portfolio, margins, levels);
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
         final Supervision supervision = new Supervision(clock, scopes, shards, desk, levels, out);
@@ -92,14 +94,27 @@ public final class Engine implements Inputs {
 
         market = new MarketHandler(limits, clock, books, outbox, desk, strategies, levels, out);
         gateways = new GatewayHandler(
+                levels,
                 accounts,
                 shards,
                 leases,
                 executions,
                 new Reconciliation(limits, assets, ledger, bookkeeper, scopes, supervision, out),
                 supervision);
+        final LimitValidator validator = new LimitValidator(levels, shards, scopes, portfolio, valuation, margins);
         configuration = new ConfigurationHandler(
-                limits, books, accounts, shards, assets, ledger, valuation, changes, scopes, strategies, leases);
+                limits,
+                books,
+                accounts,
+                shards,
+                assets,
+                ledger,
+                valuation,
+                changes,
+                validator,
+                scopes,
+                strategies,
+                leases);
         commands = new CommandHandler(
                 books, shards, assets, scopes, orders, proposals, strategies, desk, changes, levels, out);
     }

@@ -1,12 +1,14 @@
 package io.lockstep.statemachine.engine;
 
 import io.lockstep.statemachine.engine.ledger.Reconciliation;
+import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.order.Executions;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.Supervision;
 
@@ -15,6 +17,7 @@ import io.lockstep.statemachine.engine.risk.Supervision;
  * holder's.
  */
 final class GatewayHandler implements GatewayInputs {
+    private final Levels levels;
     private final Slots<Account> accounts;
     private final Slots<Shard> shards;
     private final Leases leases;
@@ -23,12 +26,14 @@ final class GatewayHandler implements GatewayInputs {
     private final Supervision supervision;
 
     GatewayHandler(
+            Levels levels,
             Slots<Account> accounts,
             Slots<Shard> shards,
             Leases leases,
             Executions executions,
             Reconciliation reconciliation,
             Supervision supervision) {
+        this.levels = levels;
         this.accounts = accounts;
         this.shards = shards;
         this.leases = leases;
@@ -131,5 +136,26 @@ final class GatewayHandler implements GatewayInputs {
             return RejectReason.NOT_LEASE_HOLDER;
         }
         return reconciliation.onPosition(shard, positionLots, isSettled);
+    }
+
+    @Override
+    public RejectReason onMargin(
+            long sessionId, int shardId, long epoch, MarginMode mode, int leverage, MarginBrackets brackets) {
+        final Shard shard = shards.find(shardId);
+        if (shard == null) {
+            return RejectReason.UNKNOWN_SHARD;
+        }
+        if (!leases.isHolder(shard.account(), sessionId, epoch)) {
+            return RejectReason.NOT_LEASE_HOLDER;
+        }
+        if (!shard.permitsLeverage(leverage) || brackets.size() == 0) {
+            return RejectReason.INVALID_VALUE;
+        }
+        if (levels.has(
+                Behaviour.ENFORCED_LIMITS)) { // the gateway repeats its report, so it arrives after an upgrade too
+            shard.setMargin(mode, leverage);
+            shard.setReportedBrackets(brackets);
+        }
+        return RejectReason.NONE;
     }
 }

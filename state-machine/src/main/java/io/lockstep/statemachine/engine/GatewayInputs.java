@@ -1,7 +1,9 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 
 /** What order gateways say. Amounts are signed: negative went out. */
 public interface GatewayInputs {
@@ -41,4 +43,8 @@ public interface GatewayInputs {
 
     /** What the venue says the position is. */
     RejectReason onPosition(long sessionId, int shardId, long epoch, long positionLots, boolean isSettled);
+
+    /** How the venue margins a derivative shard. */
+    RejectReason onMargin(
+            long sessionId, int shardId, long epoch, MarginMode mode, int leverage, MarginBrackets brackets);
 }

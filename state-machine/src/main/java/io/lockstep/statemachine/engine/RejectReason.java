@@ -72,7 +72,20 @@ public enum RejectReason {
     NUMBER_FORGOTTEN("unknown whether it was applied: too many processes have written for this source since"),
     OTHER_TARGET("in this cell the number belongs to something with another name"),
     LEVEL_UNKNOWN("a member's build does not know the behaviour level, or has not reported yet"),
-    PRICES_NOT_LIVE("the account is live, but the prices do not come from the exchange: only reducing orders pass");
+    PRICES_NOT_LIVE("the account is live, but the prices do not come from the exchange: only reducing orders pass"),
+    MARGIN_UNKNOWN(
+            "a margin limit needs the venue's leverage, brackets and wallet balance, which no gateway has reported yet; start the account's gateway"),
+    LIMIT_NOT_APPLICABLE(
+            "the limit has no effect in this scope: margin limits need a derivative shard, DIFFERENCE_UNITS needs an account"),
+    MIXED_ASSETS(
+            "a limit on an amount would add up shards that settle in different assets; set it per account, strategy or shard instead"),
+    SEND_DEADLINE(
+            "not sent: it reached the gateway after its deadline (place-within), for example during a leader change"),
+    GATEWAY_FAILOVER("not sent: the gateway was stopping, restarting or taking over"),
+    VENUE_UNREACHABLE("not sent: the connection to the venue was down, or the request was lost on the way"),
+    VENUE_RATE_LIMIT("not sent: it would have exceeded the venue's rate limit"),
+    GATEWAY_BLOCKED(
+            "not sent: a kill file, the gateway's last check or its full disk blocked it; see the gateway's log");
 
     private final String meaning;
 

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.ledger.ShardAccounts;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
@@ -19,6 +20,8 @@ public final class Shard {
     /** In place of a shard's number: none. */
     public static final int NONE = 65_535;
 
+    private static final int MAX_LEVERAGE = 1_000;
+
     private final int shardId;
     private final Account account;
     private final Book book;
@@ -29,6 +32,7 @@ public final class Shard {
     private final RiskScope scope;
     private MarginMode marginMode = MarginMode.CROSS;
     private int leverage;
+    private final MarginBrackets reportedBrackets = new MarginBrackets();
     private final SeenIds tradeIds = new SeenIds();
     private int inDoubt;
     private int reduceOnlyOrders;
@@ -106,6 +110,24 @@ public final class Shard {
     public void setMargin(MarginMode newMode, int newLeverage) {
         marginMode = newMode;
         leverage = newLeverage;
+    }
+
+    boolean permitsLeverage(int wanted) {
+        return wanted >= 1 && wanted <= MAX_LEVERAGE && !instrument().kind().isSpot();
+    }
+
+    /** Whether a gateway has reported the venue's margin terms. */
+    public boolean isMarginReported() {
+        return reportedBrackets.size() > 0;
+    }
+
+    /** The account's own brackets once a gateway has reported them, because they differ by account; until then the instrument's. */
+    public MarginBrackets brackets() {
+        return isMarginReported() ? reportedBrackets : book.brackets();
+    }
+
+    public void setReportedBrackets(MarginBrackets brackets) {
+        reportedBrackets.copyFrom(brackets);
     }
 
     public SeenIds tradeIds() {

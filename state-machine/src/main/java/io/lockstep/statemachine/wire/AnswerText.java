@@ -13,6 +13,7 @@ import io.lockstep.codecs.outbox.LeaseRefusedDecoder;
 import io.lockstep.codecs.outbox.LeaseRenewedDecoder;
 import io.lockstep.codecs.outbox.LeaseShardDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.OpenAttemptsInfoDecoder;
 import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
 import io.lockstep.codecs.outbox.ParameterInfoDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
@@ -72,6 +73,10 @@ final class AnswerText {
             case SourceWelcomeDecoder.TEMPLATE_ID -> {
                 final var m = new SourceWelcomeDecoder().wrapAndApplyHeader(buffer, offset, header);
                 yield other("SourceWelcome", "source " + m.sourceId() + " welcome behind " + m.lastSequence());
+            }
+            case OpenAttemptsInfoDecoder.TEMPLATE_ID -> {
+                final var m = new OpenAttemptsInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield other("OpenAttemptsInfo", "account " + m.accountId() + " has " + m.count() + " open attempts");
             }
             default -> directory(buffer, offset);
         };

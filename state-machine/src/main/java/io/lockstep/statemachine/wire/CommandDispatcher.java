@@ -9,6 +9,7 @@ import io.lockstep.codecs.log.DirectoryQueryDecoder;
 import io.lockstep.codecs.log.FundsMovedDecoder;
 import io.lockstep.codecs.log.InstrumentQueryDecoder;
 import io.lockstep.codecs.log.LevelRaisedDecoder;
+import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
 import io.lockstep.codecs.log.RiskStatusQueryDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
@@ -40,6 +41,7 @@ final class CommandDispatcher {
     private final CancelAllDecoder cancelAll = new CancelAllDecoder();
     private final CancelOrderDecoder cancelOrder = new CancelOrderDecoder();
     private final InstrumentQueryDecoder instrumentQuery = new InstrumentQueryDecoder();
+    private final OpenAttemptsQueryDecoder openAttemptsQuery = new OpenAttemptsQueryDecoder();
     private final LevelRaisedDecoder levelRaised = new LevelRaisedDecoder();
     private final ParametersQueryDecoder parametersQuery = new ParametersQueryDecoder();
 
@@ -128,6 +130,10 @@ final class CommandDispatcher {
                                 .wrap(buffer, body, blockLength, version)
                                 .level());
             case RiskStatusQueryDecoder.TEMPLATE_ID -> inputs.onRiskStatusQuery(sessionId);
+            case OpenAttemptsQueryDecoder.TEMPLATE_ID ->
+                blockLength < OpenAttemptsQueryDecoder.BLOCK_LENGTH
+                        ? RejectReason.MALFORMED
+                        : onOpenAttemptsQuery(sessionId, openAttemptsQuery.wrap(buffer, body, blockLength, version));
             case DirectoryQueryDecoder.TEMPLATE_ID -> inputs.onDirectoryQuery(sessionId);
             case ParametersQueryDecoder.TEMPLATE_ID ->
                 blockLength < ParametersQueryDecoder.BLOCK_LENGTH
@@ -206,5 +212,12 @@ final class CommandDispatcher {
         return targets.isOther(scope, message.scopeId(), message.target())
                 ? RejectReason.OTHER_TARGET
                 : inputs.onCancelAll(scope, message.scopeId());
+    }
+
+    private RejectReason onOpenAttemptsQuery(long sessionId, OpenAttemptsQueryDecoder message) {
+        final Scope scope = WireEnums.of(SCOPES, message.scopeKindRaw());
+        return scope == null
+                ? RejectReason.MALFORMED
+                : inputs.onOpenAttemptsQuery(sessionId, message.accountId(), scope, message.scopeId());
     }
 }

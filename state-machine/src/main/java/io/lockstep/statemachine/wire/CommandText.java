@@ -14,6 +14,7 @@ import io.lockstep.codecs.log.InstrumentQueryDecoder;
 import io.lockstep.codecs.log.LevelRaisedDecoder;
 import io.lockstep.codecs.log.ListKind;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
+import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
 import io.lockstep.codecs.log.RiskStatusQueryDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
@@ -92,6 +93,7 @@ final class CommandText implements InputText.Family {
                 final var m = new LevelRaisedDecoder().wrapAndApplyHeader(buffer, offset, header);
                 yield other("LevelRaised", "behaviour level " + m.level());
             }
+            case OpenAttemptsQueryDecoder.TEMPLATE_ID -> other("OpenAttemptsQuery", "query of open attempts");
             case RiskStatusQueryDecoder.TEMPLATE_ID ->
                 other("RiskStatusQuery", "query of halts, limits and pending changes");
             case DirectoryQueryDecoder.TEMPLATE_ID -> other("DirectoryQuery", "which shards and strategies are there");

@@ -28,6 +28,7 @@ import io.lockstep.codecs.outbox.RiskLimitChangedDecoder;
 import io.lockstep.codecs.outbox.StateCause;
 import io.lockstep.codecs.outbox.StrategyChangedDecoder;
 import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import org.agrona.DirectBuffer;
 
 /** Events for people. */
@@ -235,7 +236,11 @@ final class EventText {
         return orderId + "/EA-" + attempt;
     }
 
-    private static String code(int venueCode) {
+    static String code(int venueCode) {
+        final NotSentCause cause = NotSentCause.of(venueCode);
+        if (cause != NotSentCause.UNKNOWN) {
+            return " because " + cause.meaning();
+        }
         return venueCode == 0 ? "" : " venue code " + venueCode;
     }
 

@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.GateClosedDecoder;
 import io.lockstep.codecs.log.LeaseReleaseDecoder;
 import io.lockstep.codecs.log.LeaseRenewDecoder;
 import io.lockstep.codecs.log.LeaseRequestDecoder;
+import io.lockstep.codecs.log.MarginReportDecoder;
 import io.lockstep.codecs.log.OutboxResumeDecoder;
 import io.lockstep.codecs.log.PositionReportDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
@@ -29,13 +30,15 @@ final class GatewayDispatcher {
     private final BalanceReportDecoder balance = new BalanceReportDecoder();
     private final GateClosedDecoder gateClosed = new GateClosedDecoder();
     private final PositionReportDecoder position = new PositionReportDecoder();
+    private final MarginReportView marginReport = new MarginReportView();
     private final ExecutionReportView executionReport = new ExecutionReportView();
 
     GatewayDispatcher(GatewayInputs inputs) {
         this.inputs = inputs;
     }
 
-    RejectReason dispatch(long sessionId, int templateId, DirectBuffer buffer, int body, int blockLength, int version) {
+    RejectReason dispatch(
+            long sessionId, int templateId, DirectBuffer buffer, int body, int length, int blockLength, int version) {
         return switch (templateId) {
             case ExecutionReportDecoder.TEMPLATE_ID ->
                 executionReport.wrap(buffer, body, blockLength, version)
@@ -57,6 +60,8 @@ final class GatewayDispatcher {
                 blockLength < OutboxResumeDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
                         : onOutboxResume(sessionId, outboxResume.wrap(buffer, body, blockLength, version));
+            case MarginReportDecoder.TEMPLATE_ID ->
+                marginReport.dispatch(inputs, sessionId, buffer, body, length, blockLength, version);
             default -> dispatchBooking(sessionId, templateId, buffer, body, blockLength, version);
         };
     }

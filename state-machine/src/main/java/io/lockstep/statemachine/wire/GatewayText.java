@@ -10,6 +10,7 @@ import io.lockstep.codecs.log.GateClosedDecoder;
 import io.lockstep.codecs.log.LeaseReleaseDecoder;
 import io.lockstep.codecs.log.LeaseRenewDecoder;
 import io.lockstep.codecs.log.LeaseRequestDecoder;
+import io.lockstep.codecs.log.MarginReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OutboxResumeDecoder;
 import io.lockstep.codecs.log.PositionReportDecoder;
@@ -61,6 +62,8 @@ final class GatewayText implements InputText.Family {
             }
             case ExecutionReportDecoder.TEMPLATE_ID ->
                 report(new ExecutionReportDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case MarginReportDecoder.TEMPLATE_ID ->
+                margin(new MarginReportDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> lease(buffer, offset, header);
         };
     }
@@ -97,12 +100,21 @@ final class GatewayText implements InputText.Family {
         final String what = isFill
                 ? " " + names.quantity(m.shardId(), m.quantityLots()) + "@" + names.price(m.shardId(), m.priceTicks())
                         + " trade " + m.tradeId()
-                : m.venueCode() == 0 ? "" : " venue code " + m.venueCode();
+                : EventText.code(m.venueCode());
         return new LogLine(
                 "ExecutionReport",
                 m.shardId(),
                 m.orderId(),
                 "report " + m.orderId() + "/EA-" + m.attempt() + " " + names.shard(m.shardId()) + " " + m.kind()
                         + what);
+    }
+
+    private LogLine margin(MarginReportDecoder m) {
+        return new LogLine(
+                "MarginReport",
+                m.shardId(),
+                LogLine.NO_ORDER,
+                names.shard(m.shardId()) + " has " + m.marginMode() + " margin, leverage " + m.leverage() + " and "
+                        + m.brackets().count() + " brackets at the venue");
     }
 }

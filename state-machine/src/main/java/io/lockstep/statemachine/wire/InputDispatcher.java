@@ -241,7 +241,7 @@ public final class InputDispatcher {
         }
         return switch (InputFamily.of(templateId)) {
             case MARKET -> market.dispatch(sourceId, templateId, buffer, body, length, blockLength, version);
-            case GATEWAYS -> gateways.dispatch(sessionId, templateId, buffer, body, blockLength, version);
+            case GATEWAYS -> gateways.dispatch(sessionId, templateId, buffer, body, length, blockLength, version);
             case CONFIGURATION ->
                 configuration.dispatch(sessionId, templateId, buffer, body, length, blockLength, version);
             case COMMANDS -> commands.dispatch(sessionId, templateId, buffer, body, length, blockLength, version);

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.DepthSide;
+import io.lockstep.statemachine.engine.market.MarginBrackets;
 
 /**
  * A digest of what the engine knows and no event tells: the markets. Orders, positions and leases need none, because
@@ -28,9 +29,23 @@ final class MarketDigest {
             final Shard shard = state.shards().find(id);
             if (shard != null) {
                 digest.add(shard.position().costUnits());
+                if (shard.isMarginReported()) {
+                    addMargin(shard);
+                }
             }
         }
         return digest.value();
+    }
+
+    private void addMargin(Shard shard) {
+        digest.add(shard.marginMode().ordinal());
+        digest.add(shard.leverage());
+        final MarginBrackets brackets = shard.brackets();
+        for (int tier = 0; tier < brackets.size(); tier++) {
+            digest.add(brackets.floorUnits(tier));
+            digest.add(brackets.maintenancePpm(tier));
+            digest.add(brackets.deductionUnits(tier));
+        }
     }
 
     private void addBook(Book book) {

@@ -72,7 +72,8 @@ final class OrderTables {
                     .trailingPpm(terms.trailingPpm())
                     .displayLots(terms.displayLots())
                     .durationNs(terms.durationNs())
-                    .expiresNs(terms.expiresNs());
+                    .expiresNs(terms.expiresNs())
+                    .retryWindowNs(terms.retryWindowNs());
             orderRow.flags().clear().postOnly(terms.isPostOnly()).reduceOnly(terms.isReduceOnly());
         }
 
@@ -84,6 +85,7 @@ final class OrderTables {
                     .reason((short) order.reason().ordinal())
                     .goal(io.lockstep.codecs.snapshot.Goal.get(code(order.goal())))
                     .retriesLeft(order.retriesLeft())
+                    .retryUntilNs(order.retryUntilNs())
                     .filledLots(order.filledLots())
                     .newPriceTicks(order.newPriceTicks())
                     .newQuantityLots(order.newQuantityLots())
@@ -154,6 +156,7 @@ final class OrderTables {
         order.restoreWaiting(
                 row.isHeld() != 0, row.isTriggered() != 0, row.hasExpired() != 0, row.extremeTicks(), row.slicesLeft());
         order.restoreTimers(row.expiryTimerId(), row.sliceTimerId());
+        order.restoreRetryUntil(Math.max(0, row.retryUntilNs())); // negative in a snapshot without the field
         readAttempt(row, order.attempt());
         final Shard owner = latest(state.shards().find(row.shardId()));
         state.orders().restored(order, owner, row.strategyId(), row.reservedLots());
@@ -176,7 +179,8 @@ final class OrderTables {
                         require(Algorithm.values(), row.algorithmRaw()),
                         row.displayLots(),
                         row.durationNs(),
-                        row.slices());
+                        row.slices())
+                .retryWindowNs(row.retryWindowNs());
     }
 
     private static void readAttempt(OrderRowDecoder row, Attempt attempt) {

@@ -13,6 +13,7 @@ import io.lockstep.codecs.outbox.LeaseOrderEncoder;
 import io.lockstep.codecs.outbox.LeaseRefusedEncoder;
 import io.lockstep.codecs.outbox.LeaseRenewedEncoder;
 import io.lockstep.codecs.outbox.LeaseShardEncoder;
+import io.lockstep.codecs.outbox.OpenAttemptsInfoEncoder;
 import io.lockstep.codecs.outbox.OrdersOpenedEncoder;
 import io.lockstep.codecs.outbox.ParameterInfoEncoder;
 import io.lockstep.codecs.outbox.PlaceOrderEncoder;
@@ -49,6 +50,7 @@ public final class OutputEncoder extends EventEncoder implements Outputs {
     private final DirectoryEndEncoder directoryEnd = new DirectoryEndEncoder();
     private final ParameterInfoEncoder parameterInfo = new ParameterInfoEncoder();
     private final OrdersOpenedEncoder ordersOpened = new OrdersOpenedEncoder();
+    private final OpenAttemptsInfoEncoder openAttempts = new OpenAttemptsInfoEncoder();
     private final LeaseGrantedEncoder leaseGranted = new LeaseGrantedEncoder();
     private final LeaseShardEncoder leaseShard = new LeaseShardEncoder();
     private final LeaseOrderEncoder leaseOrder = new LeaseOrderEncoder();
@@ -298,5 +300,15 @@ public final class OutputEncoder extends EventEncoder implements Outputs {
                 .committedTimeNs(entry.committedNs())
                 .deadlineNs(entry.deadlineNs());
         say(account.holderSessionId(), resolveOrder.encodedLength());
+    }
+
+    @Override
+    public void openAttempts(long sessionId, Account account, int count) {
+        openAttempts
+                .wrapAndApplyHeader(buffer, 0, header)
+                .accountId(account.accountId())
+                .gatewayId(account.holderGatewayId())
+                .count(count);
+        say(sessionId, openAttempts.encodedLength());
     }
 }

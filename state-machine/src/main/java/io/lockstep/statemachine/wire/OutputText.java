@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.OpenAttemptsInfoDecoder;
 import org.agrona.DirectBuffer;
 
 /** Outputs for people: one way to say each, in stories and in the archive's tools. */
@@ -26,6 +27,8 @@ public final class OutputText {
             return status;
         }
         header.wrap(buffer, offset);
-        return header.templateId() < FIRST_EVENT ? answers.of(buffer, offset) : events.of(buffer, offset);
+        final boolean isAnswer =
+                header.templateId() < FIRST_EVENT || header.templateId() == OpenAttemptsInfoDecoder.TEMPLATE_ID;
+        return isAnswer ? answers.of(buffer, offset) : events.of(buffer, offset);
     }
 }

@@ -23,6 +23,7 @@ import io.lockstep.codecs.snapshot.RecentOrderRowDecoder;
 import io.lockstep.codecs.snapshot.RefusalsRowDecoder;
 import io.lockstep.codecs.snapshot.ScopeRowDecoder;
 import io.lockstep.codecs.snapshot.SessionRowDecoder;
+import io.lockstep.codecs.snapshot.ShardBracketsRowDecoder;
 import io.lockstep.codecs.snapshot.ShardRowDecoder;
 import io.lockstep.codecs.snapshot.SnapshotBeginDecoder;
 import io.lockstep.codecs.snapshot.SnapshotEndDecoder;
@@ -169,6 +170,8 @@ public final class SnapshotReader {
             case RecentOrderRowDecoder.TEMPLATE_ID -> recentOrder(wrap(new RecentOrderRowDecoder(), buffer, at));
             case BracketsRowDecoder.TEMPLATE_ID -> market.brackets(wrap(new BracketsRowDecoder(), buffer, at));
             case StateCauseRowDecoder.TEMPLATE_ID -> scopes.cause(wrap(new StateCauseRowDecoder(), buffer, at));
+            case ShardBracketsRowDecoder.TEMPLATE_ID ->
+                ShardBracketsTable.read(wrap(new ShardBracketsRowDecoder(), buffer, at), latest(shard));
             case RateRowDecoder.TEMPLATE_ID -> scopes.rate(wrap(new RateRowDecoder(), buffer, at));
             case ChangeRowDecoder.TEMPLATE_ID -> scopes.change(wrap(new ChangeRowDecoder(), buffer, at));
             case TradeIdsRowDecoder.TEMPLATE_ID -> tradeIds(wrap(new TradeIdsRowDecoder(), buffer, at));

@@ -190,6 +190,7 @@ public final class SnapshotWriter {
             final Shard shard = state.shards().find(id);
             if (shard != null) {
                 shard(shard);
+                ShardBracketsTable.write(rows, shard);
                 recentOrders(shard);
                 tradeIds(shard);
             }

@@ -4,6 +4,8 @@ import static io.lockstep.statemachine.story.StoryWords.scopeId;
 
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.MarginMode;
+import io.lockstep.codecs.log.MarginReportEncoder;
+import io.lockstep.codecs.log.OpenAttemptsQueryEncoder;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.TradingState;
@@ -52,6 +54,14 @@ final class StoryRisk {
                                 .fromId(Integer.parseInt(w[2]))
                                 .toId(Integer.parseInt(w[3]))
                                 .amountUnits(Decimals.parse(w[4], -8)));
+            case "venue-margin" -> venueMargin(w);
+            case "open-attempts" ->
+                log.send(
+                        world.as(StoryWorld.OPERATOR),
+                        log.begin(new OpenAttemptsQueryEncoder())
+                                .accountId(Integer.parseInt(w[1]))
+                                .scopeKind(w.length == 2 ? Scope.TOTAL : Scope.valueOf(w[2].toUpperCase(Locale.ROOT)))
+                                .scopeId(scopeId(w, 3)));
             case "margin", "brackets", "report-in" -> margin(w);
             default -> {
                 return false;
@@ -72,6 +82,27 @@ final class StoryRisk {
 
     private static long limit(String name, String value) {
         return name.endsWith("UNITS") ? Decimals.parse(value, -8) : Long.parseLong(value);
+    }
+
+    /** {@code venue-margin 1 CROSS 10 value 0:5000:0 1000:10000:5}, or with {@code lots} for floors by size. */
+    private void venueMargin(String[] w) {
+        final int shardId = Integer.parseInt(w[1]);
+        final boolean floorsInLots = w[4].equals("lots");
+        final MarginReportEncoder report = log.begin(new MarginReportEncoder())
+                .shardId(shardId)
+                .epoch(world.epoch(shardId))
+                .marginMode(MarginMode.valueOf(w[2]))
+                .leverage(Integer.parseInt(w[3]))
+                .floorsInLots((short) (floorsInLots ? 1 : 0));
+        final MarginReportEncoder.BracketsEncoder group = report.bracketsCount(w.length - 5);
+        for (int i = 5; i < w.length; i++) {
+            final String[] tier = w[i].split(":");
+            group.next()
+                    .floor(Decimals.parse(tier[0], floorsInLots ? 0 : -8))
+                    .maintenancePpm(Long.parseLong(tier[1]))
+                    .deductionUnits(Decimals.parse(tier[2], -8));
+        }
+        log.send(world.as(StoryWorld.GATEWAY), report);
     }
 
     /** {@code margin 1 CROSS 10}; {@code brackets 1 0:5000:0 1000:10000:5}: floor, rate in ppm, deduction. */

@@ -159,7 +159,7 @@ final class ChangeMaker {
                 yield new Input.MoveFunds(
                         scope, orders.scopeId(scope), orders.scopeId(scope), chance.odd(chance.between(1, ONE), ONE));
             }
-            case 2 -> new Input.Query(chance.below(9));
+            case 2 -> query();
             case 3 -> shard();
             case 4 ->
                 new Input.DefineStrategy(
@@ -178,6 +178,13 @@ final class ChangeMaker {
             case 12 -> new Input.CommandOther(chance.of(new Integer[] {1, 1, 9}), chance.of(StrategyAction.values()));
             default -> new Input.RaiseLevel(chance.below(Levels.NEWEST + 2));
         };
+    }
+
+    private Input query() {
+        final Scope scope = chance.of(Scope.values());
+        return chance.oneIn(2)
+                ? new Input.Query(chance.below(9))
+                : new Input.QueryOpenAttempts(chance.below(SmallWorld.ACCOUNTS + 1), scope, orders.scopeId(scope));
     }
 
     private Input tiers() {

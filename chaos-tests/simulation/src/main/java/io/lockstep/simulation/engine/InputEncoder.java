@@ -13,6 +13,7 @@ import io.lockstep.codecs.log.ListKind;
 import io.lockstep.codecs.log.MarginBracketsSetEncoder;
 import io.lockstep.codecs.log.MarginMode;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
+import io.lockstep.codecs.log.OpenAttemptsQueryEncoder;
 import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.PositionSide;
 import io.lockstep.codecs.log.ReportingAssetSetEncoder;
@@ -108,6 +109,11 @@ final class InputEncoder {
                         .fromId(m.from())
                         .toId(m.to())
                         .amountUnits(m.amount());
+            case Input.QueryOpenAttempts m ->
+                begin(new OpenAttemptsQueryEncoder())
+                        .accountId(m.account())
+                        .scopeKind(Scope.get(code(m.scope())))
+                        .scopeId(m.id());
             case Input.Query m -> begin(new InstrumentQueryEncoder()).instrumentId(m.instrument());
             default -> configuration(input);
         };

@@ -11,6 +11,7 @@ import io.lockstep.codecs.log.InstrumentDefinedDecoder;
 import io.lockstep.codecs.log.LeaseReleaseDecoder;
 import io.lockstep.codecs.log.LeaseRenewDecoder;
 import io.lockstep.codecs.log.LeaseRequestDecoder;
+import io.lockstep.codecs.log.MarginReportDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.OutboxResumeDecoder;
 import io.lockstep.codecs.log.PositionReportDecoder;
@@ -26,6 +27,9 @@ import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.FillOrigin;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
+import io.lockstep.statemachine.engine.risk.MarginMode;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -127,6 +131,7 @@ final class ReportDecoder {
                 final OutboxResumeDecoder m = decoder.of(resume, buffer);
                 yield new Input.Resume(m.accountId(), m.epoch(), m.acknowledgedSequence());
             }
+            case MarginReportDecoder.TEMPLATE_ID -> margin(decoder.of(new MarginReportDecoder(), buffer));
             default -> booking(templateId, buffer);
         };
     }
@@ -173,5 +178,15 @@ final class ReportDecoder {
 
     private static <E> E orUnknown(E[] values, int code) {
         return values[code >= 1 && code <= values.length ? code - 1 : 0];
+    }
+
+    private static Input margin(MarginReportDecoder m) {
+        final Input.SetMargin margin =
+                new Input.SetMargin(m.shardId(), constant(MarginMode.values(), m.marginModeRaw()), m.leverage());
+        final List<Input.Tier> tiers = new ArrayList<>();
+        for (MarginReportDecoder.BracketsDecoder tier : m.brackets()) {
+            tiers.add(new Input.Tier(tier.floor(), tier.maintenancePpm(), tier.deductionUnits()));
+        }
+        return new Input.MarginReport(margin, m.epoch(), m.floorsInLots() != 0, tiers);
     }
 }

@@ -18,6 +18,8 @@ import io.lockstep.codecs.log.LeaseReleaseEncoder;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.Liquidity;
+import io.lockstep.codecs.log.MarginMode;
+import io.lockstep.codecs.log.MarginReportEncoder;
 import io.lockstep.codecs.log.MarkPriceEncoder;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.OutboxResumeEncoder;
@@ -137,6 +139,7 @@ final class ReportEncoder {
                         .accountId(m.account())
                         .epoch(m.epoch())
                         .acknowledgedSequence(m.acknowledged());
+            case Input.MarginReport m -> margin(m);
             case Input.Funding m ->
                 encoder.begin(new FundingReportEncoder())
                         .shardId(m.shard())
@@ -188,5 +191,20 @@ final class ReportEncoder {
                 .venueCode(m.venueCode())
                 .fillOrigin(FillOrigin.get(code(m.origin())))
                 .feeAsset(m.feeAsset());
+    }
+
+    private MarginReportEncoder margin(Input.MarginReport m) {
+        final MarginReportEncoder message = encoder.begin(new MarginReportEncoder())
+                .shardId(m.margin().shard())
+                .epoch(m.epoch())
+                .marginMode(MarginMode.get(code(m.margin().mode())))
+                .leverage(m.margin().leverage())
+                .floorsInLots((short) (m.floorsInLots() ? 1 : 0));
+        final MarginReportEncoder.BracketsEncoder brackets =
+                message.bracketsCount(m.tiers().size());
+        for (Input.Tier tier : m.tiers()) {
+            brackets.next().floor(tier.floor()).maintenancePpm(tier.ratePpm()).deductionUnits(tier.deduction());
+        }
+        return message;
     }
 }

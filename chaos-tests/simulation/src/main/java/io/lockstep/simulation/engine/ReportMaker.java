@@ -8,6 +8,7 @@ import io.lockstep.simulation.model.ModelShard;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.FillOrigin;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.RequestState;
 import io.lockstep.statemachine.engine.order.Side;
@@ -133,7 +134,7 @@ final class ReportMaker {
                 kind,
                 chance.odd(epoch, epoch),
                 chance.oneIn(3) ? chance.between(0, 99) : 0,
-                kind == ExecutionKind.REJECTED ? -2010 : 0,
+                code(kind),
                 side,
                 isFill ? trade() : 0,
                 isFill ? chance.careful(price, price) : 0,
@@ -146,6 +147,14 @@ final class ReportMaker {
     /** Only an ACCEPTED gives it a meaning. */
     private long finalQuantity() {
         return chance.oneIn(12) ? chance.between(-1, SmallWorld.MAX_ORDER_LOTS) : 0;
+    }
+
+    private int code(ExecutionKind kind) {
+        return switch (kind) {
+            case REJECTED -> -2010;
+            case NOT_SENT, ABSENT -> chance.of(NotSentCause.values()).code();
+            default -> 0;
+        };
     }
 
     private long trade() {
@@ -161,7 +170,8 @@ final class ReportMaker {
         final int account = chance.oneIn(40) ? 63 : chance.below(SmallWorld.ACCOUNTS);
         final int shard = chance.oneIn(40) ? 77 : chance.below(SmallWorld.SHARDS);
         final String asset = chance.of(SmallWorld.ASSETS);
-        return switch (chance.below(6)) {
+        return switch (chance.below(7)) {
+            case 6 -> margin(shard);
             case 0 -> new Input.Funding(shard, transaction(), chance.careful(chance.between(-5_000_000, 5_000_000), 1));
             case 1 ->
                 new Input.Transfer(
@@ -174,6 +184,17 @@ final class ReportMaker {
             case 2, 3 -> balance(account, asset);
             default -> position(shard);
         };
+    }
+
+    private Input margin(int shardId) {
+        final ModelShard shard = model.world().shards.get(shardId);
+        final long epoch = shard == null ? 1 : shard.account.epoch;
+        final boolean floorsInLots = chance.oneIn(2);
+        final List<Input.Tier> tiers = SmallWorld.tiers(chance, 0).stream()
+                .map(tier -> floorsInLots ? new Input.Tier(tier.floor() / 50_000_000, tier.ratePpm(), 0) : tier)
+                .toList();
+        return new Input.MarginReport(
+                SmallWorld.margin(shardId, chance), chance.odd(epoch, epoch), floorsInLots, tiers);
     }
 
     private long transaction() {

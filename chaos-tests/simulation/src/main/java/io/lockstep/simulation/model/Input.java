@@ -159,6 +159,8 @@ public sealed interface Input {
 
     record Lease(int account, int gateway, VenueEnvironment environment) implements OfGateway {}
 
+    record QueryOpenAttempts(int account, Scope scope, int id) implements Input {}
+
     record Renew(int account, long epoch, long acknowledged, VenueEnvironment environment) implements OfGateway {}
 
     record Release(int account, long epoch) implements OfGateway {}
@@ -181,6 +183,8 @@ public sealed interface Input {
             String feeAsset,
             FillOrigin origin)
             implements OfGateway {}
+
+    record MarginReport(SetMargin margin, long epoch, boolean floorsInLots, List<Tier> tiers) implements OfGateway {}
 
     record Funding(int shard, long transaction, long amount) implements OfGateway {}
 

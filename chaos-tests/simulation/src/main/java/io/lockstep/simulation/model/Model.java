@@ -19,7 +19,7 @@ public final class Model {
     private static final int MOST_IDS = 1_024;
     private static final int MOST_ACCOUNTS = 64;
     private static final int MOST_SOURCES = 256;
-    private static final int MOST_LEVERAGE = 1_000;
+
     private static final long LEASE_NS = 5_000_000_000L;
 
     private record Session(Role role, String person) {}
@@ -242,6 +242,7 @@ public final class Model {
                         : RejectReason.NOT_LEASE_HOLDER;
             }
             case Input.Report report -> reports.report(session, report);
+            case Input.MarginReport report -> ModelMarginInputs.report(world, session, report);
             case Input.Funding funding -> reports.funding(funding);
             case Input.Transfer transfer -> reports.transfer(transfer);
             case Input.Balance balance -> reports.balance(session, balance);
@@ -320,6 +321,7 @@ public final class Model {
                 world.values.reportingAsset = report.asset().isEmpty() ? world.values.reportingAsset : report.asset();
                 yield report.asset().isEmpty() ? RejectReason.INVALID_VALUE : RejectReason.NONE;
             }
+            case Input.QueryOpenAttempts query -> orders.query(query);
             case Input.Query query ->
                 world.instruments.containsKey(query.instrument()) ? RejectReason.NONE : RejectReason.UNKNOWN_INSTRUMENT;
             default -> definition(input);
@@ -338,8 +340,8 @@ public final class Model {
                         : RejectReason.UNKNOWN_STRATEGY;
             case Input.RiskStatus query -> RejectReason.NONE;
             case Input.RaiseLevel raise -> raiseLevel(raise.level());
-            case Input.SetTiers set -> setTiers(set);
-            case Input.SetMargin set -> setMargin(set);
+            case Input.SetTiers set -> ModelMarginInputs.setTiers(world, set);
+            case Input.SetMargin set -> ModelMarginInputs.setMargin(world, set);
             default -> throw new IllegalStateException("no model of " + input);
         };
     }
@@ -348,6 +350,10 @@ public final class Model {
         final ModelInstrument instrument = world.instruments.get(define.instrument());
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        if (!world.shards.containsKey(define.shard())
+                && ModelLimits.wouldMixAssets(world, define.account(), instrument.settleAsset())) {
+            return RejectReason.MIXED_ASSETS;
         }
         if (define.shard() >= MOST_IDS || define.account() >= MOST_ACCOUNTS) {
             return RejectReason.CAPACITY;
@@ -364,37 +370,6 @@ public final class Model {
         world.accountScopes.computeIfAbsent(define.account(), id -> new ModelScope(accountKind, id));
         final ModelScope scope = new ModelScope(shardKind, define.shard());
         world.shards.put(define.shard(), new ModelShard(define.shard(), account, instrument, define.side(), scope));
-        return RejectReason.NONE;
-    }
-
-    /** Tiers begin at nothing and rise; a rate of one or more, or a negative number, is none. */
-    private RejectReason setTiers(Input.SetTiers set) {
-        long floor = -1;
-        for (Input.Tier tier : set.tiers()) {
-            final boolean isNext = floor < 0 ? tier.floor() == 0 : tier.floor() > floor;
-            if (!isNext || tier.ratePpm() < 0 || tier.ratePpm() >= 1_000_000 || tier.deduction() < 0) {
-                return RejectReason.MALFORMED;
-            }
-            floor = tier.floor();
-        }
-        final ModelInstrument instrument = world.instruments.get(set.instrument());
-        if (instrument == null) {
-            return RejectReason.UNKNOWN_INSTRUMENT;
-        }
-        instrument.tiers = set.tiers();
-        return RejectReason.NONE;
-    }
-
-    private RejectReason setMargin(Input.SetMargin set) {
-        final ModelShard shard = world.shards.get(set.shard());
-        if (shard == null) {
-            return RejectReason.UNKNOWN_SHARD;
-        }
-        if (set.leverage() < 1 || set.leverage() > MOST_LEVERAGE || shard.instrument.isSpot()) {
-            return RejectReason.INVALID_VALUE;
-        }
-        shard.marginMode = set.mode();
-        shard.leverage = set.leverage();
         return RejectReason.NONE;
     }
 }

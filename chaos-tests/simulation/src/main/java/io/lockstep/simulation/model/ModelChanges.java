@@ -105,6 +105,10 @@ final class ModelChanges {
         if (!permits(set.limit(), set.value()) || !isSetAlone(set.limit(), set.scope())) {
             return RejectReason.INVALID_VALUE;
         }
+        final RejectReason reason = ModelLimits.whyNotEvaluable(world, scope, set.limit());
+        if (reason != RejectReason.NONE && set.value() != RiskLimit.NONE) {
+            return reason;
+        }
         return isLooser(scope, set.limit(), set.value())
                 ? propose(person, () -> apply(scope, set.limit(), set.value()))
                 : apply(scope, set.limit(), set.value());

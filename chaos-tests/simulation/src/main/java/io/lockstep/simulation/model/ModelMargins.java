@@ -35,6 +35,36 @@ public final class ModelMargins {
                 .toList();
     }
 
+    /** Whether the wallet was reported, and no derivative that draws on it lacks its leverage. */
+    boolean isKnown(ModelShard of) {
+        final String asset = of.instrument.settleAsset();
+        return world.ledger.isOpened(of.account.id, asset)
+                && world.shards.values().stream()
+                        .filter(shard -> shard.account == of.account
+                                && shard.instrument.settleAsset().equals(asset))
+                        .filter(shard -> shard == of || (!shard.instrument.isSpot() && !isIdle(shard)))
+                        .allMatch(shard -> shard.leverage > 0);
+    }
+
+    private boolean isIdle(ModelShard shard) {
+        return world.position(shard).signum() == 0
+                && world.working(shard, Side.BUY) == 0
+                && world.working(shard, Side.SELL) == 0;
+    }
+
+    private static Input.Tier tier(ModelShard shard, BigInteger units, BigInteger worth) {
+        final Input.MarginReport reported = shard.reported;
+        if (reported == null) {
+            return shard.instrument.tier(worth);
+        }
+        final BigInteger size =
+                reported.floorsInLots() ? units.abs().divide(shard.instrument.units(BigInteger.ONE)) : worth;
+        return reported.tiers().stream()
+                .filter(tier -> whole(tier.floor()).compareTo(size) <= 0)
+                .toList()
+                .getLast();
+    }
+
     private BigInteger wallet(ModelShard of) {
         return world.ledger.balance(LedgerKind.WALLET, of.account.id, of.instrument.settleAsset());
     }
@@ -82,20 +112,41 @@ public final class ModelMargins {
 
     /** How far the price may go before the venue liquidates, over the price, in parts per million. */
     public @Nullable BigInteger liquidationDistance(ModelShard shard) {
-        final int sign = world.position(shard).signum();
-        if (sign == 0 || shard.leverage == 0) {
+        if (world.position(shard).signum() == 0 || shard.leverage == 0) {
             return ENDLESS;
         }
+        return distance(shard, world.position(shard), world.cost(shard), behind(shard, world.cost(shard), false));
+    }
+
+    /** The same once the working orders of a side, and some lots more, have filled at the mark price. */
+    @Nullable
+    BigInteger liquidationDistanceAfter(ModelShard shard, Side side, long more) {
+        final long mark = shard.instrument.valuationTicks(world.nowNs);
+        final BigInteger added = shard.instrument.units(
+                whole(world.working(shard, side)).add(whole(more)).multiply(whole(side.sign())));
+        final BigInteger units = world.position(shard).add(added);
+        if (mark == 0 || !Amounts.fits(added) || !Amounts.fits(units)) {
+            return null;
+        }
+        final boolean flips = world.position(shard).signum() == -side.sign();
+        final BigInteger cost = flips && shard.marginMode == MarginMode.ISOLATED
+                ? known(shard.instrument.value(mark, units))
+                : sum(world.cost(shard), known(shard.instrument.value(mark, added)));
+        return cost == null ? null : distance(shard, units, cost, behind(shard, cost, true));
+    }
+
+    private @Nullable BigInteger distance(
+            ModelShard shard, BigInteger units, BigInteger cost, @Nullable BigInteger behind) {
+        final int sign = units.signum();
         final boolean isAsset = sign > 0 != shard.instrument.isInverse();
-        final BigInteger worth = liquidationWorth(shard, isAsset);
+        final BigInteger worth = liquidationWorth(shard, units, cost, behind, isAsset);
         if (worth == null) {
             return null;
         }
         if (worth.signum() <= 0) {
             return isAsset ? ENDLESS : BigInteger.ZERO;
         }
-        final BigInteger price =
-                known(shard.instrument.ticksOf(worth, world.position(shard).abs()));
+        final BigInteger price = known(shard.instrument.ticksOf(worth, units.abs()));
         if (price == null) {
             return null;
         }
@@ -108,14 +159,14 @@ public final class ModelMargins {
      * What the position is worth where it is liquidated. One that is an asset, a linear long or an inverse short, loses as
      * it becomes worth less, and never where it may come to nothing; the others are owed, and lose as they grow.
      */
-    private @Nullable BigInteger liquidationWorth(ModelShard shard, boolean isAsset) {
-        final BigInteger worth = worth(shard);
-        final BigInteger behind = behind(shard);
+    private @Nullable BigInteger liquidationWorth(
+            ModelShard shard, BigInteger units, BigInteger cost, @Nullable BigInteger behind, boolean isAsset) {
+        final BigInteger worth = worth(shard, units);
         if (worth == null || behind == null) {
             return null;
         }
-        final Input.Tier tier = shard.instrument.tier(worth);
-        final BigInteger spare = known(behind.add(whole(tier.deduction())).subtract(world.cost(shard)));
+        final Input.Tier tier = tier(shard, units, worth);
+        final BigInteger spare = known(behind.add(whole(tier.deduction())).subtract(cost));
         if (spare == null) {
             return null;
         }
@@ -125,15 +176,19 @@ public final class ModelMargins {
     }
 
     /** Of an isolated position its entry over its leverage; of a cross one the wallet and what the other ones can spare. */
-    private @Nullable BigInteger behind(ModelShard of) {
+    private @Nullable BigInteger behind(ModelShard of, BigInteger cost, boolean withoutIsolated) {
         if (of.marginMode == MarginMode.ISOLATED) {
-            return world.cost(of).abs().divide(whole(of.leverage));
+            return cost.abs().divide(whole(of.leverage));
         }
         BigInteger behind = wallet(of);
         for (ModelShard shard : beside(of)) {
             if (shard != of && shard.marginMode == MarginMode.CROSS) {
                 behind = sum(behind, world.values.unrealised(shard));
                 behind = sum(behind, negated(maintenance(shard)));
+            } else if (shard != of && withoutIsolated) {
+                behind = sum(
+                        behind,
+                        world.cost(shard).abs().divide(whole(shard.leverage)).negate());
             }
         }
         return behind;
@@ -145,7 +200,7 @@ public final class ModelMargins {
         if (worth == null) {
             return null;
         }
-        final Input.Tier tier = shard.instrument.tier(worth);
+        final Input.Tier tier = tier(shard, world.position(shard), worth);
         return Amounts.share(worth, tier.ratePpm())
                 .subtract(whole(tier.deduction()))
                 .max(BigInteger.ZERO);

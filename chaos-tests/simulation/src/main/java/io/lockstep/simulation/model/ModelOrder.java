@@ -57,6 +57,13 @@ public final class ModelOrder {
     boolean started;
 
     boolean expired;
+
+    /** It never reached the venue, and waits for its next try. */
+    boolean pauses;
+
+    /** When it last made an attempt that did not follow an unsent one. */
+    long wantedSinceNs;
+
     public long best;
     public int slicesLeft;
     public int retriesLeft;
@@ -182,5 +189,36 @@ public final class ModelOrder {
         final BigInteger leaves = BigInteger.valueOf(leaves());
         final BigInteger steps = leaves.add(parts).subtract(BigInteger.ONE).divide(parts);
         return steps.multiply(step).min(leaves).longValueExact();
+    }
+
+    /** An earlier attempt filled late: where the present one asks for more than is wanted it must go. */
+    void takeBackExcess() {
+        if (aim == Aim.END || liveLots() <= leaves()) {
+            return;
+        }
+        if (wantedLeft() <= 0) {
+            aim = Aim.END;
+        } else if (aim == Aim.FILL) {
+            aim = Aim.CHANGE;
+            aimPrice = price;
+            aimQuantity = quantity;
+        }
+    }
+
+    /** Starts the next attempt. */
+    void beginAttempt(long lots, long nowNs) {
+        if (attempt == 0 || attemptState != OrderState.NOT_SENT) {
+            wantedSinceNs = nowNs;
+        }
+        attempt++;
+        attemptState = OrderState.PENDING;
+        attemptPrice = price;
+        attemptLots = lots;
+        attemptFilled = 0;
+        place = RequestState.PENDING;
+        cancel = RequestState.NONE;
+        venueOrder = 0;
+        venueCode = 0;
+        state = OrderState.PENDING;
     }
 }

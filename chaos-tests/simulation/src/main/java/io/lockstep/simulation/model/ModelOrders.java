@@ -315,4 +315,11 @@ final class ModelOrders {
                 Amounts.share(Amounts.whole(price), order.leg.trailingPpm()).longValueExact();
         order.trigger = price + sign * Math.max(1, distance);
     }
+
+    RejectReason query(Input.QueryOpenAttempts query) {
+        if (world.scope(query.scope(), query.id()) == null) {
+            return RejectReason.UNKNOWN_SCOPE;
+        }
+        return world.accounts.containsKey(query.account()) ? RejectReason.NONE : RejectReason.UNKNOWN_ACCOUNT;
+    }
 }

@@ -16,6 +16,8 @@ import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.math.BigInteger;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Whether an order may go out; the checks are in the order of the engine's list, {@code Check}. */
@@ -69,6 +71,14 @@ final class ModelRisk {
     /** An order that waited and is to be sent for the first time. */
     RejectReason checkStart(ModelOrder order) {
         return checkWhole(new Wish(order.shard, order.strategy, order.leg, order.price, order.leaves(), 0, order));
+    }
+
+    /** An order that never reached the venue, and is still reserved. */
+    RejectReason checkRetry(ModelOrder order) {
+        return order.attempt >= MOST_ATTEMPTS
+                ? RejectReason.ATTEMPTS_EXHAUSTED
+                : checkWhole(new Wish(
+                        order.shard, order.strategy, order.leg, order.price, order.leaves(), order.reserved(), order));
     }
 
     private RejectReason checkWhole(Wish wish) {
@@ -264,6 +274,7 @@ final class ModelRisk {
     /** An order is no duplicate of itself. */
     private boolean isDuplicate(Wish wish) {
         final ModelShard shard = wish.shard;
+        final List<Long> windows = ModelLimits.valuesOf(world, shard, wish.strategy, RiskLimit.DUPLICATE_WINDOW_NS);
         return wish.self == null
                 && shard.recent.stream()
                         .anyMatch(opened -> opened.strategy() == wish.strategy
@@ -271,7 +282,7 @@ final class ModelRisk {
                                 && opened.type() == wish.leg.type()
                                 && opened.price() == wish.price
                                 && opened.quantity() == wish.lots
-                                && world.nowNs - opened.atNs() < shard.scope.limit(RiskLimit.DUPLICATE_WINDOW_NS));
+                                && windows.stream().anyMatch(window -> world.nowNs - opened.atNs() < window));
     }
 
     private RejectReason scope(ModelScope scope, Wish wish, boolean reduces) {
@@ -327,33 +338,38 @@ final class ModelRisk {
                 : RejectReason.BALANCE;
     }
 
-    /** Of a derivative, once the venue has told how it is margined and what is in the wallet. */
+    /** Of a derivative. Without a limit only a leverage that an operator set is checked, once the wallet is known. */
     private RejectReason margin(Wish wish) {
         final ModelShard shard = wish.shard;
-        final int account = shard.account.id;
-        if (shard.leverage == 0 || !world.ledger.isOpened(account, shard.instrument.settleAsset())) {
-            return RejectReason.NONE;
+        final List<Long> uses = ModelLimits.valuesOf(world, shard, wish.strategy, RiskLimit.MARGIN_USE_PPM);
+        final List<Long> distances =
+                ModelLimits.valuesOf(world, shard, wish.strategy, RiskLimit.LIQUIDATION_DISTANCE_PPM);
+        if (uses.isEmpty() && distances.isEmpty()) {
+            final boolean isSetByHand = shard.leverage > 0 && shard.reported == null;
+            if (!isSetByHand || !world.ledger.isOpened(shard.account.id, shard.instrument.settleAsset())) {
+                return RejectReason.NONE;
+            }
+        } else if (!world.margins.isKnown(shard)) {
+            return RejectReason.MARGIN_UNKNOWN;
         }
         final BigInteger equity = world.margins.equity(shard);
         final BigInteger needed = world.margins.initial(shard, wish.side(), wish.additional());
         if (equity == null || needed == null) {
             return RejectReason.STALE_VALUATION;
         }
-        final ModelScope scope = world.accountScopes.get(account);
-        final RiskLimit use = RiskLimit.MARGIN_USE_PPM;
         final BigInteger most =
-                scope != null && scope.has(use) ? Amounts.share(equity.max(BigInteger.ZERO), scope.limit(use)) : equity;
+                uses.isEmpty() ? equity : Amounts.share(equity.max(BigInteger.ZERO), Collections.min(uses));
         if (!fits(most) || needed.compareTo(most) > 0) {
             return RejectReason.MARGIN;
         }
-        if (!shard.scope.has(RiskLimit.LIQUIDATION_DISTANCE_PPM)) {
+        if (distances.isEmpty()) {
             return RejectReason.NONE;
         }
-        final BigInteger distance = world.margins.liquidationDistance(shard);
+        final BigInteger distance = world.margins.liquidationDistanceAfter(shard, wish.side(), wish.additional());
         if (distance == null) {
             return RejectReason.STALE_VALUATION;
         }
-        return distance.compareTo(whole(shard.scope.limit(RiskLimit.LIQUIDATION_DISTANCE_PPM))) < 0
+        return distance.compareTo(whole(Collections.max(distances))) < 0
                 ? RejectReason.LIQUIDATION_DISTANCE
                 : RejectReason.NONE;
     }

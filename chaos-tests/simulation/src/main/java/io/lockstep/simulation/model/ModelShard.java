@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** One account on one instrument. */
 public final class ModelShard {
@@ -23,6 +24,9 @@ public final class ModelShard {
     int leverage;
 
     MarginMode marginMode = MarginMode.CROSS;
+
+    Input.@Nullable MarginReport reported;
+
     final Set<Long> trades = new LinkedHashSet<>();
     final Deque<Opened> recent = new ArrayDeque<>();
 

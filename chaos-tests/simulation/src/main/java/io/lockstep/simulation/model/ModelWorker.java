@@ -21,12 +21,14 @@ final class ModelWorker {
     private final ModelRisk risk;
     private final ModelBrackets brackets;
     private final ModelStops stops;
+    private final ModelRetries retries;
 
     ModelWorker(ModelWorld world, ModelRisk risk) {
         this.world = world;
         this.risk = risk;
         brackets = new ModelBrackets(world, this);
         stops = new ModelStops(world, this);
+        retries = new ModelRetries(world, risk, this);
     }
 
     /** A new order whose terms were checked. */
@@ -103,6 +105,8 @@ final class ModelWorker {
     void alarm(ModelOrder order) {
         if (order.waits) {
             checkAndStart(order);
+        } else if (order.pauses) {
+            retries.resume(order);
         } else if (order.aim != ModelOrder.Aim.END) {
             slice(order);
         }
@@ -137,18 +141,9 @@ final class ModelWorker {
         }
     }
 
-    private void place(ModelOrder order, long lots) {
+    void place(ModelOrder order, long lots) {
         order.started = true; // a fill that is told late may end the wait for another try
-        order.attempt++;
-        order.attemptState = OrderState.PENDING;
-        order.attemptPrice = order.price;
-        order.attemptLots = lots;
-        order.attemptFilled = 0;
-        order.place = RequestState.PENDING;
-        order.cancel = RequestState.NONE;
-        order.venueOrder = 0;
-        order.venueCode = 0;
-        order.state = OrderState.PENDING;
+        order.beginAttempt(lots, world.nowNs);
         order.shard.account.requests++;
         world.count(RiskLimit.ORDERS_PER_WINDOW, order.shard, order.strategy);
     }
@@ -228,8 +223,9 @@ final class ModelWorker {
             world.unschedule(order.slice);
             order.waits = false;
         }
+        retries.interrupt(order);
         if (order.isLive()) {
-            takeBackExcess(order);
+            order.takeBackExcess();
             final boolean isPart = order.attemptState == OrderState.WORKING && !order.fills.isEmpty();
             order.state = isPart ? OrderState.PARTIALLY_FILLED : order.attemptState;
             askToCancel(order);
@@ -248,22 +244,10 @@ final class ModelWorker {
         } else if (order.leg.algorithm() == Algorithm.TWAP
                 && (wasToChange || order.attemptState != OrderState.REJECTED)) {
             awaitSlice(order);
+        } else if (!wasToChange && retries.applyTo(order) && !stops.isReliedOn(order)) {
+            retries.pause(order);
         } else {
             nextOrEnd(order, wasToChange);
-        }
-    }
-
-    /** An earlier attempt filled late: where the present one asks for more than is wanted it must go. */
-    private static void takeBackExcess(ModelOrder order) {
-        if (order.aim == ModelOrder.Aim.END || order.liveLots() <= order.leaves()) {
-            return;
-        }
-        if (order.wantedLeft() <= 0) {
-            order.aim = ModelOrder.Aim.END;
-        } else if (order.aim == ModelOrder.Aim.FILL) {
-            order.aim = ModelOrder.Aim.CHANGE;
-            order.aimPrice = order.price;
-            order.aimQuantity = order.quantity;
         }
     }
 
@@ -289,7 +273,7 @@ final class ModelWorker {
             return;
         }
         if (!isChanged && !isRetry && order.attemptState != OrderState.FILLED) {
-            ended(order, order.attemptState, RejectReason.NONE);
+            ended(order, order.attemptState, ModelRetries.cause(order));
             return;
         }
         order.retriesLeft -= isRetry ? 1 : 0;
@@ -301,7 +285,7 @@ final class ModelWorker {
         }
     }
 
-    private void ended(ModelOrder order, OrderState state, RejectReason reason) {
+    void ended(ModelOrder order, OrderState state, RejectReason reason) {
         world.unschedule(order.expiry);
         world.unschedule(order.slice);
         order.held = false;

@@ -74,7 +74,7 @@ final class Values {
         return exposure(shard, world.positionLots(shard).add(whole(side.sign()).multiply(working)));
     }
 
-    private boolean isWithin(ModelShard shard, ModelScope scope) {
+    boolean isWithin(ModelShard shard, ModelScope scope) {
         return switch (scope.kind) {
             case TOTAL -> true;
             case ACCOUNT -> shard.account.id == scope.id;
@@ -168,5 +168,14 @@ final class Values {
         }
         return sum(
                 known(shard.instrument.value(ticks, units)), world.cost(shard).negate());
+    }
+
+    /** Whether amounts of an asset can be expressed in the reporting asset. */
+    boolean hasPrice(String asset) {
+        return asset.equals(reportingAsset)
+                || world.instruments.values().stream()
+                        .anyMatch(instrument -> !instrument.isInverse()
+                                && instrument.quantityAsset().equals(asset)
+                                && instrument.settleAsset().equals(reportingAsset));
     }
 }

@@ -56,6 +56,7 @@ final class InputDecoderTest {
                         Input.Release.class,
                         Input.Resume.class,
                         Input.Report.class,
+                        Input.MarginReport.class,
                         Input.Funding.class,
                         Input.Transfer.class,
                         Input.Balance.class,

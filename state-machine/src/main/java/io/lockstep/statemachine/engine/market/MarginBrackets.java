@@ -17,9 +17,20 @@ public final class MarginBrackets {
     private long[] ratesPpm = new long[8];
     private long[] deductions = new long[8];
     private int size;
+    private boolean areFloorsInLots;
 
     public void clear() {
+        clear(false);
+    }
+
+    /** @param floorsInLots whether the floors that follow are position sizes, as at OKX, rather than values */
+    public void clear(boolean floorsInLots) {
         size = 0;
+        areFloorsInLots = floorsInLots;
+    }
+
+    public boolean areFloorsInLots() {
+        return areFloorsInLots;
     }
 
     /** The next one: its floor must be above the last one's, and the first one's 0. @return false where it is not */
@@ -65,15 +76,24 @@ public final class MarginBrackets {
         return tier;
     }
 
+    /** The tier of a position, by its value or its size; both are unsigned. */
+    public int tier(long worthUnits, long lots) {
+        return tier(areFloorsInLots ? lots : worthUnits);
+    }
+
     /** What a position of this worth must keep; {@link Money#OVERFLOW} if it does not fit. */
     public long maintenanceUnits(long worthUnits) {
-        final int tier = tier(worthUnits);
+        return maintenanceUnits(worthUnits, tier(worthUnits));
+    }
+
+    /** The same in a given tier. */
+    public long maintenanceUnits(long worthUnits, int tier) {
         final long margin = Money.multiplyDivide(worthUnits, maintenancePpm(tier), PPM);
         return margin == Money.OVERFLOW ? margin : Math.max(0, margin - deductionUnits(tier));
     }
 
-    void copyFrom(MarginBrackets other) {
-        clear();
+    public void copyFrom(MarginBrackets other) {
+        clear(other.areFloorsInLots);
         for (int tier = 0; tier < other.size; tier++) {
             add(other.floors[tier], other.ratesPpm[tier], other.deductions[tier]);
         }

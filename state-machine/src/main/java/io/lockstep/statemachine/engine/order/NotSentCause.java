@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.order;
 
+import io.lockstep.statemachine.engine.RejectReason;
+
 /**
  * Why an attempt never reached the venue. A gateway reports the cause's code in place of a venue's error code; venues' codes are
  * negative.
@@ -44,5 +46,22 @@ public enum NotSentCause {
 
     public String meaning() {
         return meaning;
+    }
+
+    /** Whether a later attempt can succeed without an operator's action. */
+    boolean isTransient() {
+        return reason() != RejectReason.GATEWAY_BLOCKED;
+    }
+
+    /** The reason of an order that waits or ends for this cause. */
+    RejectReason reason() {
+        return switch (this) {
+            case UNKNOWN -> RejectReason.NONE;
+            case OVER_BUDGET, THROTTLED -> RejectReason.VENUE_RATE_LIMIT;
+            case DISCONNECTED, ABSENT -> RejectReason.VENUE_UNREACHABLE;
+            case DEADLINE_PASSED -> RejectReason.SEND_DEADLINE;
+            case LEASE_CHANGED, SHUTDOWN, NOT_READY -> RejectReason.GATEWAY_FAILOVER;
+            case KILL_FILE, GATE_CLOSED, DISK_FULL -> RejectReason.GATEWAY_BLOCKED;
+        };
     }
 }

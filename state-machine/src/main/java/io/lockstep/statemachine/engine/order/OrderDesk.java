@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Outbox;
 import io.lockstep.statemachine.engine.risk.Rate;
 import io.lockstep.statemachine.engine.risk.RecentOrders;
@@ -227,6 +228,17 @@ public final class OrderDesk {
         return (isStop || Brackets.isExit(order))
                 && !order.held
                 && order.terms.side.sign() * shard.position().lots() < 0;
+    }
+
+    /** Number of an account's attempts within a scope that are, or may be, open at the venue. */
+    public int openAttempts(Account account, RiskScope scope) {
+        int count = 0;
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            if (order.shard().account() == account && isWithin(order, scope) && !order.attempt.state.isFinal()) {
+                count++;
+            }
+        }
+        return count;
     }
 
     private static boolean isWithin(SyntheticOrder order, RiskScope scope) {

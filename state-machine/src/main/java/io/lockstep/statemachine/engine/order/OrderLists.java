@@ -37,7 +37,7 @@ final class OrderLists {
     }
 
     /** Whether somebody relies on an order that is due to close something, so that it is not given up lightly. */
-    private boolean isReliedOn(SyntheticOrder order) {
+    boolean isReliedOn(SyntheticOrder order) {
         return isCoveredExit(order) || (keepsDueStops() && DueStops.closes(order));
     }
 

@@ -2,6 +2,8 @@ package io.lockstep.statemachine.engine.order;
 
 /** What is wanted of an order, whoever wants it; by default a limit order, good till cancelled, with one attempt. */
 public final class OrderTerms {
+    private static final long MAX_RETRY_WINDOW_NS = 3_600_000_000_000L;
+
     Side side = Side.BUY;
     OrderType type = OrderType.LIMIT;
     TimeInForce timeInForce = TimeInForce.GTC;
@@ -18,6 +20,7 @@ public final class OrderTerms {
     long expiresNs;
     int slices;
     int retries;
+    long retryWindowNs;
 
     /** Forgets all that was said but for these. */
     public OrderTerms begin(Side newSide, long newQuantityLots) {
@@ -37,6 +40,7 @@ public final class OrderTerms {
         expiresNs = 0;
         slices = 0;
         retries = 0;
+        retryWindowNs = 0;
         return this;
     }
 
@@ -57,6 +61,7 @@ public final class OrderTerms {
         expiresNs = other.expiresNs;
         slices = other.slices;
         retries = other.retries;
+        retryWindowNs = other.retryWindowNs;
     }
 
     /** Moves prices to whole steps, away from the market; a trigger of a stop so that it comes rather sooner. */
@@ -109,6 +114,16 @@ public final class OrderTerms {
     public OrderTerms retries(int newRetries) {
         retries = newRetries;
         return this;
+    }
+
+    /** How long an attempt that never reached the venue is retried; at most an hour, and 0 is never. */
+    public OrderTerms retryWindowNs(long durationNs) {
+        retryWindowNs = Math.clamp(durationNs, 0, MAX_RETRY_WINDOW_NS);
+        return this;
+    }
+
+    public long retryWindowNs() {
+        return retryWindowNs;
     }
 
     public Side side() {

@@ -33,6 +33,7 @@ final class OrderWorker {
     private final Outputs out;
     private final OrderListener listener;
     private final OrderLists lists;
+    private final UnsentOrders unsent;
 
     OrderWorker(
             EngineClock clock,
@@ -57,6 +58,7 @@ final class OrderWorker {
         this.out = out;
         this.listener = listener;
         lists = new OrderLists(orders, this, levels);
+        unsent = new UnsentOrders(clock, timers, levels, this);
     }
 
     OrderLists lists() {
@@ -66,6 +68,7 @@ final class OrderWorker {
     /** A new order whose terms were checked: it is held, waits for its price, or is sent. */
     void begin(SyntheticOrder order, boolean held) {
         order.held = held;
+        unsent.onOpened(order);
         order.shard().countReduceOnly(order.terms.reduceOnly ? 1 : 0);
         scopes.changeOpenOrders(order.shard(), order.strategyId, 1);
         if (order.terms.timeInForce == TimeInForce.GTD) {
@@ -156,6 +159,8 @@ final class OrderWorker {
         order.sliceTimerId = Timers.NONE;
         if (order.isReady()) {
             checkAndStart(order);
+        } else if (order.awaitsRetry()) {
+            unsent.retry(order);
         } else if (order.goal != SyntheticOrder.Goal.CANCEL) {
             slice(order);
         }
@@ -233,13 +238,13 @@ final class OrderWorker {
     /** The attempt of an open order changed, or more of the order was filled: what comes next. */
     void goOn(SyntheticOrder order) {
         final Attempt attempt = order.attempt;
-        if (order.isReady() && lists.keepsDueStops()) {
+        if ((order.isReady() && lists.keepsDueStops()) || order.awaitsRetry()) {
             timers.cancel(order.sliceTimerId); // of another try: a fill was told late, and it is decided anew
             order.sliceTimerId = Timers.NONE;
         }
         if (!attempt.state.isFinal()) {
-            shrink(order);
-            order.state = onTheWay(order);
+            LiveAttempts.shrink(order);
+            order.state = LiveAttempts.orderState(order);
             reserve(order, order.openLots());
             requestCancel(order);
             changed(order);
@@ -253,6 +258,8 @@ final class OrderWorker {
             awaitSlice(order);
         } else if (attempt.state == OrderState.FILLED) {
             nextAttempt(order); // a part was shown, and is gone
+        } else if (unsent.mayRetry(order) && !lists.isReliedOn(order)) {
+            unsent.awaitRetry(order);
         } else if (order.retriesLeft > 0 && isWorthRetrying(attempt.state)) {
             order.retriesLeft--;
             nextAttempt(order);
@@ -260,7 +267,7 @@ final class OrderWorker {
             order.retriesLeft = Math.max(0, order.retriesLeft - 1);
             tryLater(order, RejectReason.NONE);
         } else {
-            end(order, attempt.state, RejectReason.NONE);
+            end(order, attempt.state, unsent.cause(order));
         }
     }
 
@@ -290,26 +297,6 @@ final class OrderWorker {
 
     private static boolean isWorthRetrying(OrderState state) {
         return state == OrderState.EXPIRED || state == OrderState.NOT_SENT;
-    }
-
-    private static OrderState onTheWay(SyntheticOrder order) {
-        return order.attempt.state == OrderState.WORKING && order.filledLots > 0
-                ? OrderState.PARTIALLY_FILLED
-                : order.attempt.state;
-    }
-
-    /** An earlier attempt filled late, so the present one asks for too much: it must go. */
-    private static void shrink(SyntheticOrder order) {
-        if (order.attempt.liveLots() <= order.leavesLots() || order.goal == SyntheticOrder.Goal.CANCEL) {
-            return;
-        }
-        if (order.wantedLots() <= order.filledLots) {
-            order.goal = SyntheticOrder.Goal.CANCEL;
-        } else if (order.goal == SyntheticOrder.Goal.FILL) {
-            order.goal = SyntheticOrder.Goal.REPLACE;
-            order.newPriceTicks = order.terms.priceTicks;
-            order.newQuantityLots = order.terms.quantityLots;
-        }
     }
 
     /** Asks the venue to take an attempt off the book that is to go, unless it is asked already. */
@@ -345,13 +332,20 @@ final class OrderWorker {
     }
 
     private RejectReason checkAttempt(SyntheticOrder order, long lots) {
-        return order.attempt.number >= limits.of(Limit.ATTEMPTS_PER_ORDER)
-                ? RejectReason.ATTEMPTS_EXHAUSTED
-                : risk.checkAttempt(order, lots);
+        return hasAttemptsLeft(order) ? risk.checkAttempt(order, lots) : RejectReason.ATTEMPTS_EXHAUSTED;
     }
 
-    private void sendAttempt(SyntheticOrder order, long lots) {
+    RejectReason checkRetry(SyntheticOrder order) {
+        return hasAttemptsLeft(order) ? risk.checkRetry(order) : RejectReason.ATTEMPTS_EXHAUSTED;
+    }
+
+    private boolean hasAttemptsLeft(SyntheticOrder order) {
+        return order.attempt.number < limits.of(Limit.ATTEMPTS_PER_ORDER);
+    }
+
+    void sendAttempt(SyntheticOrder order, long lots) {
         final Shard shard = order.shard();
+        unsent.beforeAttempt(order);
         order.attempt.begin(order.attempt.number + 1, order.terms.priceTicks, lots);
         order.state = OrderState.PENDING;
         reserve(order, order.leavesLots());
@@ -385,7 +379,7 @@ final class OrderWorker {
         }
     }
 
-    private static void reserve(SyntheticOrder order, long lots) {
+    static void reserve(SyntheticOrder order, long lots) {
         order.shard().exposure().change(order.terms.side, lots - order.reservedLots);
         order.reservedLots = lots;
     }

@@ -42,6 +42,7 @@ public final class SyntheticOrder {
     Goal goal = Goal.FILL;
     long filledLots;
     int retriesLeft;
+    long retryUntilNs;
     long newPriceTicks;
     long newQuantityLots;
     long reservedLots;
@@ -81,6 +82,7 @@ public final class SyntheticOrder {
         goal = Goal.FILL;
         filledLots = 0;
         retriesLeft = newTerms.retries;
+        retryUntilNs = 0;
         newPriceTicks = 0;
         newQuantityLots = 0;
         reservedLots = 0;
@@ -201,6 +203,15 @@ public final class SyntheticOrder {
         return retriesLeft;
     }
 
+    /** Until when it is retried if it does not reach the venue; 0 is never. */
+    public long retryUntilNs() {
+        return retryUntilNs;
+    }
+
+    public void restoreRetryUntil(long timeNs) {
+        retryUntilNs = timeNs;
+    }
+
     public Goal goal() {
         return goal;
     }
@@ -277,6 +288,11 @@ public final class SyntheticOrder {
     /** Whether its price has come and nothing of it was sent, because its partner must leave the book first. */
     boolean isReady() {
         return state == OrderState.WAITING && !held && triggered && reservedLots == 0;
+    }
+
+    /** Whether it pauses before another try, after an attempt that never reached the venue. */
+    boolean awaitsRetry() {
+        return state == OrderState.WAITING && reservedLots > 0 && terms.algorithm != Algorithm.TWAP;
     }
 
     /** Whether it waits for a price. */

@@ -31,7 +31,8 @@ public enum Check {
     BALANCE("the wallet has what the order costs"),
     MARGIN("the margin needed is within the equity and the limit"),
     LIQUIDATION_DISTANCE("no position is closer to liquidation than the limit"),
-    FUNDS("the allocated funds are enough");
+    FUNDS("the allocated funds are enough"),
+    MARGIN_KNOWN("the venue's leverage, brackets and wallet balance are known, as a margin limit requires");
 
     private final String meaning;
 

@@ -13,10 +13,12 @@ public final class LimitUse {
 
     private final EngineState state;
     private final Portfolio portfolio;
+    private final Margins margins;
 
     public LimitUse(EngineState state) {
         this.state = state;
         portfolio = new Portfolio(state.shards(), state.strategies(), state.valuation());
+        margins = new Margins(state.clock(), state.shards(), state.valuation());
     }
 
     public long of(RiskScope scope, RiskLimit limit) {
@@ -31,6 +33,7 @@ public final class LimitUse {
             case DAILY_LOSS_UNITS -> loss(scope, scope.dayStartUnits());
             case DRAWDOWN_UNITS -> loss(scope, scope.peakUnits());
             case FUNDS_UNITS -> funds(scope);
+            case MARGIN_USE_PPM -> marginUse(scope);
             default -> UNKNOWN;
         };
     }
@@ -54,6 +57,23 @@ public final class LimitUse {
             count += state.clock().nowNs() - window.timeNs(age) < scope.windowNs() ? 1 : 0;
         }
         return count;
+    }
+
+    /** The highest of the wallets that the scope's derivatives draw on. */
+    private long marginUse(RiskScope scope) {
+        long highestPpm = UNKNOWN;
+        for (int id = 0; id < state.shards().end(); id++) {
+            final Shard shard = state.shards().find(id);
+            if (shard != null && portfolio.isWithin(shard, scope) && margins.isKnown(shard)) {
+                final long equity = margins.equityUnits(shard);
+                final long needed = margins.initialUnits(shard, Side.BUY, 0);
+                if (equity <= 0 || needed == UNKNOWN) {
+                    return UNKNOWN;
+                }
+                highestPpm = Math.max(highestPpm, Money.multiplyDivide(needed, Money.PPM, equity));
+            }
+        }
+        return highestPpm;
     }
 
     private long net(RiskScope scope) {

@@ -28,6 +28,24 @@ public final class Margins {
         this.valuation = valuation;
     }
 
+    /** Whether the wallet is known, and the leverage of this shard and of every other that draws on the same wallet. */
+    public boolean isKnown(Shard of) {
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null && shard.leverage() == 0 && sharesWallet(shard, of) && usesMargin(shard)) {
+                return false;
+            }
+        }
+        return of.leverage() > 0 && of.accounts().isWalletKnown();
+    }
+
+    private static boolean usesMargin(Shard shard) {
+        return !shard.instrument().kind().isSpot()
+                && (shard.position().units() != 0
+                        || shard.exposure().workingLots(Side.BUY) > 0
+                        || shard.exposure().workingLots(Side.SELL) > 0);
+    }
+
     /** What stands behind all of an account's positions that settle in a shard's asset. */
     public long equityUnits(Shard of) {
         long equity = of.accounts().walletUnits();
@@ -58,8 +76,11 @@ public final class Margins {
 
     /** Of an account's derivatives that settle in the same asset, those that have been told how they are margined. */
     private static boolean isBeside(Shard shard, Shard of) {
-        return shard.leverage() > 0
-                && shard.account() == of.account()
+        return shard.leverage() > 0 && sharesWallet(shard, of);
+    }
+
+    private static boolean sharesWallet(Shard shard, Shard of) {
+        return shard.account() == of.account()
                 && shard.instrument().settleAssetId() == of.instrument().settleAssetId();
     }
 
@@ -85,7 +106,8 @@ public final class Margins {
     /** What a shard's position must keep. */
     public long maintenanceUnits(Shard shard) {
         final long worth = worthUnits(shard, shard.position().units());
-        return worth == Money.OVERFLOW ? worth : shard.book().brackets().maintenanceUnits(worth);
+        final int tier = shard.brackets().tier(worth, Math.abs(shard.position().lots()));
+        return worth == Money.OVERFLOW ? worth : shard.brackets().maintenanceUnits(worth, tier);
     }
 
     /**
@@ -98,15 +120,43 @@ public final class Margins {
         if (shard.position().units() == 0 || shard.leverage() == 0) {
             return Long.MAX_VALUE;
         }
+        final long costUnits = shard.position().costUnits();
+        return distancePpm(shard, shard.position().units(), costUnits, marginUnits(shard, costUnits, false));
+    }
+
+    /**
+     * The liquidation distance of the position that results if the shard's working orders on a side, and some lots more, fill at the
+     * mark price. They must not only reduce the position.
+     */
+    public long liquidationDistanceAfterPpm(Shard shard, Side side, long moreLots) {
         final long markTicks = shard.book().valuationTicks(clock.nowNs(), Valuation.STALE_AFTER_NS);
-        final long priceTicks = liquidationTicks(shard);
+        final long heldUnits = shard.position().units();
+        final long addedLots = side.sign() * (shard.exposure().workingLots(side) + moreLots);
+        final long addedUnits = Money.multiply(addedLots, shard.instrument().unitsPerLot());
+        final long units = Valuation.sum(heldUnits, addedUnits);
+        if (markTicks == 0 || units == Money.OVERFLOW) {
+            return Money.OVERFLOW;
+        }
+        // An isolated position that changes sides starts anew; a cross one carries what it realises into the wallet.
+        final boolean startsAnew = shard.marginMode() == MarginMode.ISOLATED && side.sign() * heldUnits < 0;
+        final long costUnits = startsAnew
+                ? shard.instrument().valueUnits(markTicks, units)
+                : Valuation.sum(shard.position().costUnits(), shard.instrument().valueUnits(markTicks, addedUnits));
+        return costUnits == Money.OVERFLOW
+                ? Money.OVERFLOW
+                : distancePpm(shard, units, costUnits, marginUnits(shard, costUnits, true));
+    }
+
+    private long distancePpm(Shard shard, long units, long costUnits, long marginUnits) {
+        final long markTicks = shard.book().valuationTicks(clock.nowNs(), Valuation.STALE_AFTER_NS);
+        final long priceTicks = liquidationTicks(shard, units, costUnits, marginUnits);
         if (markTicks == 0 || priceTicks == Money.OVERFLOW) {
             return Money.OVERFLOW;
         }
         if (priceTicks == NEVER) {
             return Long.MAX_VALUE;
         }
-        final long away = shard.position().units() > 0 ? markTicks - priceTicks : priceTicks - markTicks;
+        final long away = units > 0 ? markTicks - priceTicks : priceTicks - markTicks;
         return away <= 0 ? 0 : Money.multiplyDivide(away, PPM, markTicks);
     }
 
@@ -118,19 +168,17 @@ public final class Margins {
      *
      * @return {@link #NEVER} where there is none, {@link Money#OVERFLOW} where it is not known
      */
-    private long liquidationTicks(Shard shard) {
+    private long liquidationTicks(Shard shard, long units, long costUnits, long margin) {
         final Instrument instrument = shard.instrument();
-        final long units = shard.position().units();
         final long worth = worthUnits(shard, units);
-        final long margin = marginUnits(shard);
         if (worth == Money.OVERFLOW || margin == Money.OVERFLOW) {
             return Money.OVERFLOW;
         }
-        final MarginBrackets brackets = shard.book().brackets();
-        final int tier = brackets.tier(worth);
+        final MarginBrackets brackets = shard.brackets();
+        final int tier = brackets.tier(worth, Math.abs(units) / instrument.unitsPerLot());
         final boolean isOwed = units > 0 == instrument.kind().isInverse();
         final long spare = Valuation.sum(margin, brackets.deductionUnits(tier));
-        final long spareAtNothing = Valuation.sum(spare, -shard.position().costUnits());
+        final long spareAtNothing = Valuation.sum(spare, -costUnits);
         if (spareAtNothing == Money.OVERFLOW) {
             return Money.OVERFLOW;
         }
@@ -151,17 +199,26 @@ public final class Margins {
         return units > 0 ? Long.MAX_VALUE : 0;
     }
 
-    /** What stands behind one position. */
-    private long marginUnits(Shard of) {
+    /**
+     * The collateral of one position.
+     *
+     * @param excludesIsolated whether a cross position loses the part of the wallet that isolated positions have locked
+     */
+    private long marginUnits(Shard of, long costUnits, boolean excludesIsolated) {
         if (of.marginMode() == MarginMode.ISOLATED) {
-            return Math.abs(of.position().costUnits()) / of.leverage();
+            return Math.abs(costUnits) / of.leverage();
         }
         long margin = of.accounts().walletUnits();
         for (int id = 0; id < shards.end(); id++) {
             final Shard shard = shards.find(id);
-            if (shard != null && shard != of && isBeside(shard, of) && shard.marginMode() == MarginMode.CROSS) {
+            if (shard == null || shard == of || !isBeside(shard, of)) {
+                continue;
+            }
+            if (shard.marginMode() == MarginMode.CROSS) {
                 margin = Valuation.sum(margin, valuation.unrealised(shard));
                 margin = Valuation.sum(margin, -maintenanceUnits(shard));
+            } else if (excludesIsolated) {
+                margin = Valuation.sum(margin, -Math.abs(shard.position().costUnits()) / shard.leverage());
             }
         }
         return margin;

@@ -33,7 +33,7 @@ public final class RiskEngine {
         this.scopes = scopes;
         this.levels = levels;
         checks = new Checks();
-        scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, checks);
+        scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, checks);
     }
 
     /** From now on every check is shown. */
@@ -50,6 +50,13 @@ public final class RiskEngine {
     /** One that waited and is now to be sent; what was counted of it when it was opened does not count against it. */
     public RejectReason checkWaiting(SyntheticOrder of) {
         order.begin(of.shard(), of.strategyId(), of.terms(), of.priceTicks(), of.leavesLots(), 0);
+        order.isOpen = true;
+        return checkWhole();
+    }
+
+    /** An order that never reached the venue, and still has its reservation: every check applies again. */
+    public RejectReason checkRetry(SyntheticOrder of) {
+        order.begin(of.shard(), of.strategyId(), of.terms(), of.priceTicks(), of.leavesLots(), of.reservedLots());
         order.isOpen = true;
         return checkWhole();
     }

@@ -23,7 +23,7 @@ public enum RiskLimit {
     DAILY_LOSS_UNITS(false, "loss since midnight UTC; more halts trading"),
     DRAWDOWN_UNITS(false, "loss since the highest profit; more halts trading"),
     MARGIN_USE_PPM(false, "initial margin of positions and orders, as part of the equity"),
-    LIQUIDATION_DISTANCE_PPM(true, "closer to liquidation than this part of the mark price, only reducing orders pass"),
+    LIQUIDATION_DISTANCE_PPM(true, "least distance to the liquidation price after an order, as part of the mark price"),
     FUNDS_UNITS(false, "allocated funds: most gross exposure divided by leverage"),
     DIFFERENCE_UNITS(false, "accounts only: how much a balance may differ from the venue, for rounding");
 
@@ -70,5 +70,15 @@ public enum RiskLimit {
             return false;
         }
         return newValue == NONE || (isTighterWhenGreater ? newValue < oldValue : newValue > oldValue);
+    }
+
+    /** The tightest value that any of these scopes has; {@link #NONE} if none has the limit. */
+    long tightestOf(RiskScope[] scopes) {
+        long tightest = NONE;
+        for (RiskScope scope : scopes) {
+            final long value = scope.limits().of(this);
+            tightest = isLooser(tightest, value) ? tightest : value;
+        }
+        return tightest;
     }
 }

@@ -1,7 +1,7 @@
 package io.lockstep.statemachine.engine.risk;
 
-import static io.lockstep.statemachine.engine.Money.PPM;
-
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
@@ -17,14 +17,17 @@ final class ScopeChecks {
     private final EngineClock clock;
     private final RiskScopes scopes;
     private final Portfolio portfolio;
-    private final Margins margins;
+    private final MarginChecks marginChecks;
+    private final Levels levels;
     private final Checks checks;
 
-    ScopeChecks(EngineClock clock, RiskScopes scopes, Portfolio portfolio, Margins margins, Checks checks) {
+    ScopeChecks(
+            EngineClock clock, RiskScopes scopes, Portfolio portfolio, Margins margins, Levels levels, Checks checks) {
         this.clock = clock;
         this.scopes = scopes;
         this.portfolio = portfolio;
-        this.margins = margins;
+        this.levels = levels;
+        marginChecks = new MarginChecks(scopes, margins, levels, checks);
         this.checks = checks;
     }
 
@@ -57,7 +60,9 @@ final class ScopeChecks {
     }
 
     private boolean isDuplicate(CheckedOrder order) {
-        final long windowNs = order.shard().limit(RiskLimit.DUPLICATE_WINDOW_NS);
+        final long windowNs = levels.has(Behaviour.ENFORCED_LIMITS)
+                ? RiskLimit.DUPLICATE_WINDOW_NS.tightestOf(scopes.of(order.shard(), order.strategyId))
+                : order.shard().limit(RiskLimit.DUPLICATE_WINDOW_NS);
         if (windowNs == RiskLimit.NONE || order.reservedLots > 0 || order.isOpen) {
             return false;
         }
@@ -114,11 +119,7 @@ final class ScopeChecks {
 
     /** What the account can pay: wallets in spot, margin for a derivative, as far as the venue has told what there is. */
     private RejectReason means(CheckedOrder order) {
-        final Shard shard = order.shard();
-        if (shard.instrument().kind().isSpot()) {
-            return balance(order);
-        }
-        return shard.leverage() > 0 && shard.accounts().isWalletKnown() ? margin(order) : RejectReason.NONE;
+        return order.shard().instrument().kind().isSpot() ? balance(order) : marginChecks.check(order);
     }
 
     /** Orders of other shards that pay with the same asset are not counted: the venue would refuse, and nothing is lost. */
@@ -138,33 +139,5 @@ final class ScopeChecks {
         return checks.show(Check.BALANCE, pays, has, pays != Money.OVERFLOW && pays <= has)
                 ? RejectReason.NONE
                 : RejectReason.BALANCE;
-    }
-
-    private RejectReason margin(CheckedOrder order) {
-        final Shard shard = order.shard();
-        final long equity = margins.equityUnits(shard);
-        final long needed = margins.initialUnits(shard, order.side(), order.additionalLots());
-        if (equity == Money.OVERFLOW || needed == Money.OVERFLOW) {
-            return RejectReason.STALE_VALUATION;
-        }
-        final long mostPpm =
-                scopes.get(Scope.ACCOUNT, shard.account().accountId()).limits().of(RiskLimit.MARGIN_USE_PPM);
-        final long most = mostPpm == RiskLimit.NONE ? equity : Money.multiplyDivide(Math.max(0, equity), mostPpm, PPM);
-        if (!checks.show(Check.MARGIN, needed, most, most != Money.OVERFLOW && needed <= most)) {
-            return RejectReason.MARGIN;
-        }
-        return liquidation(shard);
-    }
-
-    private RejectReason liquidation(Shard shard) {
-        final long leastPpm = shard.limit(RiskLimit.LIQUIDATION_DISTANCE_PPM);
-        if (leastPpm == RiskLimit.NONE) {
-            return RejectReason.NONE;
-        }
-        final long distancePpm = margins.liquidationDistancePpm(shard);
-        final boolean isFar = distancePpm != Money.OVERFLOW && distancePpm >= leastPpm;
-        return checks.show(Check.LIQUIDATION_DISTANCE, distancePpm, leastPpm, isFar)
-                ? RejectReason.NONE
-                : unknownOr(distancePpm, RejectReason.LIQUIDATION_DISTANCE);
     }
 }

@@ -61,6 +61,17 @@ public final class Valuation {
         return Money.OVERFLOW;
     }
 
+    /** Whether an asset is the reporting asset, or an instrument prices it in that. */
+    boolean isConvertible(int assetId) {
+        for (int id = 0; id < books.end(); id++) {
+            final Book book = books.find(id);
+            if (book != null && prices(book.instrument(), assetId)) {
+                return true;
+            }
+        }
+        return assetId == reportingAssetId;
+    }
+
     /** 0 is not known. */
     private long ticks(Book book, boolean atAnyAge) {
         return atAnyAge

@@ -90,6 +90,7 @@ public final class MarketMaker implements Strategy {
             orderId.set(context.submit(shard, side, quantityLots.get())
                     .limit(priceTicks)
                     .postOnly(true)
+                    .retryUnsentFor(0) // it quotes again, at a fresh price
                     .orderId());
         } else if (Math.abs(priceTicks - order.priceTicks()) > requoteTicks(shard.book())) {
             quotedNs.set(nowNs);

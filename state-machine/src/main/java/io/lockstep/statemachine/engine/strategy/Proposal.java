@@ -146,6 +146,15 @@ public final class Proposal {
         return this;
     }
 
+    /**
+     * How long the order stays valid if it does not reach the venue, in a failover for example. Until then the engine retries it,
+     * provided that it passes the risk checks again. The default is 30 s and the maximum an hour; with 0 it ends NOT_SENT at once.
+     */
+    public Proposal retryUnsentFor(long durationNs) {
+        terms.retryWindowNs(durationNs);
+        return this;
+    }
+
     public Kind kind() {
         return kind;
     }

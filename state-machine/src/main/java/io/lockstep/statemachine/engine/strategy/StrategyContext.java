@@ -25,6 +25,9 @@ public final class StrategyContext {
     private static final long BP = 10_000;
     private static final long MANY_STEPS = 1_000_000;
 
+    /** Covers a gateway failover followed by the proof that the venue never received the order. */
+    private static final long RETRY_UNSENT_NS = 30_000_000_000L;
+
     private final int strategyId;
     private final Shard shard;
     private final @Nullable Shard otherShard;
@@ -271,7 +274,9 @@ public final class StrategyContext {
 
     /** Proposes an order; what is not said otherwise is as in {@link Proposal}. */
     public Proposal submit(Shard on, Side side, long quantityLots) {
-        return proposals.submit(strategyId, orders.newOrderId(), on, side, quantityLots);
+        return proposals
+                .submit(strategyId, orders.newOrderId(), on, side, quantityLots)
+                .retryUnsentFor(RETRY_UNSENT_NS);
     }
 
     /** Proposes another price and quantity for an open order. */

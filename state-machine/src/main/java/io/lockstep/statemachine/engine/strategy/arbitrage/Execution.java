@@ -191,6 +191,7 @@ final class Execution {
                     context.submit(pair.first().shard(), side, pair.first().lots(units))
                             .limit(nearTicks(side))
                             .postOnly(true)
+                            .retryUnsentFor(0)
                             .orderId(),
                     side.sign() * units);
         }

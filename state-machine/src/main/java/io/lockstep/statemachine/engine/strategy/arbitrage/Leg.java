@@ -165,7 +165,8 @@ final class Leg {
     }
 
     private Proposal propose(Side side, long units) {
-        final Proposal proposal = context.submit(shard, side, lots(units));
+        // The pair hedges again by itself, at a fresh price.
+        final Proposal proposal = context.submit(shard, side, lots(units)).retryUnsentFor(0);
         takers.add(proposal.orderId(), side.sign() * units);
         return proposal;
     }

@@ -3,6 +3,7 @@ package io.lockstep.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.StrategyAction;
+import io.lockstep.gatewayingress.command.CancelConfirmation;
 import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
@@ -10,8 +11,8 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code command apply} with a file from which strategies were removed, against a real engine. */
-final class ApplyTest {
+/** What {@code command apply} and {@code command kill} report about things that still run, against a real engine. */
+final class StopCommandsTest {
     private static final long TIMEOUT_NS = 1_000_000_000;
 
     @Test
@@ -40,5 +41,28 @@ final class ApplyTest {
         assertThat(new CellApply(desk, fewer, TIMEOUT_NS).apply())
                 .hasLineCount(1)
                 .contains("0 of them started now");
+    }
+
+    @Test
+    void shouldNameTheGatewayThatHasNotCancelledItsOrders() throws IOException {
+        final PlayCell cell = new PlayCell(1_700_000_000_000_000_000L, 1);
+        runOneSecond(cell);
+        final PlayDesk desk = new PlayDesk(cell);
+        final Commands commands = new Commands(desk, TIMEOUT_NS);
+        final CancelConfirmation confirmation = new CancelConfirmation(desk, commands);
+
+        assertThat(confirmation.await(0)).isNotEmpty().allMatch(line -> line.contains("gateway 1 has not confirmed"));
+
+        for (CellConfig.Strategy strategy : CellConfig.load(null, List.of()).strategies()) {
+            commands.tell(strategy.name(), StrategyAction.STOP);
+        }
+        runOneSecond(cell);
+        assertThat(confirmation.await(0)).isEmpty();
+    }
+
+    private static void runOneSecond(PlayCell cell) {
+        for (int i = 0; i < 10; i++) {
+            cell.tick(cell.nowNs() + 100_000_000);
+        }
     }
 }
