@@ -32,7 +32,10 @@ final class Metrics extends Collector {
     @Override
     public List<MetricFamilySamples> collect() {
         return List.of(
-                gauge("leader", "1 on the leader; 0 on followers and during an election", isLeader() ? 1 : 0),
+                gauge(
+                        "leader",
+                        "1 on the leader; 0 on followers and during an election",
+                        isLeader(state, counters) ? 1 : 0),
                 gauge("position", "Log position after the last applied input", state.position()),
                 counter("inputs", "Inputs applied since the log began", state.inputCount()),
                 gauge("open_orders", "Open orders", state.openOrders()),
@@ -55,7 +58,7 @@ final class Metrics extends Collector {
     }
 
     /** Aeron leaves the role of a leader unchanged until the election after its isolation has ended. */
-    private boolean isLeader() {
+    static boolean isLeader(NodeState state, NodeCounters counters) {
         return state.role() == Cluster.Role.LEADER && counters.takesPart();
     }
 

@@ -12,7 +12,6 @@ import io.lockstep.gatewayegress.outbox.SendJournal;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
 import io.lockstep.gatewayegress.risk.GatewayDisk;
 import io.lockstep.gatewayegress.risk.KillFiles;
-import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.wire.WireRecording;
 import io.lockstep.process.FreeSpace;
@@ -33,9 +32,8 @@ import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -51,7 +49,20 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private static final int DRAIN = 256;
 
     /** An account that this gateway may trade, whether it is elected or not. */
-    private record Account(Election election, OutboxReader outbox, AccountGateway gateway) {
+    private record Account(Election election, OutboxReader outbox, AccountGateway gateway, AssetRiskGate gate) {
+        AccountStatus status(long nowNs) {
+            return new AccountStatus(
+                    outbox.accountId(),
+                    election.isElected(),
+                    outbox.epoch(),
+                    gateway.isTrading(),
+                    gateway.inDoubt(),
+                    gate.isClosed(),
+                    gate.killFiles().isAccountStopped(),
+                    gate.killFiles().existing(),
+                    gateway.venueFigures(nowNs));
+        }
+
         void onTimer(long nowNs, boolean isConnected) {
             election.poll(nowNs, isConnected && gateway.isConnected());
             outbox.onTimer(nowNs);
@@ -78,8 +89,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private boolean isClosing;
     private long statusNs;
     private volatile String status = "{}";
-    private volatile Map<Integer, SessionFigures> figures = Map.of();
-    private volatile Map<Integer, Boolean> elected = Map.of();
+    private volatile List<AccountStatus> accountStatuses = List.of();
 
     public OrderGateway(GatewayConfig config) throws IOException {
         final Principals.Principal principal =
@@ -104,8 +114,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         statusServer = new StatusServer(
                 config.httpHost(),
                 config.httpPort(),
-                GatewayMetrics.registry(
-                        statistics, () -> figures, () -> elected, recording::dropped, driver.counters()),
+                GatewayMetrics.registry(statistics, () -> accountStatuses, recording::dropped, driver.counters()),
                 () -> status,
                 () -> writer.isConnected());
         statusServer.watch(free);
@@ -137,7 +146,8 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                         election,
                         writer,
                         gateway),
-                gateway);
+                gateway,
+                gate);
     }
 
     @Override
@@ -154,7 +164,9 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             statusNs = nowNs;
             pulse.beat(nowNs);
             disk.look();
-            status = statusJson(nowNs);
+            accountStatuses =
+                    accounts.stream().map(account -> account.status(nowNs)).toList();
+            status = statusJson();
         }
         return work;
     }
@@ -164,38 +176,17 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         return driver.idle();
     }
 
-    private String statusJson(long nowNs) {
-        final Map<Integer, SessionFigures> newFigures = new TreeMap<>();
-        final Map<Integer, Boolean> newElected = new TreeMap<>();
-        final StringBuilder json = new StringBuilder(256);
-        json.append(String.format(
+    private String statusJson() {
+        return String.format(
                 "{\"connected\":%b,\"ordersSent\":%d,\"ordersNotSent\":%d,\"fills\":%d,"
-                        + "\"wireJournal\":{\"written\":%d,\"dropped\":%d},\"accounts\":[",
+                        + "\"wireJournal\":{\"written\":%d,\"dropped\":%d},\"accounts\":[%s]}",
                 writer.isConnected(),
                 statistics.ordersSent(),
                 statistics.ordersNotSent(),
                 statistics.fills(),
                 recording.written(),
-                recording.dropped()));
-        String separator = "";
-        for (Account account : accounts) {
-            final SessionFigures venue = account.gateway().venueFigures(nowNs);
-            newFigures.put(account.outbox().accountId(), venue);
-            newElected.put(account.outbox().accountId(), account.election().isElected());
-            json.append(separator)
-                    .append(String.format(
-                            "{\"id\":%d,\"elected\":%b,\"epoch\":%d,\"trading\":%b,\"inDoubt\":%d,\"venue\":%s}",
-                            account.outbox().accountId(),
-                            account.election().isElected(),
-                            account.outbox().epoch(),
-                            account.gateway().isTrading(),
-                            account.gateway().inDoubt(),
-                            venue.json()));
-            separator = ",";
-        }
-        figures = newFigures;
-        elected = newElected;
-        return json.append("]}").toString();
+                recording.dropped(),
+                accountStatuses.stream().map(AccountStatus::json).collect(Collectors.joining(",")));
     }
 
     @Override

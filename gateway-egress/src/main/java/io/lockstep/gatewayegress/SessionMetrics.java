@@ -18,29 +18,37 @@ final class SessionMetrics {
 
     static List<MetricFamilySamples> of(Map<Integer, SessionFigures> sessions) {
         return List.of(
-                gauge(sessions, "up", "Whether orders can be sent", figures -> figures.isUp() ? 1 : 0),
+                gauge(
+                        sessions,
+                        "up",
+                        "1 while the session with the venue is connected",
+                        figures -> figures.isUp() ? 1 : 0),
                 gauge(
                         sessions,
                         "clock_offset_seconds",
-                        "How far the venue's clock is ahead",
+                        "How far the venue's clock is ahead of the gateway's",
                         figures -> figures.clockOffsetNs() / NS_PER_SECOND),
                 gauge(
                         sessions,
                         "clock_round_trip_seconds",
-                        "How long the venue took to tell it",
+                        "Round trip of the last time request",
                         figures -> figures.clockRoundTripNs() / NS_PER_SECOND),
-                gauge(sessions, "used_weight", "Of the venue's limit in this minute", SessionFigures::usedWeight),
-                gauge(sessions, "weight_limit", "Of the venue, per minute", SessionFigures::weightLimit),
-                counter(sessions, "requests_waited", "Requests that waited for budget", SessionFigures::waited),
+                gauge(sessions, "used_weight", "Request weight used in this minute", SessionFigures::usedWeight),
+                gauge(
+                        sessions,
+                        "weight_limit",
+                        "The venue's request weight limit per minute",
+                        SessionFigures::weightLimit),
+                counter(sessions, "requests_waited", "Requests delayed by a rate limit", SessionFigures::waited),
                 counter(
                         sessions,
                         "orders_over_budget",
-                        "Orders not sent for want of budget",
+                        "Orders not sent because of a rate limit",
                         SessionFigures::ordersOverBudget),
-                counter(sessions, "stops", "How often the venue said to stop (429, 418)", SessionFigures::stops),
+                counter(sessions, "stops", "Rate limit responses (429, 418)", SessionFigures::stops),
                 counter(sessions, "connections_ended", "Connections that ended", SessionFigures::ends),
-                counter(sessions, "streams_renewed", "Account's streams begun anew", SessionFigures::renewals),
-                counter(sessions, "anomalies", "What the venue sent beyond its documents", SessionFigures::anomalies));
+                counter(sessions, "streams_renewed", "Renewals of the account stream", SessionFigures::renewals),
+                counter(sessions, "anomalies", "Undocumented fields and values received", SessionFigures::anomalies));
     }
 
     private static MetricFamilySamples gauge(

@@ -173,6 +173,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         doubts.clear();
         cancels.clear();
         books.onLease(nowNs);
+        bookings.onLease(nowNs);
         sender.onLease();
         takeOver();
     }

@@ -20,6 +20,7 @@ final class Bookings {
     private final AssetRiskGate gate;
     private final GatewayStatistics statistics;
     private final Collection<VenueShard> shards;
+    private final DistinctFills fills = new DistinctFills();
     private long count;
     private boolean hasTrades;
 
@@ -31,8 +32,14 @@ final class Bookings {
         this.shards = shards;
     }
 
+    void onLease(long nowNs) {
+        fills.onLease(nowNs);
+    }
+
     void trade(AttemptId id, VenueTrade trade) {
-        statistics.filled();
+        if (fills.isNew(id.shardId(), trade.tradeId(), trade.venueTimeNs())) {
+            statistics.filled();
+        }
         hasTrades = true;
         count++;
         reports.trade(id, trade);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,6 +141,19 @@ public final class KillFiles {
             }
         }
         return null;
+    }
+
+    /** The kill files that existed at the last look, including those for other accounts. */
+    public List<Path> existing() {
+        final Stream<String> byHand = isKilledByHand ? Stream.of(BY_HAND) : Stream.empty();
+        return Stream.concat(byHand, killedByCommand.stream().sorted())
+                .map(this::path)
+                .toList();
+    }
+
+    /** Whether one of them stopped the whole account. */
+    public boolean isAccountStopped() {
+        return isKilledByHand || isThere(EVERYTHING) || isThere("account-" + accountId);
     }
 
     /** Names of files that stop a shard, in lower case. */

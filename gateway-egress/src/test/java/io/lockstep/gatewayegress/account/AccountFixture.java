@@ -161,6 +161,7 @@ abstract class AccountFixture {
     final List<String> gets = new ArrayList<>();
     final List<String> executions = new ArrayList<>();
     final List<NotSentCause> notSentCauses = new ArrayList<>();
+    final GatewayStatistics statistics = new GatewayStatistics();
     int closed;
     int usedWeight;
     long foundFromNs;
@@ -198,7 +199,7 @@ abstract class AccountFixture {
                 journal,
                 new AssetRiskGate(new KillFiles(directory.resolve("kill"), 5), new GateLimits(10, 100, 1L << 50, 20)),
                 writer,
-                new GatewayStatistics(),
+                statistics,
                 this::session);
         writer.onSessionOpened(nowNs);
     }

@@ -70,20 +70,29 @@ public final class AeronMetrics extends Collector {
         return names;
     }
 
+    /** A duration is exported in seconds as well, the unit that Prometheus expects; the names in nanoseconds were released first. */
     @Override
     public List<MetricFamilySamples> collect() {
-        final Map<Integer, GaugeMetricFamily> families = new TreeMap<>();
+        final Map<String, GaugeMetricFamily> families = new TreeMap<>();
         counters.forEach((counterId, typeId, keyBuffer, label) -> {
             final String name = NAMES.get(typeId);
             if (name != null) {
-                families.computeIfAbsent(
-                                typeId,
-                                type -> new GaugeMetricFamily(
-                                        "lockstep_aeron_" + name, "Aeron counter type " + type, List.of("counter")))
-                        .addMetric(List.of(label.substring(0, Math.min(MAX_LABEL, label.length()))), (double)
-                                counters.getCounterValue(counterId));
+                final List<String> labels = List.of(label.substring(0, Math.min(MAX_LABEL, label.length())));
+                final double value = (double) counters.getCounterValue(counterId);
+                family(families, name, typeId).addMetric(labels, value);
+                if (name.endsWith("_ns")) {
+                    family(families, name.replaceFirst("_ns$", "_seconds"), typeId)
+                            .addMetric(labels, value / NANOSECONDS_PER_SECOND);
+                }
             }
         });
         return new ArrayList<>(families.values());
+    }
+
+    private static GaugeMetricFamily family(Map<String, GaugeMetricFamily> families, String name, int typeId) {
+        return families.computeIfAbsent(
+                name,
+                _ -> new GaugeMetricFamily(
+                        "lockstep_aeron_" + name, "Aeron counter type " + typeId, List.of("counter")));
     }
 }

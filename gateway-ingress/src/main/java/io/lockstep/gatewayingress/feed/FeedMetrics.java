@@ -53,7 +53,7 @@ final class FeedMetrics extends Collector {
         }
         final CounterMetricFamily unknown = new CounterMetricFamily(
                 "lockstep_feed_unknown_fields",
-                "Fields that no document of the venue has; the rest of their message counts",
+                "Undocumented fields received; the rest of the message is used",
                 List.of("message", "field"));
         protocol.unknownFields()
                 .forEach((message, field, count) -> unknown.addMetric(List.of(message, field), (double) count));
@@ -64,11 +64,12 @@ final class FeedMetrics extends Collector {
                 new CounterMetricFamily(
                         "lockstep_feed_conflated", "Updates merged into newer ones", (double) market.conflated()),
                 new CounterMetricFamily(
-                        "lockstep_feed_resends", "How often inputs were sent again", (double) writer.resends()),
+                        "lockstep_feed_resends", "Retransmissions of inputs to the cluster", (double) writer.resends()),
                 new CounterMetricFamily(
-                        "lockstep_feed_rejections", "Inputs not carried out", (double) writer.rejections()),
+                        "lockstep_feed_rejections", "Inputs that the engine rejected", (double) writer.rejections()),
                 new GaugeMetricFamily(
-                        "lockstep_feed_acknowledged", "Last input applied", (double) writer.acknowledged()));
+                        "lockstep_feed_acknowledged", "Sequence number of the last applied input", (double)
+                                writer.acknowledged()));
     }
 
     static String statusJson(FeedProtocol<?> protocol, MarketDataWriter market, LogWriter writer, boolean finished) {

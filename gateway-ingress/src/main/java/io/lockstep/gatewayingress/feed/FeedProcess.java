@@ -13,6 +13,7 @@ import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.process.log.LoopDriver;
 import io.lockstep.process.wake.Bell;
+import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
     private final FeedFactory.Opened opened;
     private final Pulse pulse = new Pulse();
     private final StatusServer statusServer;
+    private final FeedHealthMetrics health;
     private final Definitions definitions;
     private final LostBooks lostBooks;
     private boolean finishedTold;
@@ -59,12 +61,11 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         runtime = new RuntimeDirectory("feed");
         driver = LoopDriver.launch(runtime, bell);
         link = new ClusterLink(config.cluster(), principal, driver, this);
-        statusServer = new StatusServer(
-                config.httpHost(),
-                config.httpPort(),
-                FeedMetrics.registry(opened.protocol(), market, writer, driver.counters()),
-                () -> status,
-                writer::isConnected);
+        health = new FeedHealthMetrics(opened.protocol(), ProcessClock::epochNs);
+        final CollectorRegistry metrics = FeedMetrics.registry(opened.protocol(), market, writer, driver.counters());
+        metrics.register(health);
+        statusServer =
+                new StatusServer(config.httpHost(), config.httpPort(), metrics, () -> status, writer::isConnected);
         statusServer.livesWhile(pulse::isFelt);
         LOG.info(
                 "feed of {} (origin {}) runs, status at http://{}:{}/status",
@@ -86,6 +87,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         if (nowNs - timerNs > TIMER_NS) {
             timerNs = nowNs;
             opened.protocol().onTimer(nowNs);
+            health.sample();
             status = FeedMetrics.statusJson(
                     opened.protocol(), market, writer, opened.feed().isFinished());
             if (opened.feed().isFinished() && !finishedTold) {

@@ -8,6 +8,7 @@ import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.log.LogWriter;
 import io.prometheus.client.CollectorRegistry;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Test;
@@ -44,5 +45,45 @@ final class FeedMetricsTest {
                         "lockstep_feed_frames_total", new String[] {"venue"}, new String[] {"BINANCE_SPOT"}))
                 .isEqualTo(3);
         assertThat(FeedMetrics.statusJson(protocol, market, writer, false)).contains("\"unknownFields\":3,");
+    }
+
+    @Test
+    void shouldExportConnectivityAndTheAgeOfMarketData() {
+        final AtomicLong nowNs = new AtomicLong();
+        final FeedHealthMetrics health = new FeedHealthMetrics(protocol, nowNs::get);
+        final CollectorRegistry registry = new CollectorRegistry();
+        registry.register(health);
+        final String[] label = {"venue"};
+        final String[] spot = {"BINANCE_SPOT"};
+        final byte[] trade =
+                "{\"stream\":\"btcusdt@trade\",\"data\":{\"e\":\"trade\",\"s\":\"BTCUSDT\",\"t\":1,\"p\":\"1\",\"q\":\"1\",\"m\":true}}"
+                        .getBytes(StandardCharsets.US_ASCII);
+
+        protocol.onConnected(Venue.BINANCE_SPOT, 1);
+        protocol.onFrame(FrameKind.STREAM, Venue.BINANCE_SPOT, "", trade, trade.length, 1);
+        nowNs.set(2_000_000_000L);
+        health.sample();
+        assertThat(registry.getSampleValue("lockstep_feed_venue_up", label, spot))
+                .isEqualTo(1);
+
+        protocol.onDisconnected(Venue.BINANCE_SPOT, 2);
+        nowNs.set(14_000_000_000L);
+        health.sample();
+        assertThat(registry.getSampleValue("lockstep_feed_venue_up", label, spot))
+                .isZero();
+        assertThat(registry.getSampleValue("lockstep_feed_age_seconds", label, spot))
+                .isEqualTo(12);
+        assertThat(registry.getSampleValue("lockstep_feed_age_seconds", label, new String[] {"BINANCE_USDM"}))
+                .isEqualTo(14);
+    }
+
+    @Test
+    void shouldNotReportAMarketWithoutInstrumentsAsDown() {
+        final BinanceProtocol spotOnly = new BinanceProtocol(
+                protocol.instrumentsOf(Venue.BINANCE_SPOT), FeedSettings.STANDARD, new MarketDataLog(), _ -> {});
+
+        assertThat(new FeedHealthMetrics(spotOnly, () -> 0).collect().getFirst().samples)
+                .singleElement()
+                .satisfies(up -> assertThat(up.labelValues).containsExactly("BINANCE_SPOT"));
     }
 }

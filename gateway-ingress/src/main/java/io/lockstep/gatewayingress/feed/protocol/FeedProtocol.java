@@ -195,4 +195,10 @@ public abstract class FeedProtocol<C extends DepthChain> {
         }
         return null;
     }
+
+    /** Whether at least one connection to the venue is open. */
+    public final boolean isConnected(Venue venue) {
+        final Connection<C> connection = connections.get(venue);
+        return connection != null && connection.isUp();
+    }
 }

@@ -1,0 +1,193 @@
+package io.lockstep.cell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.gatewayingress.command.CommandMain;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** What an operator and Prometheus see of a running cell. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+final class MonitoringTest {
+    private static final Pattern FAMILY = Pattern.compile("(?m)^# TYPE (lockstep_(?!aeron_)\\w+) ");
+    private static final Pattern DOCUMENTED = Pattern.compile("(?m)^\\| `(lockstep_\\w+)` \\|");
+    private static final String SHARD_HALTED = "lockstep_trading_state{scope=\"BTCUSDT.spot#0\",state=\"HALTED\",} ";
+
+    private Path directory;
+    private TradingCell trading;
+
+    /** An account stays restricted throughout, so that the metric for restrictions has a sample. */
+    @BeforeAll
+    void start(@TempDir Path temporary) throws IOException {
+        directory = temporary;
+        trading = new TradingCell(
+                new Cell(directory, new Cell.Plan(new Cell.Market("synthetic", "1", 7), null, 1)), _ -> {});
+        command(0, "reduce", "--account", "1");
+        awaitPage("node", "/metrics", "lockstep_trading_restriction");
+    }
+
+    @AfterAll
+    void stop() {
+        CloseHelper.close(trading);
+    }
+
+    @Test
+    void shouldShowAHaltInLogsMetricsAndCommands() throws IOException {
+        command(0, "kill", "--shard", "BTCUSDT.spot#0");
+
+        for (int member = 0; member < Cell.MEMBERS; member++) {
+            awaitLog("node-" + member, "trading HALTED on BTCUSDT.spot#0, cause COMMAND");
+        }
+        awaitPage("node", "/metrics", SHARD_HALTED + "1.0");
+        assertThat(command(0, "unkill"))
+                .contains("BTCUSDT.spot#0: HALTED, cause COMMAND", "unkill --shard 0")
+                .doesNotContain("trading is ACTIVE");
+        assertThat(command(1, "unkill", "--shard", "0")).contains("account 1: REDUCING", "approve 1");
+        assertThat(command(0, "show"))
+                .contains(
+                        "BTCUSDT.spot#0: HALTED, cause COMMAND",
+                        "MAX_ORDER_LOTS",
+                        "change 1, requested by operator: BTCUSDT.spot#0: trading becomes ACTIVE");
+
+        assertThat(command(0, "--set", "principal=operator-2", "approve", "1"))
+                .contains("account 1: REDUCING")
+                .doesNotContain("BTCUSDT.spot#0");
+        awaitPage("node", "/metrics", SHARD_HALTED + "0.0");
+    }
+
+    @Test
+    void shouldReportAfterARestartOnlyWhatIsStillInForce() throws IOException {
+        final Cell.MemberStatus follower = trading.cell().status().stream()
+                .filter(member -> member.id() != 0 && !member.isLeader())
+                .findFirst()
+                .orElseThrow();
+        final CellProcess process = trading.cell().member(follower);
+        final String event = "trading REDUCING on account 1, cause COMMAND";
+        awaitLog(process.name(), event);
+
+        process.kill();
+        process.start();
+
+        awaitLog(process.name(), "trading is still REDUCING on account 1, cause COMMAND");
+        assertThat(log(process.name())).containsOnlyOnce(event);
+    }
+
+    @Test
+    void shouldRecordWhatFeedAndGatewayAreConnectedTo() throws IOException {
+        awaitPage("node", "/metrics", "lockstep_account_environment{account=\"0\",environment=\"PAPER\",} 1.0");
+        awaitPage(
+                "node",
+                "/metrics",
+                "lockstep_market_data_origin{instrument=\"BTCUSDT.spot\",origin=\"PAPER_VENUE\",} 1.0");
+    }
+
+    @Test
+    void shouldShowAKillFileInTheGatewaysStatus() throws IOException {
+        awaitPage("gateway", "/metrics", "lockstep_gateway_trading{account=\"1\",} 1.0");
+        final Path file = Files.createFile(directory.resolve("gateway-1/kill.d/account-1"));
+
+        awaitPage("gateway", "/status", "\"killFiles\":[\"" + file + "\"]");
+        awaitPage("gateway", "/metrics", "lockstep_gateway_trading{account=\"1\",} 0.0");
+
+        Files.delete(file);
+        awaitPage("gateway", "/metrics", "lockstep_gateway_kill_files 0.0");
+    }
+
+    @Test
+    void shouldDocumentExactlyTheMetricsThatExist() throws IOException {
+        final String exported = page("node", "/metrics") + page("gateway", "/metrics") + page("feed", "/metrics");
+
+        assertThat(names(DOCUMENTED, Files.readString(Path.of("../docs/monitoring.md"))))
+                .containsExactlyInAnyOrderElementsOf(names(FAMILY, exported));
+    }
+
+    /** Aeron's durations in nanoseconds were released, and stay beside their replacements. */
+    @Test
+    void shouldPassPromtoolExceptForAeronsReleasedNames() throws IOException, InterruptedException {
+        for (String process : trading.cell().statusPages().keySet()) {
+            final String metrics = page(process, "/metrics");
+            final List<String> complaints = Promtool.run(directory, metrics, "check", "metrics")
+                    .output()
+                    .lines()
+                    .toList();
+
+            assertThat(complaints).as(process).allSatisfy(complaint -> {
+                assertThat(complaint)
+                        .matches("lockstep_aeron_\\w+_ns metric names should not contain abbreviated units");
+                assertThat(metrics).contains("# TYPE " + complaint.replaceFirst("_ns .*", "_seconds") + " gauge");
+            });
+        }
+    }
+
+    private static List<String> names(Pattern pattern, String text) {
+        return pattern.matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .distinct()
+                .toList();
+    }
+
+    /** Runs {@code lockstep command}, and returns what it printed. */
+    private String command(int exitCode, String... arguments) {
+        final String members =
+                "members=[\"" + String.join("\",\"", trading.cell().address().members()) + "\"]";
+        final List<String> all = new ArrayList<>(List.of(
+                "--set", members, "--set", "principals=" + trading.cell().principals(), "--set", "timeout=60s"));
+        all.addAll(List.of(arguments));
+        final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        final PrintStream out = System.out;
+        final PrintStream err = System.err;
+        try (PrintStream capture = new PrintStream(printed, true, StandardCharsets.UTF_8)) {
+            System.setOut(capture);
+            System.setErr(capture);
+            final int actual = new CommandLine(new CommandMain()).execute(all.toArray(String[]::new));
+            assertThat(actual).as(printed.toString(StandardCharsets.UTF_8)).isEqualTo(exitCode);
+        } finally {
+            System.setOut(out);
+            System.setErr(err);
+        }
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+
+    private void awaitLog(String process, String text) throws IOException {
+        trading.await(text, () -> log(process).lines().anyMatch(line -> line.contains("WARN") && line.contains(text)));
+    }
+
+    private String log(String process) throws IOException {
+        return Files.readString(trading.cell().logs().resolve(process + ".log"));
+    }
+
+    private void awaitPage(String process, String path, String text) throws IOException {
+        trading.await(text, () -> page(process, path).contains(text));
+    }
+
+    private String page(String process, String path) throws IOException {
+        final URLConnection connection = Objects.requireNonNull(
+                        trading.cell().statusPages().get(process))
+                .resolve(path)
+                .toURL()
+                .openConnection();
+        connection.setReadTimeout(60_000);
+        try (InputStream body = connection.getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}
