@@ -257,6 +257,11 @@
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>
                 <requireReleaseDeps/>
+                <requireProperty>
+                  <property>aeron.version</property>
+                  <regex>1\.51\.0</regex>
+                  <regexMessage>The election guards require Aeron 1.51.0: follow ops/docs/aeron.md to upgrade.</regexMessage>
+                </requireProperty>
               </rules>
             </configuration>
           </execution>

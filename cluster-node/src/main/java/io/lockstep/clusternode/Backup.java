@@ -1,5 +1,7 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.clusternode.aeron.AfterPowerCut;
+import io.lockstep.clusternode.aeron.ForcedLog;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.StatusServer;
 import io.prometheus.client.Collector;
@@ -75,7 +77,7 @@ public final class Backup implements AutoCloseable {
         if (data.log() == null) {
             throw new CopySource.Misfit(data.path() + " is neither empty nor a backup: name another directory");
         }
-        AfterPowerCut.repair(data, true);
+        AfterPowerCut.repair(data.archive(), data.cluster(), data.forcedLog(), true);
         return true;
     }
 

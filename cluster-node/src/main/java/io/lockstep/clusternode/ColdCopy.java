@@ -1,6 +1,7 @@
 package io.lockstep.clusternode;
 
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.lockstep.clusternode.aeron.ForcedLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

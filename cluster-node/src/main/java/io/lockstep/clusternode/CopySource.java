@@ -1,6 +1,7 @@
 package io.lockstep.clusternode;
 
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
 import java.io.IOException;

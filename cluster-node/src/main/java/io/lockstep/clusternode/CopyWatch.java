@@ -6,6 +6,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.EventCode;
 import io.aeron.exceptions.TimeoutException;
+import io.lockstep.clusternode.aeron.AfterPowerCut;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.IOException;

@@ -1,6 +1,8 @@
 package io.lockstep.clusternode;
 
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.clusternode.aeron.ForcedLog;
+import io.lockstep.clusternode.aeron.Recording;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

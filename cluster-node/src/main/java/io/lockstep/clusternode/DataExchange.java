@@ -1,5 +1,6 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.clusternode.aeron.ForcedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.clusternode.aeron.Recording;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.lockstep.clusternode;
 
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.lockstep.clusternode.aeron.Recording;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;

@@ -1,6 +1,8 @@
 package io.lockstep.clusternode;
 
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.aeron.TornTail;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -2,6 +2,7 @@ package io.lockstep.clusternode;
 
 import io.aeron.AeronCounters;
 import io.aeron.cluster.service.ClusteredService;
+import io.lockstep.clusternode.aeron.LogSync;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.StatusServer;
@@ -28,6 +29,7 @@ public final class Member implements AutoCloseable {
     private final Node node;
     private final NodeCounters counters;
     private final Health health;
+    private final LogSync logSync;
     private final Upkeep upkeep;
     private final LeftBehind leftBehind;
     private final StatusServer statusServer;
@@ -47,6 +49,11 @@ public final class Member implements AutoCloseable {
                 surroundings.around(new EngineService(config.id(), strategies, reporter, state), state);
         node = new Node(config, engine, stopped::countDown, surroundings, state);
         counters = new NodeCounters(node.aeronDirectory());
+        logSync = new LogSync(
+                node.data().archive(),
+                node.data().forcedLog(),
+                counters.reader(),
+                config.durability() == NodeConfig.Durability.FORCED ? 0 : config.syncIntervalNs());
         reporter.start(node.aeronDirectory());
         health = new Health(state, counters, config.stallTimeoutNs(), stopped::countDown);
         final FreeSpace free =
@@ -63,7 +70,7 @@ public final class Member implements AutoCloseable {
         statusServer = new StatusServer(
                 config.httpHost(),
                 config.members().get(config.id()).httpPort(),
-                Metrics.registry(state, counters, upkeep),
+                Metrics.registry(state, counters, upkeep, logSync),
                 this::statusJson,
                 health::isHealthy);
         statusServer.watch(free);
@@ -133,6 +140,6 @@ public final class Member implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(statusServer, leftBehind, health, upkeep, reporter, node, counters);
+        CloseHelper.quietCloseAll(statusServer, leftBehind, health, upkeep, reporter, node, logSync, counters);
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.clusternode;
 
 import io.aeron.cluster.service.Cluster;
+import io.lockstep.clusternode.aeron.LogSync;
 import io.lockstep.process.AeronMetrics;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.prometheus.client.Collector;
@@ -21,8 +22,9 @@ final class Metrics extends Collector {
         this.upkeep = upkeep;
     }
 
-    static CollectorRegistry registry(NodeState state, NodeCounters counters, Upkeep upkeep) {
+    static CollectorRegistry registry(NodeState state, NodeCounters counters, Upkeep upkeep, LogSync logSync) {
         final CollectorRegistry registry = new CollectorRegistry();
+        registry.register(logSync);
         registry.register(new AeronMetrics(counters.reader()));
         registry.register(new Metrics(state, counters, upkeep));
         registry.register(state.tradingMetrics());

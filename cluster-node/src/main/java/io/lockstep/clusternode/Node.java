@@ -12,6 +12,11 @@ import io.aeron.cluster.service.ClusterClock;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.clusternode.aeron.AeronVersionCheck;
+import io.lockstep.clusternode.aeron.AfterPowerCut;
+import io.lockstep.clusternode.aeron.ArchivingDriver;
+import io.lockstep.clusternode.aeron.ElectionGuards;
+import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.process.PatientAeron;
@@ -38,6 +43,9 @@ public final class Node implements AutoCloseable {
 
     /** Control messages between a member's own parts. */
     static final String LOCAL_CONTROL = "aeron:ipc?term-length=64k";
+
+    /** For votes, terms and the catalog, whatever the durability: they are written rarely, and never for an input. */
+    private static final int ALWAYS_FSYNC = 1;
 
     private static final int CONTROL_TERM_LENGTH = 64 * 1024;
     private static final int TERM_LENGTH = 1024 * 1024;
@@ -92,18 +100,19 @@ public final class Node implements AutoCloseable {
         errors = error -> onError(error, surroundings, onTermination);
         final Principals principals = Principals.read(config.principals());
         data = new DataDirectory(config.dataDir());
-        final KeptVotes votes = prepare();
+        final ElectionGuards guards = prepare();
         runtime = new RuntimeDirectory("node-" + config.id());
-        final OldTails oldTails = new OldTails(data.cluster());
-        final OutdatedLeader outdated = new OutdatedLeader();
-        final PacketCheck check = new ConsensusMessages(oldTails, votes, outdated);
+        final PacketCheck check = guards.packetCheck();
         driver = ArchivingDriver.launch(
-                config.threads(), bell, check, surroundings.network(driverContext(), check), archiveContext());
+                config.threads() == Threads.MANY,
+                bell,
+                check,
+                surroundings.network(driverContext(), check),
+                archiveContext());
         try {
             consensusModule = ConsensusModule.launch(
                     driver.driveWith(consensusContext(principals, surroundings.clock(), onTermination), engineBell));
-            oldTails.watch(consensusModule.context().leadershipTermIdCounter());
-            outdated.watch(consensusModule.context().electionStateCounter());
+            guards.watch(consensusModule.context());
             container = ClusteredServiceContainer.launch(serviceContext(service, onTermination));
         } catch (RuntimeException e) {
             CloseHelper.quietCloseAll(driver, runtime, data);
@@ -116,19 +125,24 @@ public final class Node implements AutoCloseable {
      * that has no memory left, would be there and do nothing.
      */
     private static void onError(Throwable error, Surroundings surroundings, Runnable onTermination) {
-        surroundings.onError(OutdatedLeader.explain(error));
+        surroundings.onError(ElectionGuards.explain(error));
         if (error instanceof AgentTerminationException || error instanceof Error) {
             onTermination.run();
         }
     }
 
-    private KeptVotes prepare() throws IOException {
+    private ElectionGuards prepare() throws IOException {
         try {
+            AeronVersionCheck.requireSupported();
             Ports.check(config);
             data.checkWhole();
-            AfterPowerCut.repair(data, config.durability() == NodeConfig.Durability.FORCED);
+            AfterPowerCut.repair(
+                    data.archive(),
+                    data.cluster(),
+                    data.forcedLog(),
+                    config.durability() == NodeConfig.Durability.FORCED);
             warnOfLengths();
-            return new KeptVotes(new VoteFile(data.cluster()));
+            return new ElectionGuards(data.cluster());
         } catch (IOException e) {
             data.close();
             throw e;
@@ -164,7 +178,7 @@ public final class Node implements AutoCloseable {
 
     private Archive.Context archiveContext() {
         final String host = config.members().get(config.id()).host();
-        final int syncLevel = config.durability().fileSyncLevel();
+
         return new Archive.Context()
                 .aeronDirectoryName(aeronDirectory())
                 .epochClock(ProcessClock::epochMs)
@@ -178,8 +192,8 @@ public final class Node implements AutoCloseable {
                 .recordingEventsEnabled(false)
                 .idleStrategySupplier(config.idle()::strategy)
                 .segmentFileLength(config.segmentLength())
-                .fileSyncLevel(syncLevel)
-                .catalogFileSyncLevel(syncLevel)
+                .fileSyncLevel(config.durability().fileSyncLevel())
+                .catalogFileSyncLevel(ALWAYS_FSYNC)
                 .lowStorageSpaceThreshold(LEAST_SPACE)
                 .recordChecksum(Checksums.crc32c())
                 .replayChecksum(Checksums.crc32c())
@@ -215,7 +229,7 @@ public final class Node implements AutoCloseable {
                 .startupCanvassTimeoutNs(config.startupCanvassTimeoutNs())
                 .sessionTimeoutNs(config.sessionTimeoutNs())
                 .maxConcurrentSessions(config.maxSessions())
-                .fileSyncLevel(config.durability().fileSyncLevel())
+                .fileSyncLevel(ALWAYS_FSYNC)
                 .authenticatorSupplier(() -> new Authentication(principals, config.sessionTimeoutNs(), this::mayEnter))
                 .authorisationServiceSupplier(() -> this::mayAdminister)
                 .idleStrategySupplier(config.idle()::strategy)

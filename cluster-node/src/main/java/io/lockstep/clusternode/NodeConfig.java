@@ -22,6 +22,7 @@ public record NodeConfig(
         Path principals,
         String strategies,
         Durability durability,
+        long syncIntervalNs,
         long leaderHeartbeatTimeoutNs,
         long leaderHeartbeatIntervalNs,
         long electionTimeoutNs,
@@ -67,6 +68,7 @@ public record NodeConfig(
         check(
                 leaderHeartbeatTimeoutNs >= 2 * leaderHeartbeatIntervalNs,
                 "leader-heartbeat-timeout must be at least twice leader-heartbeat-interval");
+        check(syncIntervalNs >= 0, "sync-interval must not be negative; 0 disables the background fsync");
         check(Integer.bitCount(logTermLength) == 1 && logTermLength >= 64 * 1024, "log-term-length: a power of two");
         check(
                 Integer.bitCount(segmentLength) == 1 && segmentLength >= logTermLength,
@@ -94,6 +96,7 @@ public record NodeConfig(
                 Path.of(config.getString("principals")),
                 config.getString("strategies"),
                 word(config, "durability", "replicated or forced", Durability::parse),
+                nanos(config, "sync-interval"),
                 nanos(config, "leader-heartbeat-timeout"),
                 nanos(config, "leader-heartbeat-interval"),
                 nanos(config, "election-timeout"),

@@ -1,5 +1,7 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.aeron.VoteFile;
 import io.lockstep.codecs.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.lockstep.clusternode;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
+import io.lockstep.clusternode.aeron.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

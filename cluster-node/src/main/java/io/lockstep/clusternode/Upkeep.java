@@ -4,6 +4,8 @@ import io.aeron.AeronCounters;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
+import io.lockstep.clusternode.aeron.ForcedLog;
+import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.risk.DiskSpace;

@@ -4,6 +4,8 @@ import io.aeron.archive.CatalogView;
 import io.aeron.archive.client.RecordingDescriptorConsumer;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.aeron.TornTail;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,6 +2,8 @@ package io.lockstep.clusternode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.clusternode.aeron.MadeRecording;
+import io.lockstep.clusternode.aeron.Recording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

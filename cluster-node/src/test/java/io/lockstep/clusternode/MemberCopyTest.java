@@ -1,11 +1,13 @@
 package io.lockstep.clusternode;
 
-import static io.lockstep.clusternode.MadeRecording.FRAME;
-import static io.lockstep.clusternode.MadeRecording.SEGMENT;
+import static io.lockstep.clusternode.aeron.MadeRecording.FRAME;
+import static io.lockstep.clusternode.aeron.MadeRecording.SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.clusternode.aeron.AfterPowerCut;
+import io.lockstep.clusternode.aeron.MadeRecording;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +44,7 @@ final class MemberCopyTest {
         final Path to = directory.resolve("node-1");
         MemberCopy.make(from, to);
         try (DataDirectory copy = new DataDirectory(to)) {
-            AfterPowerCut.repair(copy, false);
+            AfterPowerCut.repair(copy.archive(), copy.cluster(), copy.forcedLog(), false);
             assertThat(copy.archive().toPath().resolve("0-" + SEGMENT + ".rec"))
                     .hasBinaryContent(new MadeRecording(SOME).first(SOME - 1));
         }

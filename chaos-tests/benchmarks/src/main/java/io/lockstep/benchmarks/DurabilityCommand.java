@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,6 +45,10 @@ final class DurabilityCommand implements Callable<Integer> {
     private static final String REPLICATED = "replicated";
     private static final String FORCED = "forced";
     private static final List<String> SETTINGS = List.of(REPLICATED, FORCED);
+    /** {@code replicated} without the background fsync: the baseline for its cost. */
+    private static final String UNSYNCED = "unsynced";
+
+    private static final List<String> MEASURED = List.of(REPLICATED, FORCED, UNSYNCED);
     private static final long RATE = 1_000;
 
     @Mixin
@@ -87,6 +92,13 @@ final class DurabilityCommand implements Callable<Integer> {
             description = "Of the first cut; each further one uses the next (default: ${DEFAULT-VALUE}).")
     private long seed;
 
+    @Option(
+            names = "--members",
+            split = ",",
+            paramLabel = "WHICH",
+            description = "Which members lose power: LEADER, TWO, ALL (default: each in turn).")
+    private List<PowerLoss.Whose> victims = List.of(PowerLoss.Whose.values());
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -107,13 +119,15 @@ final class DurabilityCommand implements Callable<Integer> {
         figures.say("machine", Machine.describe());
         figures.say("load", "average of a minute, before: " + Machine.load());
         figures.say(
-                "method", "price: as ./lockstep bench cluster, the engine alone, " + runs + " runs of each setting");
+                "method",
+                "Cost: as ./lockstep bench cluster, engine only; medians of " + runs + " alternating runs each of");
         figures.say(
-                "", "in turns A B B A; medians. Loss: cells in containers, each member's disk a file system of its");
-        figures.say("", "own that is shut down without a flush after " + trades + " s of trading; commands of two");
+                "", "replicated, forced, and unsynced (replicated with sync-interval = 0). Loss: cells in containers;");
         figures.say(
-                "", "operators that were acknowledged, and are in no member's log afterwards. lostSeconds: how long");
-        figures.say("", "before the cut the first of these was acknowledged. isBack: the members came together again.");
+                "", "each member's file system is shut down without a flush after " + trades + " s of trading. lost:");
+        figures.say(
+                "", "acknowledged commands that no member's log has afterwards. lostSeconds: age of the oldest one at");
+        figures.say("", "the cut; lostMillis: the worst of all cuts. isBack: the members formed a cluster again.");
         if (runs > 0) {
             price(figures, load, runs);
         }
@@ -129,11 +143,16 @@ final class DurabilityCommand implements Callable<Integer> {
     private void price(Figures figures, Load load, int runs) throws IOException {
         final Map<String, List<Outcome>> outcomes = new TreeMap<>();
         final Path parent = Files.createTempDirectory("lockstep-bench-");
-        for (int run = 0; run < 2 * runs; run++) {
-            final String setting = SETTINGS.get(((run + 1) / 2) % 2);
+        final int total = MEASURED.size() * runs;
+        for (int run = 0; run < total; run++) {
+            final List<String> round = (run / MEASURED.size()) % 2 == 0 ? MEASURED : MEASURED.reversed();
+            final String setting = round.get(run % MEASURED.size());
             final Outcome outcome = ClusterRun.run(
-                    Service.ENGINE, load, List.of("durability=" + setting), parent.resolve("run-" + run));
-            System.err.printf("run %d of %d: %s %s%n", run + 1, 2 * runs, setting, outcome);
+                    Service.ENGINE,
+                    load,
+                    List.of(setting.equals(UNSYNCED) ? "sync-interval=0" : "durability=" + setting),
+                    parent.resolve("run-" + run));
+            System.err.printf("run %d of %d: %s %s%n", run + 1, total, setting, outcome);
             outcomes.computeIfAbsent(setting, _ -> new ArrayList<>()).add(outcome);
         }
         Files.delete(parent); // where a run failed it stays, with the members' logs
@@ -153,6 +172,9 @@ final class DurabilityCommand implements Callable<Integer> {
         figures.add("durability.replicated." + name, replicated, unit);
         figures.add("durability.forced." + name, forced, unit);
         figures.add("durability.ratio." + name, forced / replicated, "ratio");
+        final double unsynced = median(outcomes.getOrDefault(UNSYNCED, List.of()), figure);
+        figures.add("durability.unsynced." + name, unsynced, unit);
+        figures.add("durability.syncRatio." + name, replicated / unsynced, "ratio");
     }
 
     private static double median(List<Outcome> outcomes, ToDoubleFunction<Outcome> figure) {
@@ -163,8 +185,9 @@ final class DurabilityCommand implements Callable<Integer> {
         final String image = Images.build(Path.of(System.getProperty("lockstep.home", ".")));
         long next = seed;
         for (final String setting : durability == null ? SETTINGS : List.of(durability)) {
+            final Map<PowerLoss.Whose, Double> worstSeconds = new EnumMap<>(PowerLoss.Whose.class);
             for (int cut = 1; cut <= cutsEach; cut++) {
-                for (final PowerLoss.Whose whose : PowerLoss.Whose.values()) {
+                for (final PowerLoss.Whose whose : victims) {
                     final Path directory = Files.createTempDirectory("lockstep-bench-");
                     System.err.println(setting + ", power loss of " + whose.word() + ", " + cut + " of " + cutsEach);
                     final PowerLoss.Loss loss = PowerLoss.run(
@@ -181,8 +204,11 @@ final class DurabilityCommand implements Callable<Integer> {
                     figures.add(name + "lost", loss.lost(), "commands");
                     figures.add(name + "lostSeconds", loss.lostSeconds(), "s");
                     figures.add(name + "isBack", loss.isBack() ? 1 : 0, "cells");
+                    worstSeconds.merge(whose, loss.lostSeconds(), Math::max);
                 }
             }
+            worstSeconds.forEach((whose, lost) ->
+                    figures.add("durability." + setting + "." + whose.word() + ".lostMillis", lost * 1_000, "ms"));
         }
     }
 }

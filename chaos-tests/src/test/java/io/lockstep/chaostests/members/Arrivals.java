@@ -1,5 +1,6 @@
 package io.lockstep.chaostests.members;
 
+import io.aeron.protocol.DataHeaderFlyweight;
 import java.net.InetSocketAddress;
 import java.util.Random;
 
@@ -32,9 +33,12 @@ final class Arrivals {
                 && (kind == FaultyNetwork.Kind.DATA || random.nextInt(THOUSAND) >= lost(sender));
     }
 
-    Fate fate(InetSocketAddress from, int stream, FaultyNetwork.Kind kind) {
+    Fate fate(InetSocketAddress from, DataHeaderFlyweight header, FaultyNetwork.Kind kind) {
         final int sender = network.owner(from.getPort());
-        if (!network.passes(sender, place, stream, kind)) {
+        final int stream = header.streamId();
+        final long position = (Integer.toUnsignedLong(header.termId()) << Integer.SIZE) + header.termOffset();
+        if (!network.passes(sender, place, stream, kind)
+                || (kind == FaultyNetwork.Kind.DATA && network.fallsIntoGap(sender, place, stream, position))) {
             return Fate.LOST;
         }
         final FaultyNetwork.Weather weather = network.weather();

@@ -50,6 +50,7 @@ final class FaultyNetwork {
     private final Ports ports;
     private final long seed;
     private final List<Cut> cuts = new CopyOnWriteArrayList<>();
+    private final List<Gap> gaps = new CopyOnWriteArrayList<>();
     private volatile Weather weather = Weather.FAIR;
 
     FaultyNetwork(Ports ports, long seed) {
@@ -79,6 +80,19 @@ final class FaultyNetwork {
             }
         }
         return true;
+    }
+
+    /** @param position of a data packet in its stream */
+    boolean fallsIntoGap(int from, int to, int stream, long position) {
+        return gaps.stream().anyMatch(gap -> gap.drops(from, to, stream, position));
+    }
+
+    void openGap(int from, int to, int stream) {
+        gaps.add(new Gap(from, to, stream));
+    }
+
+    void fillGaps() {
+        gaps.clear();
     }
 
     int owner(int port) {
@@ -145,6 +159,7 @@ final class FaultyNetwork {
 
     void heal() {
         cuts.clear();
+        gaps.clear();
         weather = Weather.FAIR;
     }
 }

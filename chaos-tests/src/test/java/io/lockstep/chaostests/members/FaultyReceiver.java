@@ -40,7 +40,7 @@ final class FaultyReceiver extends CheckedReceiver {
         int bytes = 0;
         final boolean isHeartbeat = DataHeaderFlyweight.isHeartbeat(buffer, length);
         final FaultyNetwork.Kind kind = isHeartbeat ? FaultyNetwork.Kind.HEARTBEAT : FaultyNetwork.Kind.DATA;
-        switch (arrivals.fate(from, header.streamId(), kind)) {
+        switch (arrivals.fate(from, header, kind)) {
             case ARRIVES -> bytes = super.onDataPacket(header, buffer, length, from, transport);
             case TWICE -> {
                 bytes = super.onDataPacket(header, buffer, length, from, transport);

@@ -41,6 +41,7 @@ final class MemberCluster implements AutoCloseable {
     private final Witness witness = new Witness();
     private final Errors errors = new Errors();
     private final List<MemberUnderTest> members = new ArrayList<>();
+    private final ClusterAddress address;
     private final CommandClient client;
 
     /**
@@ -63,7 +64,8 @@ final class MemberCluster implements AutoCloseable {
         for (MemberUnderTest member : members) {
             member.start();
         }
-        client = new CommandClient(new ClusterAddress(addresses, "127.0.0.1"), Principals.read(secrets), network);
+        address = new ClusterAddress(addresses, "127.0.0.1");
+        client = new CommandClient(address, Principals.read(secrets), network);
         await("the client's first inputs", client::isReady);
     }
 
@@ -88,6 +90,10 @@ final class MemberCluster implements AutoCloseable {
 
     FaultyNetwork network() {
         return network;
+    }
+
+    ClusterAddress address() {
+        return address;
     }
 
     CommandClient client() {

@@ -2,11 +2,13 @@ package io.lockstep.chaostests.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aeron.cluster.ElectionState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +25,9 @@ final class OldTailTest {
 
     /** By then a member that starts has told the others of its log many times. */
     private static final long HEARD_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** A reported position counts for one heartbeat timeout; on slow clocks that outlasts the test's steps. */
+    private static final long SLOW_PPM = -900_000;
 
     @TempDir
     private Path directory;
@@ -57,6 +62,35 @@ final class OldTailTest {
             cluster.awaitLeaderOtherThan(List.of(second));
             cluster.network().heal();
             second.start();
+            cluster.converge();
+        }
+    }
+
+    /** The old leader is heard once, while the others elect its successor, and then falls silent. */
+    @Test
+    void shouldNotCountAnOldTailThatWasReportedDuringTheElection() throws IOException {
+        try (MemberCluster cluster = new MemberCluster(directory, 1, "session-timeout=20s")) {
+            cluster.client().load(true);
+            cluster.awaitOrders(MemberCluster.SOME_ORDERS);
+            cluster.converge();
+            final MemberUnderTest first = cluster.awaitLeader();
+            final List<MemberUnderTest> others = cluster.followersOf(first);
+            cluster.network().part(others.get(0).id(), others.get(1).id());
+            leaveTail(cluster, first, others);
+            cluster.await("two who miss the leader", () -> others.stream().allMatch(MemberUnderTest::isInElection));
+            first.start();
+            others.forEach(other -> other.settableClock().drift(SLOW_PPM));
+            cluster.network().join(others.get(0).id(), others.get(1).id());
+            others.forEach(other -> cluster.network().cutStream(other.id(), first.id(), FaultyNetwork.ANY));
+            cluster.await("a vote", () -> others.stream().anyMatch(other -> other.isIn(ElectionState.FOLLOWER_BALLOT)));
+            cluster.pass(SOON_NS);
+            cluster.network().isolate(first.id());
+
+            final MemberUnderTest second = cluster.awaitLeaderOtherThan(List.of(first));
+            acknowledgedByOne(cluster, second, others.get(others.get(0) == second ? 1 : 0));
+
+            cluster.members().forEach(member -> member.settableClock().drift(0));
+            cluster.network().heal();
             cluster.converge();
         }
     }

@@ -1,10 +1,13 @@
 package io.lockstep.chaostests.members;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.aeron.cluster.ElectionState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +22,11 @@ final class VotesTest {
 
     /** By then the candidate has the vote, and its ballot goes on. */
     private static final long HEARD_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The leader neither times out nor appends timer entries. */
+    private static final long STOPPED_PPM = -999_000;
+
+    private static final long REJOIN_NS = TimeUnit.SECONDS.toNanos(5);
 
     @TempDir
     private Path directory;
@@ -58,5 +66,58 @@ final class VotesTest {
             cluster.converge();
             new FinalChecks(cluster).run();
         }
+    }
+
+    /** The old leader's announcement arrives before the vote, behind a lost packet, and is read only after the vote. */
+    @Test
+    void shouldNotAcknowledgeToAnOlderLeaderWhoseAnnouncementWasDelayed() throws IOException {
+        try (MemberCluster cluster = new MemberCluster(directory, 1, "session-timeout=20s")) {
+            cluster.client().load(true);
+            cluster.awaitOrders(MemberCluster.SOME_ORDERS);
+            cluster.converge();
+            final MemberUnderTest old = cluster.awaitLeader();
+            final List<MemberUnderTest> others = cluster.followersOf(old);
+            old.settableClock().drift(STOPPED_PPM);
+            final MemberUnderTest voter = voteBehindGaps(cluster, old, others);
+            final MemberUnderTest candidate = others.get(others.getFirst() == voter ? 1 : 0);
+
+            cluster.network().isolate(candidate.id());
+            others.forEach(other -> other.settableClock().drift(0));
+            cluster.await("a new leader that is cut off", () -> candidate.isIn(ElectionState.LEADER_READY));
+            cluster.await("the end of the ballot", () -> voter.isIn(ElectionState.CANVASS));
+            voter.settableClock().drift(SLOW_PPM);
+            cluster.network().join(old.id(), voter.id());
+            cluster.network().fillGaps();
+            cluster.pass(REJOIN_NS, () -> !voter.isInElection());
+
+            final long before = cluster.client().acknowledged();
+            cluster.client().load(true);
+            cluster.pass(HEARD_NS);
+            assertThat(cluster.client().acknowledged())
+                    .as("committed by the old leader")
+                    .isEqualTo(before);
+
+            cluster.members().forEach(member -> member.settableClock().drift(0));
+            cluster.network().heal();
+            cluster.awaitOrders(MemberCluster.SOME_ORDERS);
+            cluster.converge();
+            new FinalChecks(cluster).run();
+        }
+    }
+
+    /** Both followers time out, and the leader answers their canvass behind a gap. Returns the one that votes. */
+    private static MemberUnderTest voteBehindGaps(
+            MemberCluster cluster, MemberUnderTest old, List<MemberUnderTest> others) {
+        others.forEach(other -> cluster.network().openGap(old.id(), other.id(), FaultyNetwork.CONSENSUS));
+        cluster.network().part(others.get(0).id(), others.get(1).id());
+        cluster.await("two who miss the leader", () -> others.stream().allMatch(MemberUnderTest::isInElection));
+        cluster.pass(HEARD_NS);
+        others.forEach(other -> other.settableClock().drift(SLOW_PPM));
+        others.forEach(other -> cluster.network().cutStream(other.id(), old.id(), FaultyNetwork.CONSENSUS));
+        cluster.network().join(others.get(0).id(), others.get(1).id());
+        cluster.await("a vote", () -> others.stream().anyMatch(other -> other.isIn(ElectionState.FOLLOWER_BALLOT)));
+        final MemberUnderTest voter = others.get(others.getFirst().isIn(ElectionState.FOLLOWER_BALLOT) ? 0 : 1);
+        cluster.pass(HEARD_NS);
+        return voter;
     }
 }

@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;

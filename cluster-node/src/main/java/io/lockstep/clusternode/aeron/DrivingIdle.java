@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;

@@ -1,8 +1,8 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
-import static io.lockstep.clusternode.ConsensusPacket.LENGTH;
-import static io.lockstep.clusternode.ConsensusPacket.MESSAGE;
-import static io.lockstep.clusternode.ConsensusPacket.frame;
+import static io.lockstep.clusternode.aeron.ConsensusPacket.LENGTH;
+import static io.lockstep.clusternode.aeron.ConsensusPacket.MESSAGE;
+import static io.lockstep.clusternode.aeron.ConsensusPacket.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.ElectionState;
@@ -42,9 +42,9 @@ final class NewLeadersTest {
 
     @BeforeEach
     void start() throws IOException {
-        final OutdatedLeader outdated = new OutdatedLeader();
-        outdated.watch(election);
-        messages = new ConsensusMessages(new OldTails(clusterDir), new KeptVotes(new VoteFile(clusterDir)), outdated);
+        final ElectionPhase phase = new ElectionPhase();
+        phase.watch(election);
+        messages = new ConsensusMessages(new OldTails(clusterDir), new KeptVotes(new VoteFile(clusterDir)), phase);
     }
 
     private void leader(long term, long kept, long committed) {

@@ -1,7 +1,7 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
-import static io.lockstep.clusternode.MadeRecording.FRAME;
-import static io.lockstep.clusternode.MadeRecording.SEGMENT;
+import static io.lockstep.clusternode.aeron.MadeRecording.FRAME;
+import static io.lockstep.clusternode.aeron.MadeRecording.SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,7 +1,9 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
+import io.aeron.cluster.codecs.AppendPositionEncoder;
 import io.aeron.cluster.codecs.BooleanType;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
@@ -25,6 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class KeptVotes {
     private static final Logger LOG = LoggerFactory.getLogger(KeptVotes.class);
+    private static final short CATCHUP_FLAG = 1;
 
     private final VoteDecoder vote = new VoteDecoder();
     private final VoteEncoder refusal = new VoteEncoder();
@@ -33,8 +36,11 @@ final class KeptVotes {
     private final MessageHeaderEncoder newHeader = new MessageHeaderEncoder();
     private final CommitPositionDecoder committed = new CommitPositionDecoder();
     private final CommitPositionEncoder nobody = new CommitPositionEncoder();
+    private final AppendPositionDecoder acknowledgement = new AppendPositionDecoder();
+    private final AppendPositionEncoder ignored = new AppendPositionEncoder();
     private final VoteFile file;
     private long newestTerm;
+    private long newestLeaderTerm = VoteFile.NONE;
 
     /** Makes the file where there is none: a member must be able to vote when its disk is full. */
     KeptVotes(VoteFile file) throws IOException {
@@ -61,10 +67,25 @@ final class KeptVotes {
         }
     }
 
+    /**
+     * This member acknowledges entries. An old leader's announcement that arrived before the vote, behind a lost packet, is read after
+     * it; the member then follows that leader, but must not help it commit.
+     */
+    void onAcknowledgement(UnsafeBuffer packet, int offset, MessageHeaderDecoder header) {
+        final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+        acknowledgement.wrap(packet, body, header.blockLength(), header.version());
+        // While it catches up with a new leader, a member still reports the term that it is replaying.
+        final boolean isCatchingUp = acknowledgement.flags() == CATCHUP_FLAG && newestLeaderTerm >= newestTerm;
+        if (acknowledgement.leadershipTermId() < newestTerm && !isCatchingUp) {
+            ignored.wrap(packet, body).followerMemberId(Aeron.NULL_VALUE);
+        }
+    }
+
     /** Another member says that it leads. */
     void onLeader(UnsafeBuffer packet, int offset, MessageHeaderDecoder header) {
         leader.wrap(packet, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
         final long term = leader.leadershipTermId();
+        newestLeaderTerm = Math.max(newestLeaderTerm, term);
         if (term < newestTerm) {
             final long logTerm = leader.logLeadershipTermId();
             final int member = leader.leaderMemberId();

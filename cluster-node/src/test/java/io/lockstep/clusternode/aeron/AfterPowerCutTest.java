@@ -1,17 +1,21 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
-import static io.lockstep.clusternode.MadeRecording.FRAME;
-import static io.lockstep.clusternode.MadeRecording.SEGMENT;
+import static io.lockstep.clusternode.aeron.MadeRecording.FRAME;
+import static io.lockstep.clusternode.aeron.MadeRecording.SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aeron.archive.codecs.CatalogHeaderEncoder;
+import io.aeron.archive.codecs.RecordingDescriptorEncoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,21 +28,18 @@ final class AfterPowerCutTest {
     @TempDir
     private Path directory;
 
-    @SuppressWarnings("NullAway.Init")
-    private DataDirectory data;
-
     @BeforeEach
     void write() throws IOException {
-        data = new DataDirectory(directory);
-        Files.createDirectories(data.archive().toPath());
-        Files.createDirectories(data.cluster().toPath());
+
+        Files.createDirectories(archive().toPath());
+        Files.createDirectories(cluster().toPath());
         for (int i = 0; i < 4; i++) {
             new MadeRecording(i == 3 ? SOME : FULL).save(file(0, i));
         }
         for (int recording = 1; recording <= 4; recording++) {
             new MadeRecording(SOME).save(file(recording, 0));
         }
-        try (RecordingLog raft = new RecordingLog(data.cluster(), true)) {
+        try (RecordingLog raft = new RecordingLog(cluster(), true)) {
             raft.appendTerm(0, 0, 0, 1);
             for (int i = 0; i < 2; i++) {
                 final long position = (i + 1L) * SEGMENT + FRAME;
@@ -48,17 +49,24 @@ final class AfterPowerCutTest {
         }
     }
 
-    @AfterEach
-    void close() throws IOException {
-        data.close();
+    private File archive() {
+        return directory.resolve("archive").toFile();
+    }
+
+    private File cluster() {
+        return directory.resolve("cluster").toFile();
+    }
+
+    private void repair() throws IOException {
+        AfterPowerCut.repair(archive(), cluster(), new ForcedLog(directory), false);
     }
 
     private Path file(int recording, int segment) {
-        return data.archive().toPath().resolve(recording + "-" + (long) segment * SEGMENT + ".rec");
+        return archive().toPath().resolve(recording + "-" + (long) segment * SEGMENT + ".rec");
     }
 
     private long snapshotPosition() {
-        try (RecordingLog raft = new RecordingLog(data.cluster(), false)) {
+        try (RecordingLog raft = new RecordingLog(cluster(), false)) {
             final RecordingLog.Entry latest = raft.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
             return latest == null ? 0 : latest.logPosition;
         }
@@ -66,20 +74,20 @@ final class AfterPowerCutTest {
 
     @Test
     void shouldLeaveWhatIsWhole() throws IOException {
-        AfterPowerCut.repair(data, false);
+        repair();
         assertThat(snapshotPosition()).isEqualTo(2 * SEGMENT + FRAME);
         assertThat(file(0, 3)).hasBinaryContent(new MadeRecording(SOME).first(SOME));
     }
 
     @Test
     void shouldBeginVotesAnewThatNeverCameToTheDisk() throws IOException {
-        Files.write(data.cluster().toPath().resolve(NodeStateFile.FILENAME), new byte[1 << 20]);
-        AfterPowerCut.repair(data, false);
-        try (NodeStateFile votes = new NodeStateFile(data.cluster(), false, 0)) {
+        Files.write(cluster().toPath().resolve(NodeStateFile.FILENAME), new byte[1 << 20]);
+        repair();
+        try (NodeStateFile votes = new NodeStateFile(cluster(), false, 0)) {
             votes.updateCandidateTermId(7, 0, 0);
         }
-        AfterPowerCut.repair(data, false);
-        try (NodeStateFile votes = new NodeStateFile(data.cluster(), false, 0)) {
+        repair();
+        try (NodeStateFile votes = new NodeStateFile(cluster(), false, 0)) {
             assertThat(votes.candidateTerm().candidateTermId()).isEqualTo(7);
         }
     }
@@ -87,10 +95,10 @@ final class AfterPowerCutTest {
     /** What the cluster wrote down of a vote is lost; the vote was heard. */
     @Test
     void shouldNotVoteTwiceInATerm() throws IOException {
-        AfterPowerCut.repair(data, false);
-        new VoteFile(data.cluster()).write(7);
-        AfterPowerCut.repair(data, false);
-        try (NodeStateFile votes = new NodeStateFile(data.cluster(), false, 0)) {
+        repair();
+        new VoteFile(cluster()).write(7);
+        repair();
+        try (NodeStateFile votes = new NodeStateFile(cluster(), false, 0)) {
             assertThat(votes.candidateTerm().candidateTermId()).isEqualTo(7);
         }
     }
@@ -98,14 +106,48 @@ final class AfterPowerCutTest {
     @Test
     void shouldGoBackToTheSnapshotBefore() throws IOException {
         new MadeRecording(SOME).spoil(SOME - 1).save(file(3, 0));
-        AfterPowerCut.repair(data, false);
+        repair();
         assertThat(snapshotPosition()).isEqualTo(SEGMENT + FRAME);
+    }
+
+    /** Writes a catalog in which recording N has the Nth stop position. */
+    private void catalog(long... stopPositions) throws IOException {
+        final int entryLength = 256;
+        final UnsafeBuffer catalog = new UnsafeBuffer(new byte[4_096]);
+        new CatalogHeaderEncoder().wrap(catalog, 0).alignment(64);
+        for (int id = 0; id < stopPositions.length; id++) {
+            final int entry = CatalogHeaderEncoder.BLOCK_LENGTH + id * entryLength;
+            new RecordingDescriptorHeaderEncoder()
+                    .wrap(catalog, entry)
+                    .length(entryLength - RecordingDescriptorHeaderEncoder.BLOCK_LENGTH);
+            new RecordingDescriptorEncoder()
+                    .wrap(catalog, entry + RecordingDescriptorHeaderEncoder.BLOCK_LENGTH)
+                    .recordingId(id)
+                    .stopPosition(stopPositions[id]);
+        }
+        Files.write(archive().toPath().resolve("archive.catalog"), catalog.byteArray());
+    }
+
+    @Test
+    void shouldGiveUpASnapshotThatEndsBeforeItsStopPosition() throws IOException {
+        final long end = SOME * FRAME;
+        catalog(3L * SEGMENT + end, end, end, end + FRAME, end);
+        repair();
+        assertThat(snapshotPosition()).isEqualTo(SEGMENT + FRAME);
+        assertThat(new CatalogFile(archive()).stopPosition(0)).isEqualTo(3L * SEGMENT + end);
+    }
+
+    @Test
+    void shouldClearAStopPositionThatTheLogDoesNotReach() throws IOException {
+        catalog(4L * SEGMENT + FRAME);
+        repair();
+        assertThat(new CatalogFile(archive()).stopPosition(0)).isNegative();
     }
 
     @Test
     void shouldCutOffTheLogWhereTheLastSegmentsHaveAHole() throws IOException {
         new MadeRecording(FULL).lose(SOME, 1).save(file(0, 2));
-        AfterPowerCut.repair(data, false);
+        repair();
         assertThat(file(0, 2)).hasBinaryContent(new MadeRecording(SOME).first(SOME));
         assertThat(file(0, 3)).doesNotExist();
     }
@@ -115,7 +157,7 @@ final class AfterPowerCutTest {
     void shouldGiveUpASnapshotThatTheLogDoesNotReach() throws IOException {
         Files.delete(file(0, 3));
         new MadeRecording(0).save(file(0, 2));
-        AfterPowerCut.repair(data, false);
+        repair();
         assertThat(snapshotPosition()).isEqualTo(SEGMENT + FRAME);
     }
 
@@ -123,8 +165,9 @@ final class AfterPowerCutTest {
     @Test
     void shouldSayWhatNoPowerCutHasDone() throws IOException {
         new MadeRecording(FULL).spoil(SOME).save(file(0, 2));
-        data.forcedLog().force(Recording.all(data.archive()).values().iterator().next());
-        assertThatThrownBy(() -> AfterPowerCut.repair(data, false)).hasMessageContaining("that is no power cut");
+        new ForcedLog(directory)
+                .force(Recording.all(archive()).values().iterator().next());
+        assertThatThrownBy(() -> repair()).hasMessageContaining("that is no power cut");
         assertThat(file(0, 3)).exists();
     }
 
@@ -134,6 +177,6 @@ final class AfterPowerCutTest {
         for (int recording = 1; recording <= 4; recording++) {
             new MadeRecording(SOME).spoil(SOME - 1).save(file(recording, 0));
         }
-        assertThatThrownBy(() -> AfterPowerCut.repair(data, false)).hasMessageContaining("no snapshot is whole");
+        assertThatThrownBy(() -> repair()).hasMessageContaining("no snapshot is whole");
     }
 }

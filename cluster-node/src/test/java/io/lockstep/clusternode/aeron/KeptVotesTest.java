@@ -1,11 +1,13 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
-import static io.lockstep.clusternode.ConsensusPacket.LENGTH;
-import static io.lockstep.clusternode.ConsensusPacket.MESSAGE;
-import static io.lockstep.clusternode.ConsensusPacket.frame;
+import static io.lockstep.clusternode.aeron.ConsensusPacket.LENGTH;
+import static io.lockstep.clusternode.aeron.ConsensusPacket.MESSAGE;
+import static io.lockstep.clusternode.aeron.ConsensusPacket.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.Aeron;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
+import io.aeron.cluster.codecs.AppendPositionEncoder;
 import io.aeron.cluster.codecs.BooleanType;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
@@ -48,7 +50,7 @@ final class KeptVotesTest {
     private void startMember() throws IOException {
         final File directory = clusterDir.toFile();
         messages = new ConsensusMessages(
-                new OldTails(directory), new KeptVotes(new VoteFile(directory)), new OutdatedLeader());
+                new OldTails(directory), new KeptVotes(new VoteFile(directory)), new ElectionPhase());
     }
 
     private void vote(long term, BooleanType vote) {
@@ -124,6 +126,31 @@ final class KeptVotesTest {
         startMember();
         assertThat(leads(6)).isEqualTo(CanvassPositionDecoder.TEMPLATE_ID);
         assertThat(leads(7)).isEqualTo(NewLeadershipTermDecoder.TEMPLATE_ID);
+    }
+
+    private int acknowledgingMember(long term, int flags) {
+        frame(
+                packet,
+                new AppendPositionEncoder()
+                        .wrapAndApplyHeader(packet, MESSAGE, header)
+                        .leadershipTermId(term)
+                        .followerMemberId(0)
+                        .flags((short) flags)
+                        .encodedLength());
+        messages.leaves(packet, LENGTH);
+        return new AppendPositionDecoder()
+                .wrapAndApplyHeader(packet, MESSAGE, new MessageHeaderDecoder())
+                .followerMemberId();
+    }
+
+    @Test
+    void shouldAcknowledgeAnOlderTermOnlyWhileCatchingUpWithANewLeader() {
+        assertThat(acknowledgingMember(7, 0)).isZero();
+        assertThat(acknowledgingMember(6, 0)).isEqualTo(Aeron.NULL_VALUE);
+        assertThat(acknowledgingMember(6, 1)).isEqualTo(Aeron.NULL_VALUE);
+        leads(7);
+        assertThat(acknowledgingMember(6, 1)).isZero();
+        assertThat(acknowledgingMember(6, 0)).isEqualTo(Aeron.NULL_VALUE);
     }
 
     /** The power went while the file was made. */

@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import java.io.File;
 import java.io.IOException;
@@ -8,19 +8,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** The newest term for which a member has voted for another one, on its disk before anybody hears of the vote. */
-final class VoteFile {
+public final class VoteFile {
     /** Of a member that has never voted. */
     static final long NONE = -1;
 
     private final Path path;
 
     /** @param clusterDir where the member keeps what it knows of each term */
-    VoteFile(File clusterDir) {
+    public VoteFile(File clusterDir) {
         path = clusterDir.toPath().resolve("last-vote");
     }
 
     /** A file that is not whole is of a vote that nobody has heard of. */
-    long read() throws IOException {
+    public long read() throws IOException {
         if (!path.toFile().exists()) {
             return NONE;
         }
@@ -36,7 +36,7 @@ final class VoteFile {
     }
 
     /** Where the file is there already, nothing but these bytes has to reach the disk: a busy one must not hold up an election. */
-    void write(long term) throws IOException {
+    public void write(long term) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.write(ByteBuffer.allocate(Long.BYTES).putLong(0, term), 0);
             channel.force(false);

@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;

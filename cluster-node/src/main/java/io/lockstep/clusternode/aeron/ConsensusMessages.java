@@ -1,6 +1,7 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
@@ -25,15 +26,17 @@ final class ConsensusMessages implements PacketCheck {
     private final OldTails oldTails;
     private final KeptVotes votes;
     private final OutdatedLeader outdated;
+    private final ElectionClaims claims;
     private final UninformedLeader uninformed = new UninformedLeader();
     private final Listener arrivals = this::onArrival;
     private final Listener departures = this::onDeparture;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
-    ConsensusMessages(OldTails oldTails, KeptVotes votes, OutdatedLeader outdated) {
+    ConsensusMessages(OldTails oldTails, KeptVotes votes, ElectionPhase phase) {
         this.oldTails = oldTails;
         this.votes = votes;
-        this.outdated = outdated;
+        outdated = new OutdatedLeader(phase);
+        claims = new ElectionClaims(phase);
     }
 
     @FunctionalInterface
@@ -75,8 +78,14 @@ final class ConsensusMessages implements PacketCheck {
 
     private void onArrival(UnsafeBuffer packet, int offset, MessageHeaderDecoder message) {
         switch (message.templateId()) {
-            case CanvassPositionDecoder.TEMPLATE_ID -> oldTails.onSearch(packet, offset, message);
-            case VoteDecoder.TEMPLATE_ID -> oldTails.onVote(packet, offset, message);
+            case CanvassPositionDecoder.TEMPLATE_ID -> {
+                oldTails.onSearch(packet, offset, message);
+                claims.onCanvass(packet, offset, message);
+            }
+            case VoteDecoder.TEMPLATE_ID -> {
+                oldTails.onVote(packet, offset, message);
+                claims.onVote(packet, offset, message);
+            }
             case RequestVoteDecoder.TEMPLATE_ID -> outdated.onCandidate(packet, offset, message);
             case NewLeadershipTermDecoder.TEMPLATE_ID -> {
                 outdated.onLeader(packet, offset, message);
@@ -95,7 +104,11 @@ final class ConsensusMessages implements PacketCheck {
 
     private void onDeparture(UnsafeBuffer packet, int offset, MessageHeaderDecoder message) {
         switch (message.templateId()) {
-            case CanvassPositionDecoder.TEMPLATE_ID -> uninformed.onLooking(packet, offset, message);
+            case CanvassPositionDecoder.TEMPLATE_ID -> {
+                uninformed.onLooking(packet, offset, message);
+                claims.onOwnCanvass(packet, offset, message);
+            }
+            case AppendPositionDecoder.TEMPLATE_ID -> votes.onAcknowledgement(packet, offset, message);
             case VoteDecoder.TEMPLATE_ID -> votes.onVote(packet, offset, message);
             case NewLeadershipTermDecoder.TEMPLATE_ID -> outdated.onLeading(packet, offset, message);
             default -> {} // needs no check

@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import io.aeron.Aeron;
 import io.aeron.archive.status.RecordingPos;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * be replayed, and loses an end that is there in parts. A snapshot that is, is given up for the one before; terms
  * behind its end are forgotten. An empty file of votes begins anew.
  */
-final class AfterPowerCut {
+public final class AfterPowerCut {
     private static final Logger LOG = LoggerFactory.getLogger(AfterPowerCut.class);
 
     /** Other recordings are snapshots, two for each. Only the last ones can have been written when the power went. */
@@ -38,36 +38,46 @@ final class AfterPowerCut {
      *
      * @throws IOException where more is damaged than a power cut explains
      */
-    static void repair(DataDirectory data, boolean isForcing) throws IOException {
-        keepVotes(data.cluster());
-        final NavigableMap<Long, Recording> recordings = Recording.all(data.archive());
+    public static void repair(File archive, File cluster, ForcedLog forcedLog, boolean isForcing) throws IOException {
+        keepVotes(cluster);
+        final NavigableMap<Long, Recording> recordings = Recording.all(archive);
         if (recordings.isEmpty()) {
             return;
         }
-        final File state = new File(data.cluster(), RecordingLog.RECORDING_LOG_FILE_NAME);
-        try (RecordingLog raft = state.exists() ? new RecordingLog(data.cluster(), false) : null) {
+        final File state = new File(cluster, RecordingLog.RECORDING_LOG_FILE_NAME);
+        try (RecordingLog raft = state.exists() ? new RecordingLog(cluster, false) : null) {
             final long logId = raft == null ? RecordingPos.NULL_RECORDING_ID : raft.findLastTermRecordingId();
-            final Set<Long> torn = new HashSet<>();
-            int looked = 0;
-            for (Recording other : recordings.descendingMap().values()) {
-                if (other.id() != logId
-                        && looked++ < SNAPSHOTS
-                        && TornTail.cut(other, other.lastBut(1), 0, isForcing)) {
-                    torn.add(other.id());
-                }
-            }
+            final CatalogFile catalog = new CatalogFile(archive);
+            final Set<Long> torn = tornSnapshots(recordings, logId, catalog, isForcing);
             final Recording log = recordings.get(logId);
             if (raft != null && log != null) {
                 giveUp(raft, torn);
-                cutLog(log, data.forcedLog().position(logId), snapshotPosition(raft), isForcing);
+                cutLog(log, forcedLog.position(logId), snapshotPosition(raft), isForcing);
                 final Recording left =
-                        Objects.requireNonNull(Recording.all(data.archive()).get(logId));
+                        Objects.requireNonNull(Recording.all(archive).get(logId));
                 final long end = TornTail.writtenEnd(left);
+                catalog.limitStopPosition(logId, TornTail.wholeEnd(left.fromLastFile()));
                 giveUpBehind(raft, end);
                 mustReach(log, snapshotPosition(raft));
-                forgetTermsBehind(raft, data.cluster(), end);
+                forgetTermsBehind(raft, cluster, end);
             }
         }
+    }
+
+    private static Set<Long> tornSnapshots(
+            NavigableMap<Long, Recording> recordings, long logId, CatalogFile catalog, boolean isForcing)
+            throws IOException {
+        final Set<Long> torn = new HashSet<>();
+        int looked = 0;
+        for (Recording other : recordings.descendingMap().values()) {
+            if (other.id() != logId
+                    && looked++ < SNAPSHOTS
+                    && (TornTail.cut(other, other.lastBut(1), 0, isForcing)
+                            || TornTail.wholeEnd(other.fromLastFile()) < catalog.stopPosition(other.id()))) {
+                torn.add(other.id());
+            }
+        }
+        return torn;
     }
 
     /**
@@ -110,7 +120,7 @@ final class AfterPowerCut {
     }
 
     /** Of the last one; 0 where there is none. */
-    static long snapshotPosition(RecordingLog raft) {
+    public static long snapshotPosition(RecordingLog raft) {
         final RecordingLog.@Nullable Entry snapshot = raft.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
         return snapshot == null ? 0 : snapshot.logPosition;
     }

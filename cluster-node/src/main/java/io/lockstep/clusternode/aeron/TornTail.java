@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.checksum.Checksums;
@@ -24,12 +24,12 @@ import org.slf4j.LoggerFactory;
  * frame for whole when it starts, unless it lies across two pages, and looks at the last segment only: what lacks something would be
  * counted as recorded, and could never be replayed. So it is cut off before the archive starts, and comes again from the leader.
  */
-final class TornTail {
+public final class TornTail {
     /** An archive that forces does so whenever it has written, and writes no more than this at once. */
     static final int MAX_UNFORCED = 1 << 20;
 
     /** What is added to the name of a file that is kept as it was. */
-    static final String KEPT = ".cut-off";
+    public static final String KEPT = ".cut-off";
 
     private static final Logger LOG = LoggerFactory.getLogger(TornTail.class);
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
@@ -50,7 +50,7 @@ final class TornTail {
      * @return whether there was something to cut off
      * @throws IOException where more is damaged than a power cut explains
      */
-    static boolean cut(Recording recording, long from, long forced, boolean isForcing) throws IOException {
+    public static boolean cut(Recording recording, long from, long forced, boolean isForcing) throws IOException {
         final Long first = recording.segments().floorKey(from);
         final long last = recording.segments().lastKey();
         long longest = 0;
@@ -74,13 +74,13 @@ final class TornTail {
     }
 
     /** Of a recording, behind the last byte that is not zero. */
-    static long writtenEnd(Recording recording) throws IOException {
+    public static long writtenEnd(Recording recording) throws IOException {
         final Map.Entry<Long, Path> last = recording.segments().lastEntry();
         return last.getKey() + look(last.getValue()).writtenEnd;
     }
 
     /** Of a recording, behind the last of those frames, from its first file on, that are as they were written. */
-    static long wholeEnd(Recording recording) throws IOException {
+    public static long wholeEnd(Recording recording) throws IOException {
         long end = recording.segments().firstKey();
         for (Map.Entry<Long, Path> segment : recording.segments().entrySet()) {
             if (segment.getKey() == end) {
@@ -91,7 +91,7 @@ final class TornTail {
     }
 
     /** Offset of the last whole frame of a segment that is no padding; -1 where it has none. */
-    static int lastDataFrame(Path segment) throws IOException {
+    public static int lastDataFrame(Path segment) throws IOException {
         return look(segment).lastDataFrame;
     }
 

@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;

@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.client.ClusterEvent;
@@ -9,8 +9,6 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.concurrent.status.AtomicCounter;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a new leader step down if it hears of a newer term while it still waits for its followers. Aeron lets it wait for ever:
@@ -29,8 +27,12 @@ final class OutdatedLeader {
     private final RequestVoteDecoder candidate = new RequestVoteDecoder();
     private final CommitPositionDecoder committed = new CommitPositionDecoder();
     private final MessageHeaderEncoder spoiled = new MessageHeaderEncoder();
-    private volatile @Nullable AtomicCounter electionState;
+    private final ElectionPhase phase;
     private long ownTerm = NONE;
+
+    OutdatedLeader(ElectionPhase phase) {
+        this.phase = phase;
+    }
 
     /** Replaces Aeron's error about such a message with its real cause. Other errors stay as they are. */
     static Throwable explain(Throwable error) {
@@ -38,11 +40,6 @@ final class OutdatedLeader {
                         && String.valueOf(error.getMessage()).endsWith("actual=" + UNREADABLE)
                 ? new ClusterEvent("a newer term began while this member waited for its followers")
                 : error;
-    }
-
-    /** @param state of the member's election; without it nothing is checked */
-    void watch(AtomicCounter state) {
-        electionState = state;
     }
 
     /** This member says that it leads, as it does again and again while it waits. */
@@ -80,11 +77,7 @@ final class OutdatedLeader {
     }
 
     private boolean waitsForFollowers() {
-        final AtomicCounter state = electionState;
-        if (state == null || state.isClosed()) {
-            return false;
-        }
-        final long code = state.get();
-        return code == ElectionState.LEADER_LOG_REPLICATION.code() || code == ElectionState.LEADER_READY.code();
+        final ElectionState state = phase.get();
+        return state == ElectionState.LEADER_LOG_REPLICATION || state == ElectionState.LEADER_READY;
     }
 }

@@ -1,8 +1,9 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
@@ -22,6 +23,8 @@ import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a member says of its log, in the packet that brings it. */
 final class OldTailsTest {
@@ -33,6 +36,7 @@ final class OldTailsTest {
     private Path clusterDir;
 
     private final UnsafeBuffer packet = new UnsafeBuffer(new byte[2 * FRAME]);
+    private final ElectionPhase phase = new ElectionPhase();
     private PacketCheck messages = PacketCheck.NONE;
 
     /** The member is in term 7. Of term 5, which nobody won, it knows nothing. */
@@ -45,8 +49,12 @@ final class OldTailsTest {
         }
         final OldTails oldTails = new OldTails(clusterDir.toFile());
         oldTails.watch(term(7));
-        messages =
-                new ConsensusMessages(oldTails, new KeptVotes(new VoteFile(clusterDir.toFile())), new OutdatedLeader());
+        enter(ElectionState.CLOSED);
+        messages = new ConsensusMessages(oldTails, new KeptVotes(new VoteFile(clusterDir.toFile())), phase);
+    }
+
+    private void enter(ElectionState state) {
+        phase.watch(term(state.code()));
     }
 
     private static AtomicCounter term(long value) {
@@ -96,6 +104,7 @@ final class OldTailsTest {
 
     @Test
     void shouldCutWhatAMemberSaysWithItsVote() {
+        canvass(7, 4_000);
         tell(0, CONSENSUS, 4, 5_000);
         new VoteEncoder()
                 .wrapAndApplyHeader(packet, DataHeaderFlyweight.HEADER_LENGTH, new MessageHeaderEncoder())
@@ -113,6 +122,36 @@ final class OldTailsTest {
     void shouldBelieveMembersOfItsOwnTerm() {
         assertThat(settled(7, 5_000)).isEqualTo(5_000);
         assertThat(settled(8, 5_000)).isEqualTo(5_000);
+    }
+
+    private void canvass(long ownTerm, long ownPosition) {
+        tell(0, CONSENSUS, ownTerm, ownPosition);
+        messages.leaves(packet, FRAME);
+    }
+
+    private long heardTerm() {
+        return new CanvassPositionDecoder()
+                .wrapAndApplyHeader(packet, DataHeaderFlyweight.HEADER_LENGTH, new MessageHeaderDecoder())
+                .logLeadershipTermId();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "INIT, 8",
+        "CANVASS, 8",
+        "NOMINATE, 8",
+        "CANDIDATE_BALLOT, 7",
+        "LEADER_LOG_REPLICATION, 7",
+        "LEADER_REPLAY, 7",
+        "LEADER_INIT, 7"
+    })
+    void shouldCapALongerLogDuringAnElectionAndStillRankItHigher(ElectionState state, long expectedTerm) {
+        enter(state);
+        canvass(7, 4_000);
+        assertThat(settled(7, 5_000)).isEqualTo(4_000);
+        assertThat(heardTerm()).isEqualTo(expectedTerm);
+        assertThat(settled(7, 4_000)).isEqualTo(4_000);
+        assertThat(heardTerm()).isEqualTo(7);
     }
 
     @Test

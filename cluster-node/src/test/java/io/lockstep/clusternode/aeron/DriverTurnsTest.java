@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

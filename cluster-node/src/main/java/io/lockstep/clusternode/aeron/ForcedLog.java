@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -16,18 +16,18 @@ import java.util.regex.Pattern;
  * position. With {@code durability = replicated} the archive itself never waits for the disk. So each segment is forced here when it
  * is full, and after a power cut only what came later may be there in parts.
  */
-final class ForcedLog {
+public final class ForcedLog {
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18})\\s*");
 
     private final Path file;
 
     /** @param dataDir the member's */
-    ForcedLog(Path dataDir) {
+    public ForcedLog(Path dataDir) {
         file = dataDir.resolve("forced");
     }
 
     /** Of a recording; -1 where nothing is known of it. */
-    long position(long recordingId) throws IOException {
+    public long position(long recordingId) throws IOException {
         try {
             final Matcher text = TEXT.matcher(Files.readString(file));
             return text.matches() && Long.parseLong(text.group(1)) == recordingId ? Long.parseLong(text.group(2)) : -1;
@@ -37,7 +37,7 @@ final class ForcedLog {
     }
 
     /** Forces the segments that are full and were not forced yet. */
-    void force(Recording log) throws IOException {
+    public void force(Recording log) throws IOException {
         final long growing = log.segments().lastKey();
         final long forced = position(log.id());
         if (forced >= growing) {
@@ -51,7 +51,7 @@ final class ForcedLog {
     }
 
     /** A line that is there as a whole, or the one that was there before, also with a full disk. */
-    static void write(Path file, String line) throws IOException {
+    public static void write(Path file, String line) throws IOException {
         final Path next = file.resolveSibling(file.getFileName() + ".new");
         Files.writeString(next, line + "\n");
         force(next);
@@ -59,7 +59,7 @@ final class ForcedLog {
     }
 
     /** What was written to a file, or which files a directory has, is on the disk when this returns. */
-    static void force(Path written) throws IOException {
+    public static void force(Path written) throws IOException {
         try (FileChannel channel = FileChannel.open(written, StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import java.io.File;
 import java.io.IOException;
@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
  *
  * @param segments by the position of their first byte; at least one
  */
-record Recording(long id, NavigableMap<Long, Path> segments) {
+public record Recording(long id, NavigableMap<Long, Path> segments) {
     private static final Pattern NAME = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})\\.rec");
 
     /** All that are there, by number. */
-    static NavigableMap<Long, Recording> all(File archive) throws IOException {
+    public static NavigableMap<Long, Recording> all(File archive) throws IOException {
         final TreeMap<Long, Recording> recordings = new TreeMap<>();
         if (!archive.isDirectory()) {
             return recordings;
@@ -38,13 +38,17 @@ record Recording(long id, NavigableMap<Long, Path> segments) {
         return recordings;
     }
 
+    static Path segment(File archive, long recordingId, long startPosition) {
+        return archive.toPath().resolve(recordingId + "-" + startPosition + ".rec");
+    }
+
     /** The same without all files before the last one. */
-    Recording fromLastFile() {
+    public Recording fromLastFile() {
         return new Recording(id, segments.tailMap(segments.lastKey(), true));
     }
 
     /** Where the last but so many segments begin, or the first where there are fewer. */
-    long lastBut(int segmentsBehind) {
+    public long lastBut(int segmentsBehind) {
         return segments.descendingKeySet().stream()
                 .skip(segmentsBehind)
                 .findFirst()

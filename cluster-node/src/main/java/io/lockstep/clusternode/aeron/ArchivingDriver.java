@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.aeron;
 
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
@@ -24,7 +24,7 @@ import org.agrona.concurrent.NoOpLock;
 import org.jspecify.annotations.Nullable;
 
 /** A member's media driver and archive: on a thread each, or driven by the thread of the consensus module. */
-final class ArchivingDriver implements AutoCloseable {
+public final class ArchivingDriver implements AutoCloseable {
     private static final int CLUSTER_ID = 0;
 
     private final MediaDriver driver;
@@ -69,13 +69,13 @@ final class ArchivingDriver implements AutoCloseable {
      * @param bell wakes the thread that drives them
      * @param check of what the driver receives and sends
      */
-    static ArchivingDriver launch(
-            Threads threads,
+    public static ArchivingDriver launch(
+            boolean hasOwnThreads,
             Bell bell,
             PacketCheck check,
             MediaDriver.Context driverContext,
             Archive.Context archiveContext) {
-        if (threads == Threads.MANY) {
+        if (hasOwnThreads) {
             if (driverContext.receiveChannelEndpointSupplier() == null) {
                 driverContext
                         .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
@@ -113,7 +113,7 @@ final class ArchivingDriver implements AutoCloseable {
      *
      * @param engine rung when the log has something new for the engine
      */
-    ConsensusModule.Context driveWith(ConsensusModule.Context context, Bell engine) {
+    public ConsensusModule.Context driveWith(ConsensusModule.Context context, Bell engine) {
         if (driven == null) {
             return context;
         }
@@ -152,7 +152,7 @@ final class ArchivingDriver implements AutoCloseable {
      * The consensus module's thread has ended, and the archive with it: another one drives the media driver, so that everybody hears
      * of the end.
      */
-    void driveOn() {
+    public void driveOn() {
         if (driven != null && thread == null) {
             thread = new AgentRunner(
                     driven.sleeper,
