@@ -18,11 +18,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Backtests a file, and reads it without doing anything with it. */
+/** Measures a backtest of a file, and for comparison the time of only reading it. */
 final class BacktestBench {
     private static final String STRATEGY = "momentum";
+    private static final int WARM_UP_ROUNDS = 2;
     private static final double NS_PER_SECOND = 1e9;
-    private static final long CAPITAL_UNITS = 1_000_000_000_000L;
+
+    /** A million USDT: fees would use up a smaller account, and the strategy is to trade to the end of the file. */
+    private static final long CAPITAL_UNITS = 100_000_000_000_000L;
+
+    private static final Map<String, String> PARAMETERS =
+            Map.of("thresholdPpm", "5ppm", "quantityLots", "0.005", "maxPositionLots", "0.05");
 
     private final Path folder;
     private final int rows;
@@ -40,18 +46,22 @@ final class BacktestBench {
         void run() throws IOException;
     }
 
-    void run(Figures figures, String name, Path file) throws IOException {
-        final Path packed = pack(name, file);
-        measure(figures, "backtest." + name, () -> backtest(packed));
-        measure(figures, "backtest." + name + ".onlyRead", () -> read(packed));
+    /** @return events per second */
+    double run(Figures figures, String name, Path file) throws IOException {
+        return runPacked(figures, name, pack(name, file));
     }
 
     void runBesideTa4j(Figures figures, String name, Path file) throws IOException {
         final Path packed = pack(name, file);
-        final double ours = measure(figures, "backtest." + name, () -> backtest(packed));
-        measure(figures, "backtest." + name + ".onlyRead", () -> read(packed));
+        final double ours = runPacked(figures, name, packed);
         final double peers = measure(figures, "backtest." + name + ".ta4j", () -> Ta4jMomentum.run(packed));
         figures.add("backtest." + name + ".timesAsFastAsTa4j", ours / peers, "ratio");
+    }
+
+    private double runPacked(Figures figures, String name, Path packed) throws IOException {
+        final double perSecond = measure(figures, "backtest." + name, () -> backtest(packed));
+        measure(figures, "backtest." + name + ".onlyRead", () -> read(packed));
+        return perSecond;
     }
 
     private Path pack(String name, Path file) throws IOException {
@@ -64,7 +74,7 @@ final class BacktestBench {
 
     private double measure(Figures figures, String name, Work work) throws IOException {
         final double[] perSecond = new double[rounds];
-        for (int round = -1; round < rounds; round++) {
+        for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
             final long beganNs = System.nanoTime();
             work.run();
             if (round >= 0) {
@@ -91,7 +101,7 @@ final class BacktestBench {
         final PastMarket market = Sources.open(List.of(file.toString()), List.of());
         final Plan plan = new Plan(
                 PlainCell.of(market.instruments(), STRATEGY, STRATEGY, false, market.pauseNs()),
-                Map.of("thresholdPpm", "5ppm"),
+                PARAMETERS,
                 Strategies::create,
                 new Fees(0, 0, 200, 500),
                 new Latency.Bounds(0, 0, 0, 0),

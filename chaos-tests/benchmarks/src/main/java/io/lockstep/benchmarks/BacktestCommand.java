@@ -18,14 +18,17 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Backtests the momentum strategy on made-up quotes, trades and candles, with risk checks, ledger and fees.",
-            "Beside it, ta4j runs the same rule on the same candles, and the same files are merely read."
+            "Backtests the momentum strategy on synthetic quotes, trades and candles, with risk checks, ledger and fees.",
+            "Compares it with ta4j on the same candles, with the bare engine on quotes, and with only reading the files."
         })
 final class BacktestCommand implements Callable<Integer> {
     @Mixin
     private BenchOptions options = new BenchOptions();
 
-    @Option(names = "--rounds", paramLabel = "N", description = "How often each (default: 5; 1 with --quick).")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Measured rounds of each backtest (default: 5; 1 with --quick).")
     private @Nullable Integer rounds;
 
     @Spec
@@ -41,7 +44,10 @@ final class BacktestCommand implements Callable<Integer> {
         try {
             final int rows = options.quick() ? 20_000 : 2_000_000;
             final BacktestBench bench = new BacktestBench(folder, rows, options.orDefault(rounds, 5, 1));
-            bench.run(figures, "quotes", MadeFiles.quotes(folder, rows));
+            final double quotes = bench.run(figures, "quotes", MadeFiles.quotes(folder, rows));
+            final double bare = BareEngine.quotesPerSecond(options.quick());
+            figures.add("backtest.quotes.bareEngine", bare, "events/s");
+            figures.add("backtest.quotes.engineRatio", quotes / bare, "ratio");
             bench.run(figures, "trades", MadeFiles.trades(folder, rows));
             bench.runBesideTa4j(figures, "candles", MadeFiles.candles(folder, rows));
         } finally {

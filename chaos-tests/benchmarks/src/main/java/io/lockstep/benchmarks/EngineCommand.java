@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
         version = Release.NAME,
         description = "One engine on one thread: inputs a second, bytes allocated per input, snapshots.")
 final class EngineCommand implements Callable<Integer> {
-    private static final String MEMBER_HEAP = "-Xmx512m";
+    static final String MEMBER_HEAP = "-Xmx512m";
     private static final String MANY_ORDERS_HEAP = "-Xmx1g";
-    private static final String FEW_INSTRUMENTS = "4";
+    static final String FEW_INSTRUMENTS = "4";
 
     @Mixin
     private BenchOptions options = new BenchOptions();

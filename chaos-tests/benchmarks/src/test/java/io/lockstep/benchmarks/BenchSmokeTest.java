@@ -125,6 +125,7 @@ final class BenchSmokeTest {
         assertThat(figures)
                 .containsKeys(
                         "backtest.quotes",
+                        "backtest.quotes.engineRatio",
                         "backtest.trades",
                         "backtest.candles",
                         "backtest.candles.ta4j",

@@ -51,6 +51,9 @@ final class MarginMonitor {
 
         /** Whether no price in this range can cause a liquidation. */
         boolean isSafe(long lowTicks, long highTicks) {
+            if (hasBookings) {
+                review();
+            }
             return lowTicks >= safeFromTicks && highTicks <= safeToTicks;
         }
 
@@ -64,6 +67,8 @@ final class MarginMonitor {
 
     private final BacktestDesk venue;
     private final List<Contract> derivatives = new ArrayList<>();
+    private final List<String> settleAssets = new ArrayList<>();
+    private boolean hasBookings;
 
     MarginMonitor(BacktestDesk venue) {
         this.venue = venue;
@@ -73,15 +78,17 @@ final class MarginMonitor {
         final Contract contract = new Contract(listing);
         if (listing.market() == Market.USDM) {
             derivatives.add(contract);
+            final String asset = listing.rules().terms().settleAsset();
+            if (!settleAssets.contains(asset)) {
+                settleAssets.add(asset);
+            }
         }
         return contract;
     }
 
     /** A fill or a funding payment has changed an account: the next price triggers a review. */
     void onBooking() {
-        for (int i = 0; i < derivatives.size(); i++) {
-            derivatives.get(i).safeToTicks = 0;
-        }
+        hasBookings = true;
     }
 
     /** Passes the latest prices to the venue, before it checks the margin of an order or reports a balance. */
@@ -95,12 +102,21 @@ final class MarginMonitor {
         }
     }
 
+    private double safeMove() {
+        double move = Double.POSITIVE_INFINITY;
+        for (int i = 0; i < settleAssets.size(); i++) {
+            move = Math.min(move, venue.safeMove(settleAssets.get(i)));
+        }
+        return move;
+    }
+
     private void review() {
+        hasBookings = false;
         revalue();
-        double move = venue.safeMove();
+        double move = safeMove();
         if (move == 0) {
             derivatives.forEach(contract -> venue.checkMargins(contract.listing));
-            move = venue.safeMove();
+            move = safeMove();
         }
         for (int i = 0; i < derivatives.size(); i++) {
             final Contract contract = derivatives.get(i);

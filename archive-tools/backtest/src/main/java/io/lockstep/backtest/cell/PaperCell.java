@@ -45,7 +45,8 @@ public final class PaperCell implements Cell {
             Latency latency,
             Map<String, Long> startUnits) {}
 
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** Gateways react to requests and events at once. Polling only serves their timers, of which this is the shortest. */
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** What has no answer by then never gets one: the log answers at once. */
     private static final long ANSWERED_NS = TimeUnit.SECONDS.toNanos(1);
@@ -65,7 +66,7 @@ public final class PaperCell implements Cell {
     private final CandleFeed candles;
     private final Map<Listing, Long> liquidatedNs = new HashMap<>();
     private long polledNs;
-    private long executions;
+    private long trimmedAtOrders;
     private long liquidations;
 
     /** Between candles nothing changes at the venue, so from the first candle on gateways are polled only on demand. */
@@ -90,8 +91,10 @@ public final class PaperCell implements Cell {
             throw makers.explain(e);
         }
         commands = new Commands(desk, ANSWERED_NS);
+        final DirectOrders direct = new DirectOrders(log, venue, settings.fees, settings.latency, instruments, margins);
         accounts(settings)
-                .forEach((id, market) -> gateways.add(new PaperGateway(id, market, log, venue, deferred, margins)));
+                .forEach((id, market) ->
+                        gateways.add(new PaperGateway(id, market, log, venue, deferred, direct, margins)));
         venue.listen(this::onExecution);
         venue.listenToFunding((account, income, _) -> {
             margins.onBooking();
@@ -110,7 +113,6 @@ public final class PaperCell implements Cell {
     }
 
     private void onExecution(Execution execution) {
-        executions++;
         if (execution.trade() != null) {
             margins.onBooking();
         } else if (execution.kind() == Execution.Kind.NEW && execution.order().isForced()) {
@@ -149,8 +151,8 @@ public final class PaperCell implements Cell {
         if (pollsRegularly && nowNs - polledNs >= POLL_NS) {
             pollGateways();
         }
-        if (executions >= HISTORY) {
-            executions = 0;
+        if (venue.orders().receivedCount() - trimmedAtOrders >= HISTORY) {
+            trimmedAtOrders = venue.orders().receivedCount();
             venueDesk.trimHistory(HISTORY);
         }
     }
@@ -183,9 +185,7 @@ public final class PaperCell implements Cell {
     private void runUntil(long nowNs) {
         while (true) {
             for (int i = 0; i < gateways.size(); i++) {
-                if (gateways.get(i).isTold()) {
-                    gateways.get(i).work();
-                }
+                gateways.get(i).workIfNeeded();
             }
             final long venueNs = venue.nextDeadlineNs();
             final long engineNs = log.nextDeadlineNs();
@@ -198,9 +198,6 @@ public final class PaperCell implements Cell {
             }
             if (engineNs <= stepNs) {
                 log.tick();
-            }
-            if (pollsRegularly || venueNs <= stepNs) {
-                pollGateways();
             }
         }
     }

@@ -17,10 +17,12 @@ import io.lockstep.gatewayegress.risk.AssetRiskGate;
 import io.lockstep.gatewayegress.risk.GateLimits;
 import io.lockstep.gatewayegress.risk.KillFiles;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.PaperVenue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * dies, so its lease has no end.
  */
 final class PaperGateway {
+    /** An event in the session's inbox that reports to the engine itself. */
+    @FunctionalInterface
+    interface DirectEvent extends Runnable {}
+
     static final int CELL = 1;
 
     private static final int GATEWAY = 1;
@@ -41,6 +47,7 @@ final class PaperGateway {
     private final int accountId;
     private final VirtualLog log;
     private final DeferredOrders deferred;
+    private final Consumer<PlaceRequest> sender;
     private final MarginMonitor margins;
     private final LogWriter writer;
     private final LogWriter.Ingress ingress;
@@ -53,7 +60,7 @@ final class PaperGateway {
     private final List<VenueShard> shards = new ArrayList<>();
     private int shardsToCome;
     private long epoch;
-    private boolean isTold;
+    private boolean hasWork;
 
     PaperGateway(
             int accountId,
@@ -61,7 +68,9 @@ final class PaperGateway {
             VirtualLog log,
             PaperVenue venue,
             DeferredOrders deferred,
+            DirectOrders direct,
             MarginMonitor margins) {
+        sender = request -> direct.send(request, this);
         this.deferred = deferred;
         this.margins = margins;
         this.accountId = accountId;
@@ -105,14 +114,30 @@ final class PaperGateway {
         log.state().timers().cancel(account.expiryTimerId());
     }
 
-    /** Whether the engine has told it something since it last worked, to which it may have an answer. */
-    boolean isTold() {
-        return isTold;
+    /** Processes what the venue and the engine have sent. */
+    void workIfNeeded() {
+        for (Runnable event = session.inbox().poll();
+                event != null;
+                event = session.inbox().poll()) {
+            if (event instanceof DirectEvent) {
+                flush(); // the gateway's reports of earlier events come first
+            } else {
+                hasWork = true;
+            }
+            event.run();
+        }
+        flush();
+    }
+
+    private void flush() {
+        if (hasWork) {
+            work();
+        }
     }
 
     /** Does all that can be done now. */
     void work() {
-        isTold = false;
+        hasWork = false;
         final long nowNs = log.nowNs();
         gateway.poll(nowNs);
         while (writer.poll(nowNs, ingress) > 0) {
@@ -126,16 +151,11 @@ final class PaperGateway {
         if (writer.onMessage(nowNs, buffer, offset)) {
             return;
         }
-        isTold = true;
         header.wrap(buffer, offset);
         switch (header.templateId()) {
             case PlaceOrderDecoder.TEMPLATE_ID ->
-                deferred.send(PlaceRequest.of(place.wrapAndApplyHeader(buffer, offset, header)), this::send);
-            case CancelAttemptDecoder.TEMPLATE_ID -> {
-                cancel.wrapAndApplyHeader(buffer, offset, header);
-                gateway.poll(nowNs); // the request is signed with the time of the latest poll
-                gateway.onCancel(new AttemptId(cancel.shardId(), cancel.orderId(), cancel.attempt()));
-            }
+                deferred.send(PlaceRequest.of(place.wrapAndApplyHeader(buffer, offset, header)), sender);
+            case CancelAttemptDecoder.TEMPLATE_ID -> onCancel(cancel.wrapAndApplyHeader(buffer, offset, header));
             case LeaseGrantedDecoder.TEMPLATE_ID -> {
                 final var granted = new LeaseGrantedDecoder().wrapAndApplyHeader(buffer, offset, header);
                 epoch = granted.epoch();
@@ -148,11 +168,24 @@ final class PaperGateway {
     }
 
     /** On candles the gateway is not polled regularly, so it first reads the balances that its risk gate compares with. */
-    private void send(PlaceRequest request) {
-        isTold = true;
+    void send(PlaceRequest request) {
+        hasWork = true;
         margins.revalue();
         gateway.poll(log.nowNs());
+        session.reportDirectFills();
         gateway.onPlace(log.nowNs(), request);
+    }
+
+    private void onCancel(CancelAttemptDecoder request) {
+        final SyntheticOrder order = log.state().orders().find(request.orderId());
+        if (order == null
+                || order.attempt().number() != request.attempt()
+                || order.attempt().state().isFinal()) {
+            return; // it ended with the reports that followed its acceptance
+        }
+        hasWork = true;
+        gateway.poll(log.nowNs()); // the request is signed with the time of the latest poll
+        gateway.onCancel(new AttemptId(request.shardId(), request.orderId(), request.attempt()));
     }
 
     private void onShard(VenueShard shard) {

@@ -29,10 +29,12 @@ import io.lockstep.venue.exchange.PaperTrade;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.Parameters;
 import io.lockstep.venue.exchange.Refusal;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +62,9 @@ final class PaperSession implements VenueSession {
     private final Lane events = new Lane();
     private final Map<String, VenueShard> bySymbol = new HashMap<>();
     private final List<VenueFunding> fundings = new ArrayList<>();
+    private final Queue<Runnable> inbox = new ArrayDeque<>();
+    private @Nullable PaperAccount paperAccount;
+    private boolean hasDirectFills;
 
     PaperSession(PaperVenue venue, Market market, int cell, String account) {
         this.venue = venue;
@@ -72,6 +77,34 @@ final class PaperSession implements VenueSession {
     VenueSession open(Listener newListener) {
         listener = newListener;
         return this;
+    }
+
+    Lane requests() {
+        return requests;
+    }
+
+    /** Puts an event into the inbox when the response latency has passed. */
+    void deliver(Runnable event) {
+        venue.deliver(events, () -> inbox.add(event));
+    }
+
+    /** The events and answers that have arrived, in order. The gateway runs them when it works. */
+    Queue<Runnable> inbox() {
+        return inbox;
+    }
+
+    /** The account has traded without the gateway. */
+    void onDirectFill() {
+        hasDirectFills = true;
+    }
+
+    /** Brings the gateway's view of balances and positions up to date after such trades. */
+    void reportDirectFills() {
+        if (hasDirectFills) {
+            hasDirectFills = false;
+            balances().forEach(listener::onBalance);
+            positions().forEach(listener::onPosition);
+        }
     }
 
     // What the venue says by itself
@@ -93,7 +126,7 @@ final class PaperSession implements VenueSession {
                 : List.of(); // of USD-M's the event tells only the wallet, not what is available
         final List<VenuePosition> positions =
                 trade == null || market == Market.SPOT ? List.of() : List.of(position(order.listing()));
-        venue.deliver(events, () -> {
+        deliver(() -> {
             tell(shard, now, trade, execution.timeNs());
             balances.forEach(listener::onBalance);
             positions.forEach(listener::onPosition);
@@ -113,8 +146,8 @@ final class PaperSession implements VenueSession {
         if (market == Market.USDM && payer.name().equals(account)) {
             fundings.add(new VenueFunding(
                     income.listing().symbol(), income.transactionId(), income.units(), income.timeNs()));
-            venue.deliver(events, listener::onBooked);
-            venue.later(BOOKING_READ_NS, () -> {}); // makes the cell poll its gateways then
+            deliver(listener::onBooked);
+            venue.later(BOOKING_READ_NS, () -> inbox.add(() -> {})); // makes the gateway work then
         }
     }
 
@@ -209,7 +242,7 @@ final class PaperSession implements VenueSession {
         return parameters;
     }
 
-    private static Outcome.Answer answer(Consumer<VenueAnswer<VenueOrder>> then) {
+    private Outcome.Answer answer(Consumer<VenueAnswer<VenueOrder>> then) {
         return outcome -> {
             final VenueAnswer<VenueOrder> answer = switch (outcome) {
                 case Outcome.Placed placed -> new VenueAnswer.Ok<>(order(placed.order()));
@@ -220,7 +253,7 @@ final class PaperSession implements VenueSession {
                             refused.error().code(), refused.error().message());
                 default -> throw new IllegalStateException("no answer about an order: " + outcome);
             };
-            return () -> then.accept(answer);
+            return () -> inbox.add(() -> then.accept(answer));
         };
     }
 
@@ -291,8 +324,11 @@ final class PaperSession implements VenueSession {
         return new VenuePosition(listing.symbol(), VenuePosition.Side.BOTH, listing.baseUnits(lots), 0);
     }
 
-    private PaperAccount account() {
-        return venue.account(account);
+    PaperAccount account() {
+        if (paperAccount == null) {
+            paperAccount = venue.account(account);
+        }
+        return paperAccount;
     }
 
     @Override

@@ -61,16 +61,18 @@ final class TableInstrument {
         return power;
     }
 
+    // A division takes longer than all other work on a price, and most files need none.
+
     private long below(long price) {
-        return price * priceFactor / priceDivisor;
+        return priceDivisor == 1 ? price * priceFactor : price * priceFactor / priceDivisor;
     }
 
     private long above(long price) {
-        return Math.ceilDiv(price * priceFactor, priceDivisor);
+        return priceDivisor == 1 ? price * priceFactor : Math.ceilDiv(price * priceFactor, priceDivisor);
     }
 
     long nearest(long price) {
-        return (price * priceFactor + priceDivisor / 2) / priceDivisor;
+        return priceDivisor == 1 ? price * priceFactor : (price * priceFactor + priceDivisor / 2) / priceDivisor;
     }
 
     /** At least one, where there is any. */

@@ -48,28 +48,14 @@ public final class BacktestDesk {
         recorder.commit();
     }
 
-    /** The fraction by which all prices may move at once, in any direction, without a liquidation; infinite without positions. */
-    public double safeMove() {
+    /**
+     * The fraction by which the prices of all contracts that settle in an asset may move at once, in any direction, without a
+     * liquidation; infinite without positions.
+     */
+    public double safeMove(String asset) {
         double safe = Double.POSITIVE_INFINITY;
         for (final PaperAccount account : table.accounts()) {
-            double notionalUnits = 0;
-            long spareUnits = Long.MAX_VALUE;
-            String asset = "";
-            for (final Holding holding : account.holdings(Market.USDM)) {
-                if (holding.isFlat()) {
-                    continue;
-                }
-                for (final Position position : holding.positions()) {
-                    notionalUnits += Math.abs((double) Margin.notionalUnits(position, funding.mark(holding.listing())));
-                }
-                if (!asset.equals(holding.listing().rules().terms().settleAsset())) {
-                    asset = holding.listing().rules().terms().settleAsset();
-                    final Margin margin = margins.margin(account, asset);
-                    spareUnits = Math.min(spareUnits, margin.balanceUnits() - margin.maintenanceUnits());
-                }
-            }
-            // A move costs its share of the notional, and raises the maintenance margin by at most half as much.
-            safe = notionalUnits == 0 ? safe : Math.min(safe, Math.max(0, spareUnits) / (2 * notionalUnits));
+            safe = Math.min(safe, MarginEstimate.of(account, asset, funding).safeMove());
         }
         return safe;
     }

@@ -1,9 +1,9 @@
 package io.lockstep.venue.exchange;
 
-import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * One side of what the market displays: the levels of the depth, the best quote, and how much of each our own takers have
@@ -37,7 +37,7 @@ final class BookSide {
 
     private final OrderSide side;
     private final TreeMap<Long, Long> lotsByRank = new TreeMap<>();
-    private final Map<Long, Taken> takenByRank = new HashMap<>();
+    private final Long2ObjectHashMap<Taken> takenByRank = new Long2ObjectHashMap<>();
     private long quoteRank;
     private long quoteLots;
 

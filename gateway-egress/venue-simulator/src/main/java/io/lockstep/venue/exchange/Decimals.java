@@ -49,6 +49,10 @@ public final class Decimals {
 
     /** {@code a * b / c}, rounded toward zero; beyond 2^63 it stays there. */
     static long share(long a, long b, long c) {
+        final long low = a * b;
+        if (c > 0 && isProduct(a, b, low)) {
+            return low / c;
+        }
         final BigInteger share =
                 BigInteger.valueOf(a).multiply(BigInteger.valueOf(b)).divide(BigInteger.valueOf(c));
         return share.bitLength() < Long.SIZE ? share.longValue() : share.signum() * Long.MAX_VALUE;

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What an account has on one instrument: its orders, its trades, and its positions. */
 public final class Holding {
+    static final List<PositionSide> SIDES = List.of(PositionSide.values());
+
     private final Listing listing;
     private final Map<String, PaperOrder> latestByClientOrderId = new HashMap<>();
     private final TreeMap<Long, PaperOrder> all = new TreeMap<>();

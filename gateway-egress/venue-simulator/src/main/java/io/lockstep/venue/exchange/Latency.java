@@ -39,6 +39,14 @@ public final class Latency {
         isSuspended = suspended;
     }
 
+    public boolean isSuspended() {
+        return isSuspended;
+    }
+
+    public long maxRoundTripNs() {
+        return bounds.entryNs + bounds.entryJitterNs + bounds.responseNs + bounds.responseJitterNs;
+    }
+
     /** When a request that arrives now takes effect. */
     long entryAt(Lane lane, long monotonicNs) {
         if (isSuspended) {

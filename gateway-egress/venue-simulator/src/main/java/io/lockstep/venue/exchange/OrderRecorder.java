@@ -185,6 +185,34 @@ final class OrderRecorder implements PaperBook.Fills {
         listener.onExecution(new Execution(kind, order, trade, "", time.epochNs(), number));
     }
 
+    /** Books a fill of an {@link ImmediateOrders immediate order}, with its fee in the quote asset. No listener is called. */
+    PaperTrade bookTakerFill(
+            PaperAccount account, Holding holding, long orderId, OrderSide side, long priceTicks, long lots) {
+        final Listing listing = holding.listing();
+        final long notionalUnits = listing.notionalUnits(priceTicks, lots);
+        final PaperTrade trade = new PaperTrade(
+                table.nextTradeId(),
+                orderId,
+                -1,
+                side,
+                time.epochNs(),
+                priceTicks,
+                lots,
+                notionalUnits,
+                fees.feeUnits(listing.market(), false, notionalUnits),
+                listing.rules().quoteAsset(),
+                false,
+                listing.market() == Market.SPOT
+                        ? 0
+                        : holding.position(PositionSide.BOTH).realisedUnits(side, priceTicks, lots),
+                PositionSide.BOTH);
+        table.book(account, listing, trade);
+        if (!holding.open().isEmpty()) {
+            traded.add(holding);
+        }
+        return trade;
+    }
+
     /** The insurance fund takes over what is left of a forced order. */
     void insure(PaperOrder order, long priceTicks, PaperMark mark, long amountUnits) {
         final Listing listing = order.listing();

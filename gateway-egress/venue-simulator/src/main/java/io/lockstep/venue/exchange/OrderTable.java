@@ -162,14 +162,20 @@ public final class OrderTable {
                 order.terms().positionSide());
         order.fill(trade);
         book(account(order.account()), listing, trade);
-        latestTrade = trade;
-        nextTradeId = fill.tradeId() + 1;
         if (!order.status().isOpen()) {
             end(order);
         }
     }
 
-    private void book(PaperAccount account, Listing listing, PaperTrade trade) {
+    /** Reserves the id of an order that is executed without facts, in a venue that keeps no ledger. */
+    long takeOrderId() {
+        acceptedCount++;
+        return nextOrderId++;
+    }
+
+    void book(PaperAccount account, Listing listing, PaperTrade trade) {
+        latestTrade = trade;
+        nextTradeId = trade.tradeId() + 1;
         if (listing.market() == Market.SPOT) {
             account.bookSpot(listing, trade);
             return;

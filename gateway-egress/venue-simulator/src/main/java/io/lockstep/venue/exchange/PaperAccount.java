@@ -98,6 +98,11 @@ public final class PaperAccount {
         return holdings.get(listing);
     }
 
+    /** Of all markets; a view. */
+    Collection<Holding> holdings() {
+        return holdings.values();
+    }
+
     public List<Holding> holdings(Market market) {
         final List<Holding> found = new ArrayList<>();
         for (final Holding holding : holdings.values()) {

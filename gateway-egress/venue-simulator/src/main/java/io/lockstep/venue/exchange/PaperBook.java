@@ -60,7 +60,7 @@ public final class PaperBook {
         asks.onUpdate();
         quoteSequence = sequence;
         isQuoteKnown = true;
-        if (basis() != BookSide.Basis.DEPTH) {
+        if (basis() != BookSide.Basis.DEPTH && !(ourBids.isEmpty() && ourAsks.isEmpty())) {
             showQueues();
             matchCrossing();
         }
@@ -186,6 +186,11 @@ public final class PaperBook {
                         order.fillableLots(),
                         sequence(),
                         (priceTicks, lots) -> fills.onFill(order, priceTicks, lots, false));
+    }
+
+    /** An order that the venue keeps no record of takes what it can. */
+    void take(OrderTerms terms, BookSide.Taker taker) {
+        displayed(terms.side().opposite()).take(basis(), limitTicks(terms), terms.quantityLots(), sequence(), taker);
     }
 
     /** A market order's limit is the worst price there is. */

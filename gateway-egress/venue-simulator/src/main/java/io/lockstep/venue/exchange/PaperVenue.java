@@ -373,6 +373,10 @@ public final class PaperVenue implements AutoCloseable {
         return new BacktestDesk(table, recorder, funding, margins);
     }
 
+    public ImmediateOrders immediateOrders() {
+        return new ImmediateOrders(table, recorder, entry, funding, path);
+    }
+
     public Listings listings() {
         return listings;
     }

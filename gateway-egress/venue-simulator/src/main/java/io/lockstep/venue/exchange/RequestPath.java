@@ -79,6 +79,10 @@ final class RequestPath {
         });
     }
 
+    void onArrival(Lane lane, Runnable action) {
+        schedule.at(latency.entryAt(lane, time.monotonicNs()), action);
+    }
+
     /** An answer, too, is only scheduled here: what it tells is in the ledger before it leaves. */
     void answer(Lane lane, Outcome.Answer answer, Outcome outcome) {
         deliver(lane, answer.prepare(outcome));
