@@ -118,6 +118,18 @@
         <field name="settleAsset" id="24" type="Asset" description="Of profit and loss, margin and funding."/>
     </sbe:message>
 
+    <sbe:message name="OrderFiltersSet" id="72" sinceVersion="3" description="The venue's filters of an instrument beyond those in InstrumentDefined. Replaces the previous ones; 0 disables a bound.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="instrumentId" id="2" type="InstrumentId"/>
+        <field name="minPriceTicks" id="3" type="Ticks"/>
+        <field name="maxPriceTicks" id="4" type="Ticks"/>
+        <field name="marketMinLots" id="5" type="Lots" description="Of a market order."/>
+        <field name="marketMaxLots" id="6" type="Lots" description="Of a market order."/>
+        <field name="marketStepLots" id="7" type="Lots" description="Of a market order."/>
+        <field name="marketHasMinNotional" id="8" type="uint8" description="Not 0 if the minimum notional applies to market orders."/>
+        <field name="marketHasMaxNotional" id="9" type="uint8" description="Not 0 if the maximum notional applies to market orders."/>
+    </sbe:message>
+
     <sbe:message name="ShardDefined" id="12" description="An account may trade an instrument.">
         <field name="origin" id="1" type="origin"/>
         <field name="shardId" id="2" type="ShardId"/>

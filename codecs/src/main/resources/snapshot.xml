@@ -236,6 +236,16 @@
         <field name="timeNs" id="2" type="TimeNs"/>
     </sbe:message>
 
+    <sbe:message name="OrderFiltersRow" id="41" sinceVersion="3" description="The latest instrument's order filters, as in OrderFiltersSet.">
+        <field name="minPriceTicks" id="1" type="Ticks"/>
+        <field name="maxPriceTicks" id="2" type="Ticks"/>
+        <field name="marketMinLots" id="3" type="Lots"/>
+        <field name="marketMaxLots" id="4" type="Lots"/>
+        <field name="marketStepLots" id="5" type="Lots"/>
+        <field name="marketHasMinNotional" id="6" type="uint8"/>
+        <field name="marketHasMaxNotional" id="7" type="uint8"/>
+    </sbe:message>
+
     <sbe:message name="BracketsRow" id="21" description="The latest instrument's margin tiers.">
         <group name="brackets" id="1" dimensionType="groupSizeEncoding">
             <field name="floorUnits" id="1" type="Units"/>

@@ -76,13 +76,14 @@ final class Definitions {
     }
 
     private void define(FeedInstrument instrument) {
+        final long sequence = writer.lastSequence() + 1; // of the definition: a rejection of its filters is harmless
         if (!hasRoomFor(instrument)) {
             LOG.error(
                     "{} of {} is left out: the log has no room for such long names",
                     instrument.symbol(),
                     instrument.venue());
         } else if (market.define(instrument)) {
-            defined.put(writer.lastSequence(), instrument);
+            defined.put(sequence, instrument);
         } else {
             LOG.error(
                     "{} of {} is left out: its venue's steps are finer now than the ticks and lots of this cell's log."

@@ -29,7 +29,62 @@ public record FeedInstrument(
         long minQuantityLots,
         long maxQuantityLots,
         long minNotionalUnits,
-        FeedTerms terms) {
+        FeedTerms terms,
+        FeedFilters filters) {
+    /** Without further filters. */
+    public FeedInstrument(
+            int instrumentId,
+            Venue venue,
+            InstrumentKind kind,
+            String symbol,
+            String baseAsset,
+            String quoteAsset,
+            int priceExponent,
+            int quantityExponent,
+            long priceStepTicks,
+            long quantityStepLots,
+            long minQuantityLots,
+            long maxQuantityLots,
+            long minNotionalUnits,
+            FeedTerms terms) {
+        this(
+                instrumentId,
+                venue,
+                kind,
+                symbol,
+                baseAsset,
+                quoteAsset,
+                priceExponent,
+                quantityExponent,
+                priceStepTicks,
+                quantityStepLots,
+                minQuantityLots,
+                maxQuantityLots,
+                minNotionalUnits,
+                terms,
+                FeedFilters.NONE);
+    }
+
+    /** The same with other filters. */
+    public FeedInstrument withFilters(FeedFilters newFilters) {
+        return new FeedInstrument(
+                instrumentId,
+                venue,
+                kind,
+                symbol,
+                baseAsset,
+                quoteAsset,
+                priceExponent,
+                quantityExponent,
+                priceStepTicks,
+                quantityStepLots,
+                minQuantityLots,
+                maxQuantityLots,
+                minNotionalUnits,
+                terms,
+                newFilters);
+    }
+
     /** The same with other terms. */
     public FeedInstrument withTerms(FeedTerms newTerms) {
         return new FeedInstrument(
@@ -46,6 +101,7 @@ public record FeedInstrument(
                 minQuantityLots,
                 maxQuantityLots,
                 minNotionalUnits,
-                newTerms);
+                newTerms,
+                filters);
     }
 }

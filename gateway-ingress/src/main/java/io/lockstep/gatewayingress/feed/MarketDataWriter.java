@@ -8,6 +8,7 @@ import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.MarkPriceEncoder;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
+import io.lockstep.codecs.log.OrderFiltersSetEncoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.process.log.LogWriter;
@@ -75,7 +76,7 @@ public final class MarketDataWriter implements MarketData {
         states = listener;
     }
 
-    /** Tells the log what an instrument is; there must be room. */
+    /** Tells the log what an instrument is, then its filters; there must be room for two inputs. */
     public void define(FeedInstrument instrument) {
         final FeedTerms terms = instrument.terms();
         writer.commit(writer.begin(instrumentDefined)
@@ -102,6 +103,23 @@ public final class MarketDataWriter implements MarketData {
                 .baseAsset(instrument.baseAsset())
                 .quoteAsset(instrument.quoteAsset())
                 .settleAsset(terms.settleAsset()));
+        if (!instrument.filters().equals(FeedFilters.NONE)) {
+            setFilters(instrument.instrumentId(), instrument.filters());
+        }
+    }
+
+    /** A cell with a member of an older build rejects this input, and trades on without the filters. */
+    private void setFilters(int instrumentId, FeedFilters filters) {
+        final FeedFilters.MarketOrders market = filters.marketOrders();
+        writer.commit(writer.begin(new OrderFiltersSetEncoder())
+                .instrumentId(instrumentId)
+                .minPriceTicks(filters.minPriceTicks())
+                .maxPriceTicks(filters.maxPriceTicks())
+                .marketMinLots(market.minLots())
+                .marketMaxLots(market.maxLots())
+                .marketStepLots(market.stepLots())
+                .marketHasMinNotional((short) (market.hasMinNotional() ? 1 : 0))
+                .marketHasMaxNotional((short) (market.hasMaxNotional() ? 1 : 0)));
     }
 
     @Override

@@ -68,6 +68,7 @@ public record Units(int priceExponent, int quantityExponent) {
                 quantity.up(instrument.minQuantityLots()),
                 quantity.down(instrument.maxQuantityLots()),
                 instrument.minNotionalUnits(),
-                instrument.terms());
+                instrument.terms(),
+                instrument.filters().scaled(price, quantity));
     }
 }

@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.InstrumentDefinedDecoder;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentQueryDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
+import io.lockstep.codecs.log.OrderFiltersSetDecoder;
 import io.lockstep.codecs.log.OriginDecoder;
 import io.lockstep.codecs.log.SourceHelloDecoder;
 import io.lockstep.codecs.log.Venue;
@@ -119,6 +120,15 @@ class DefinitionsTest {
                     }
                     log.units = units;
                     written.add("step " + defined.priceStepTicks() + " of 10^" + defined.priceExponent());
+                }
+                case OrderFiltersSetDecoder.TEMPLATE_ID -> {
+                    if (log.isOld) {
+                        return RejectReason.NOT_AUTHORISED;
+                    }
+                    written.add("prices from "
+                            + new OrderFiltersSetDecoder()
+                                    .wrapAndApplyHeader(buffer, 0, header)
+                                    .minPriceTicks());
                 }
                 default -> {
                     final var quote = new BestQuoteDecoder().wrapAndApplyHeader(buffer, 0, header);
@@ -238,5 +248,21 @@ class DefinitionsTest {
         final Day day = new Day(log, stepOf(-3));
         assertThat(day.begin()).isTrue();
         assertThat(day.quote(712, 713)).containsExactly("step 1000 of 10^-6", "712000 to 713000");
+    }
+
+    @Test
+    void shouldSendFiltersInTheTicksOfTheLogAndGoOnIfTheyAreRejected() {
+        final FeedFilters none = FeedFilters.NONE;
+        final FeedInstrument filtered =
+                stepOf(-3).withFilters(new FeedFilters(5, 0, none.marketOrders(), none.sideBands(), none.caps()));
+        final Day day = new Day(new Log(), filtered);
+        assertThat(day.begin()).isTrue();
+        assertThat(day.quote(712, 713)).containsExactly("step 100 of 10^-5", "prices from 500", "71200 to 71300");
+
+        final Log old = new Log();
+        old.isOld = true;
+        final Day duringAnUpgrade = new Day(old, filtered);
+        assertThat(duringAnUpgrade.begin()).isTrue();
+        assertThat(duringAnUpgrade.quote(712, 713)).containsExactly("step 1 of 10^-3", "712 to 713");
     }
 }

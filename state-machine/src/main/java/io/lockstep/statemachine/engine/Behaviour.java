@@ -96,6 +96,20 @@ public enum Behaviour {
                     + " each other, is stopped as one that throws.",
             "A loop without an end held up every member, and again whenever one replayed its log: nobody could stop"
                     + " it."),
+    ORDER_FILTERS(
+            6,
+            "Orders must pass the venue's price bounds and its quantity rules for market orders. The notional bounds apply to"
+                    + " a market order only if the venue applies them.",
+            "A stop above MARKET_LOT_SIZE was accepted, and the venue rejected it when it was triggered."),
+    ONE_SIDED_BANDS(
+            6,
+            "On Binance USD-M the price band is only an upper bound for a buy and a lower bound for a sell.",
+            "The engine rejected limit orders far from the mark price that the venue accepts."),
+    SMALL_REMAINDERS(
+            6,
+            "A remainder of an iceberg or TWAP that is below the venue's minimum is sent with the part before it. An iceberg"
+                    + " whose parts are below the minimum notional is rejected.",
+            "The last part was below the minimum, so the order ended unfilled."),
     SHRUNK_ATTEMPTS(
             6,
             "An attempt expires when a gateway reports that the venue completed it with less than its quantity.",

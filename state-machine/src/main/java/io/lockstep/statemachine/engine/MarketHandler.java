@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.market.Books;
 import io.lockstep.statemachine.engine.market.DepthUpdate;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
+import io.lockstep.statemachine.engine.market.OrderFilters;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TriggerBy;
@@ -166,6 +167,19 @@ final class MarketHandler implements MarketInputs {
             return RejectReason.OUT_OF_SEQUENCE;
         }
         become(book, known, sourceId);
+        return RejectReason.NONE;
+    }
+
+    @Override
+    public RejectReason onOrderFilters(int instrumentId, OrderFilters filters) {
+        final Book book = books.find(instrumentId);
+        if (book == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        if (!filters.isValid()) {
+            return RejectReason.INVALID_VALUE;
+        }
+        book.instrument().filters().copy(filters);
         return RejectReason.NONE;
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine;
 import io.lockstep.statemachine.engine.market.DepthUpdate;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
+import io.lockstep.statemachine.engine.market.OrderFilters;
 import io.lockstep.statemachine.engine.order.Side;
 
 /** What feeds say: {@code sourceId} is which, {@code receiveTimeNs} when it read it, by its own clock. */
@@ -52,6 +53,9 @@ public interface MarketInputs {
      * @param calculationIndex which, in the order that the strategy declares them
      */
     RejectReason onCalculationResult(long receiveTimeNs, int strategyId, int calculationIndex, long value);
+
+    /** Replaces the venue's order filters of an instrument. */
+    RejectReason onOrderFilters(int instrumentId, OrderFilters filters);
 
     /** How well the feed knows an instrument's market; refused where it should begin anew. */
     RejectReason onFeedState(int sourceId, int instrumentId, FeedState state, MarketOrigin origin);

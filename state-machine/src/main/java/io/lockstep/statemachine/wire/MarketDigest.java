@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.DepthSide;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
+import io.lockstep.statemachine.engine.market.OrderFilters;
 
 /**
  * A digest of what the engine knows and no event tells: the markets. Orders, positions and leases need none, because
@@ -61,6 +62,19 @@ final class MarketDigest {
         digest.add(book.fundingRatePpb());
         addSide(book.bids());
         addSide(book.asks());
+        addFilters(book.instrument().filters());
+    }
+
+    /** Default filters add nothing, so logs without filters keep their hashes. */
+    private void addFilters(OrderFilters filters) {
+        if (!filters.isDefault()) {
+            digest.add(filters.minPriceTicks());
+            digest.add(filters.maxPriceTicks());
+            digest.add(filters.marketMinLots());
+            digest.add(filters.marketMaxLots());
+            digest.add(filters.marketStepLots());
+            digest.add((filters.marketHasMinNotional() ? 1 : 0) + (filters.marketHasMaxNotional() ? 2 : 0));
+        }
     }
 
     private void addSide(DepthSide side) {

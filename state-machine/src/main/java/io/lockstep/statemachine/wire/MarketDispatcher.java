@@ -5,11 +5,13 @@ import io.lockstep.codecs.log.CalculationResultDecoder;
 import io.lockstep.codecs.log.DepthUpdateDecoder;
 import io.lockstep.codecs.log.FeedStatusDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
+import io.lockstep.codecs.log.OrderFiltersSetDecoder;
 import io.lockstep.codecs.log.TradeDecoder;
 import io.lockstep.statemachine.engine.MarketInputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
+import io.lockstep.statemachine.engine.market.OrderFilters;
 import io.lockstep.statemachine.engine.order.Side;
 import org.agrona.DirectBuffer;
 
@@ -25,6 +27,8 @@ final class MarketDispatcher {
     private final MarkPriceDecoder markPrice = new MarkPriceDecoder();
     private final CalculationResultDecoder calculation = new CalculationResultDecoder();
     private final FeedStatusDecoder feedStatus = new FeedStatusDecoder();
+    private final OrderFiltersSetDecoder filtersSet = new OrderFiltersSetDecoder();
+    private final OrderFilters filters = new OrderFilters();
     private final DepthView depth = new DepthView();
 
     MarketDispatcher(MarketInputs inputs) {
@@ -46,6 +50,10 @@ final class MarketDispatcher {
                 depth.wrap(buffer, body, length, blockLength, version)
                         ? inputs.onDepth(sourceId, depth.receiveTimeNs(), depth)
                         : RejectReason.MALFORMED;
+            case OrderFiltersSetDecoder.TEMPLATE_ID ->
+                blockLength < OrderFiltersSetDecoder.BLOCK_LENGTH
+                        ? RejectReason.MALFORMED
+                        : onOrderFilters(filtersSet.wrap(buffer, body, blockLength, version));
             case MarkPriceDecoder.TEMPLATE_ID ->
                 blockLength < MarkPriceDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
@@ -97,6 +105,14 @@ final class MarketDispatcher {
                 mark.indexTicks(),
                 mark.fundingRatePpb(),
                 mark.nextFundingNs());
+    }
+
+    private RejectReason onOrderFilters(OrderFiltersSetDecoder message) {
+        return inputs.onOrderFilters(
+                message.instrumentId(),
+                filters.prices(message.minPriceTicks(), message.maxPriceTicks())
+                        .marketLots(message.marketMinLots(), message.marketMaxLots(), message.marketStepLots())
+                        .marketNotional(message.marketHasMinNotional() != 0, message.marketHasMaxNotional() != 0));
     }
 
     private RejectReason onCalculation(CalculationResultDecoder result) {

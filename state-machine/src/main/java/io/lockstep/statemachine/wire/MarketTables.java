@@ -15,6 +15,8 @@ import io.lockstep.codecs.snapshot.InstrumentRowEncoder;
 import io.lockstep.codecs.snapshot.InstrumentStatus;
 import io.lockstep.codecs.snapshot.MarketOriginRowDecoder;
 import io.lockstep.codecs.snapshot.MarketOriginRowEncoder;
+import io.lockstep.codecs.snapshot.OrderFiltersRowDecoder;
+import io.lockstep.codecs.snapshot.OrderFiltersRowEncoder;
 import io.lockstep.codecs.snapshot.Venue;
 import io.lockstep.statemachine.engine.Engine;
 import io.lockstep.statemachine.engine.EngineState;
@@ -25,6 +27,7 @@ import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
+import io.lockstep.statemachine.engine.market.OrderFilters;
 import io.lockstep.statemachine.engine.order.Side;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,7 @@ final class MarketTables {
                     feeds(book.feeds());
                     brackets(book.brackets());
                     origin(book.origin());
+                    filters(book.instrument().filters());
                     depth(book.bids(), io.lockstep.codecs.snapshot.Side.BUY);
                     depth(book.asks(), io.lockstep.codecs.snapshot.Side.SELL);
                 }
@@ -125,6 +129,19 @@ final class MarketTables {
             if (origin != MarketOrigin.UNKNOWN) {
                 rows.done(rows.begin(new MarketOriginRowEncoder())
                         .marketOrigin(io.lockstep.codecs.snapshot.MarketOrigin.get(code(origin))));
+            }
+        }
+
+        private void filters(OrderFilters filters) {
+            if (!filters.isDefault()) {
+                rows.done(rows.begin(new OrderFiltersRowEncoder())
+                        .minPriceTicks(filters.minPriceTicks())
+                        .maxPriceTicks(filters.maxPriceTicks())
+                        .marketMinLots(filters.marketMinLots())
+                        .marketMaxLots(filters.marketMaxLots())
+                        .marketStepLots(filters.marketStepLots())
+                        .marketHasMinNotional(SnapshotRows.flag(filters.marketHasMinNotional()))
+                        .marketHasMaxNotional(SnapshotRows.flag(filters.marketHasMaxNotional())));
             }
         }
 
@@ -208,6 +225,16 @@ final class MarketTables {
 
         int origin(MarketOriginRowDecoder row) {
             SnapshotReader.latest(book).restoreOrigin(require(MarketOrigin.values(), row.marketOriginRaw()));
+            return row.encodedLength();
+        }
+
+        int filters(OrderFiltersRowDecoder row) {
+            SnapshotReader.latest(book)
+                    .instrument()
+                    .filters()
+                    .prices(row.minPriceTicks(), row.maxPriceTicks())
+                    .marketLots(row.marketMinLots(), row.marketMaxLots(), row.marketStepLots())
+                    .marketNotional(row.marketHasMinNotional() != 0, row.marketHasMaxNotional() != 0);
             return row.encodedLength();
         }
 

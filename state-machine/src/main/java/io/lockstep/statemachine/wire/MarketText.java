@@ -9,6 +9,7 @@ import io.lockstep.codecs.log.DepthUpdateDecoder;
 import io.lockstep.codecs.log.FeedStatusDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
+import io.lockstep.codecs.log.OrderFiltersSetDecoder;
 import io.lockstep.codecs.log.TradeDecoder;
 import org.agrona.DirectBuffer;
 
@@ -48,6 +49,8 @@ final class MarketText implements InputText.Family {
                                 + (m.flags().snapshot() ? " snapshot, " : " ") + bids + " bids, " + asks(m) + " asks"
                                 + (m.flags().more() ? ", more follows" : ""));
             }
+            case OrderFiltersSetDecoder.TEMPLATE_ID ->
+                filters(new OrderFiltersSetDecoder().wrapAndApplyHeader(buffer, offset, header));
             case MarkPriceDecoder.TEMPLATE_ID -> {
                 final var m = new MarkPriceDecoder().wrapAndApplyHeader(buffer, offset, header);
                 yield other(
@@ -69,6 +72,17 @@ final class MarketText implements InputText.Family {
             }
             default -> LogLine.unknownInput(header.templateId());
         };
+    }
+
+    private LogLine filters(OrderFiltersSetDecoder m) {
+        final int id = m.instrumentId();
+        return other(
+                "OrderFiltersSet",
+                "filters of " + names.instrument(id) + " (0 is no bound): price "
+                        + names.instrumentPrice(id, m.minPriceTicks())
+                        + " to " + names.instrumentPrice(id, m.maxPriceTicks()) + ", market order "
+                        + names.instrumentQuantity(id, m.marketMinLots()) + " to "
+                        + names.instrumentQuantity(id, m.marketMaxLots()));
     }
 
     private static int asks(DepthUpdateDecoder message) {

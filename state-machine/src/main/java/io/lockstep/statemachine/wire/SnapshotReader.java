@@ -16,6 +16,7 @@ import io.lockstep.codecs.snapshot.LimitRowDecoder;
 import io.lockstep.codecs.snapshot.MarketOriginRowDecoder;
 import io.lockstep.codecs.snapshot.MemberRowDecoder;
 import io.lockstep.codecs.snapshot.MessageHeaderDecoder;
+import io.lockstep.codecs.snapshot.OrderFiltersRowDecoder;
 import io.lockstep.codecs.snapshot.OrderRowDecoder;
 import io.lockstep.codecs.snapshot.OutboxRowDecoder;
 import io.lockstep.codecs.snapshot.RateRowDecoder;
@@ -168,6 +169,7 @@ public final class SnapshotReader {
             case EnvironmentRowDecoder.TEMPLATE_ID -> environment(wrap(new EnvironmentRowDecoder(), buffer, at));
             case ShardRowDecoder.TEMPLATE_ID -> shard(wrap(new ShardRowDecoder(), buffer, at));
             case RecentOrderRowDecoder.TEMPLATE_ID -> recentOrder(wrap(new RecentOrderRowDecoder(), buffer, at));
+            case OrderFiltersRowDecoder.TEMPLATE_ID -> market.filters(wrap(new OrderFiltersRowDecoder(), buffer, at));
             case BracketsRowDecoder.TEMPLATE_ID -> market.brackets(wrap(new BracketsRowDecoder(), buffer, at));
             case StateCauseRowDecoder.TEMPLATE_ID -> scopes.cause(wrap(new StateCauseRowDecoder(), buffer, at));
             case ShardBracketsRowDecoder.TEMPLATE_ID ->

@@ -25,6 +25,7 @@ import io.lockstep.codecs.log.LevelRaisedEncoder;
 import io.lockstep.codecs.log.MarginBracketsSetEncoder;
 import io.lockstep.codecs.log.MarkPriceEncoder;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
+import io.lockstep.codecs.log.OrderFiltersSetEncoder;
 import io.lockstep.codecs.log.OriginEncoder;
 import io.lockstep.codecs.log.OutboxResumeEncoder;
 import io.lockstep.codecs.log.ParametersQueryEncoder;
@@ -80,6 +81,7 @@ public final class LogEncoder {
     public final AmendOrderEncoder amendOrder = new AmendOrderEncoder();
     public final CancelAllEncoder cancelAll = new CancelAllEncoder();
     public final RiskLimitSetEncoder riskLimitSet = new RiskLimitSetEncoder();
+    public final OrderFiltersSetEncoder orderFiltersSet = new OrderFiltersSetEncoder();
     public final MarginBracketsSetEncoder marginBracketsSet = new MarginBracketsSetEncoder();
     public final ShardMarginSetEncoder shardMarginSet = new ShardMarginSetEncoder();
     public final ReportingAssetSetEncoder reportingAssetSet = new ReportingAssetSetEncoder();

@@ -18,6 +18,18 @@ final class StoryBooks {
     /** @return whether the line is one of these */
     boolean execute(String[] w) {
         switch (w[0]) {
+            case "filters" ->
+                log.send(
+                        world.as(StoryWorld.FEED),
+                        log.begin(log.orderFiltersSet)
+                                .instrumentId(Integer.parseInt(w[1]))
+                                .minPriceTicks(option(w, "minPrice", 0))
+                                .maxPriceTicks(option(w, "maxPrice", 0))
+                                .marketMinLots(option(w, "marketMin", 0))
+                                .marketMaxLots(option(w, "marketMax", 0))
+                                .marketStepLots(option(w, "marketStep", 0))
+                                .marketHasMinNotional((short) option(w, "marketMinNotional", 1))
+                                .marketHasMaxNotional((short) option(w, "marketMaxNotional", 1)));
             case "mark" ->
                 log.send(
                         world.as(StoryWorld.FEED),

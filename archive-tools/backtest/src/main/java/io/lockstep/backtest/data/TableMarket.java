@@ -1,6 +1,7 @@
 package io.lockstep.backtest.data;
 
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.MarketData;
@@ -125,8 +126,9 @@ final class TableMarket implements PastMarket {
         final int number = instruments.size();
         final RecordingRules.Found listed =
                 RecordingRules.find(paths, new InstrumentKey(number, venue, source.symbol()));
-        final FeedInstrument instrument =
-                listed == null ? TableRules.of(number, source, sample, venue) : listed.instrument();
+        final FeedInstrument instrument = listed == null
+                ? TableRules.of(number, source, sample, venue)
+                : listed.instrument().withFilters(FeedFilters.NONE);
         instruments.add(instrument);
         makers.add(to -> new TableInstrument(source, instrument, sample, to));
         pauseNs = Math.max(pauseNs, sample.pauseNs());

@@ -205,6 +205,9 @@ final class ChangeMaker {
 
     /** The venue changes its rules, or somebody mistakes them. */
     Input define() {
+        if (chance.oneIn(3)) {
+            return SmallWorld.filters(chance, model.world());
+        }
         final InstrumentTerms terms = SmallWorld.terms(chance.below(SmallWorld.INSTRUMENTS), chance);
         return new Input.Define(
                 switch (chance.below(12)) {

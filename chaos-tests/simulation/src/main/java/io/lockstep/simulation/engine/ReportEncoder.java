@@ -22,6 +22,7 @@ import io.lockstep.codecs.log.MarginMode;
 import io.lockstep.codecs.log.MarginReportEncoder;
 import io.lockstep.codecs.log.MarkPriceEncoder;
 import io.lockstep.codecs.log.MarketOrigin;
+import io.lockstep.codecs.log.OrderFiltersSetEncoder;
 import io.lockstep.codecs.log.OutboxResumeEncoder;
 import io.lockstep.codecs.log.PositionReportEncoder;
 import io.lockstep.codecs.log.Side;
@@ -74,6 +75,16 @@ final class ReportEncoder {
                         .instrumentId(m.instrument())
                         .state(FeedState.get(code(m.state())))
                         .marketOrigin(MarketOrigin.get(code(m.origin())));
+            case Input.Filters m ->
+                encoder.begin(new OrderFiltersSetEncoder())
+                        .instrumentId(m.instrument())
+                        .minPriceTicks(m.minPrice())
+                        .maxPriceTicks(m.maxPrice())
+                        .marketMinLots(m.marketMin())
+                        .marketMaxLots(m.marketMax())
+                        .marketStepLots(m.marketStep())
+                        .marketHasMinNotional((short) (m.marketHasMinNotional() ? 1 : 0))
+                        .marketHasMaxNotional((short) (m.marketHasMaxNotional() ? 1 : 0));
             case Input.Define m -> define(m.terms());
         };
     }

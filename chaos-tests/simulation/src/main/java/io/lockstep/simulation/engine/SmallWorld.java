@@ -2,6 +2,8 @@ package io.lockstep.simulation.engine;
 
 import io.lockstep.simulation.model.Event;
 import io.lockstep.simulation.model.Input;
+import io.lockstep.simulation.model.ModelInstrument;
+import io.lockstep.simulation.model.ModelWorld;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.InstrumentKind;
@@ -173,5 +175,21 @@ final class SmallWorld {
                 base,
                 quote,
                 kind == InstrumentKind.INVERSE_PERPETUAL ? base : quote);
+    }
+
+    /** Order filters that often bind, and are sometimes invalid. */
+    static Input.Filters filters(Chance chance, ModelWorld world) {
+        final int id = chance.oneIn(20) ? 99 : chance.below(INSTRUMENTS);
+        final ModelInstrument instrument = world.instruments.get(id);
+        final long bid = instrument == null ? 0 : instrument.bid;
+        return new Input.Filters(
+                id,
+                chance.oneIn(4) ? bid - bid / 200 : 0,
+                chance.oneIn(4) ? bid + bid / 200 : 0,
+                chance.of(new Long[] {0L, 0L, 0L, 3L, 3L, -1L}),
+                chance.of(new Long[] {0L, 0L, 2L, 6L}),
+                chance.of(new Long[] {0L, 0L, 1L, 2L}),
+                chance.oneIn(2),
+                chance.oneIn(2));
     }
 }

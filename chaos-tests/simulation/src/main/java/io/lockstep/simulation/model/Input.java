@@ -62,6 +62,18 @@ public sealed interface Input {
 
     record Feed(int instrument, FeedState state, MarketOrigin origin) implements OfFeed {}
 
+    /** A bound of 0 is disabled. */
+    record Filters(
+            int instrument,
+            long minPrice,
+            long maxPrice,
+            long marketMin,
+            long marketMax,
+            long marketStep,
+            boolean marketHasMinNotional,
+            boolean marketHasMaxNotional)
+            implements OfFeed {}
+
     record Define(InstrumentTerms terms) implements OfFeed {}
 
     record DefineShard(int shard, int account, int instrument, PositionSide side) implements Input {}

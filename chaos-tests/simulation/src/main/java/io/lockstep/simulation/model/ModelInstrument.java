@@ -21,6 +21,7 @@ public final class ModelInstrument {
     private static final long FRESH_NS = 60_000_000_000L;
 
     InstrumentTerms rules;
+    Input.Filters filters = new Input.Filters(0, 0, 0, 0, 0, 0, true, true);
     public FeedState feed = FeedState.STALE;
     public MarketOrigin origin = MarketOrigin.UNKNOWN;
     int source = -1;

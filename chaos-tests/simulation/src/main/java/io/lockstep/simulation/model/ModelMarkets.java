@@ -26,6 +26,7 @@ final class ModelMarkets {
     RejectReason apply(int source, Input.OfFeed input) {
         return switch (input) {
             case Input.Define define -> define(define.terms());
+            case Input.Filters filters -> ModelFilters.set(world.instruments.get(filters.instrument()), filters);
             case Input.Quote quote -> {
                 final ModelInstrument instrument = world.instruments.get(quote.instrument());
                 yield instrument == null ? RejectReason.UNKNOWN_INSTRUMENT : quote(instrument, quote);

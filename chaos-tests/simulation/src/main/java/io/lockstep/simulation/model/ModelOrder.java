@@ -176,7 +176,9 @@ public final class ModelOrder {
 
     /** What its next attempt asks for. */
     long nextPart() {
-        return leg.algorithm() == Algorithm.ICEBERG ? Math.min(leg.display(), leaves()) : leaves();
+        return leg.algorithm() == Algorithm.ICEBERG
+                ? ModelFilters.withRest(this, Math.min(leg.display(), leaves()))
+                : leaves();
     }
 
     /** An equal part of what is left, rounded up to whole steps. */
@@ -188,7 +190,7 @@ public final class ModelOrder {
         final BigInteger parts = step.multiply(BigInteger.valueOf(slicesLeft));
         final BigInteger leaves = BigInteger.valueOf(leaves());
         final BigInteger steps = leaves.add(parts).subtract(BigInteger.ONE).divide(parts);
-        return steps.multiply(step).min(leaves).longValueExact();
+        return ModelFilters.withRest(this, steps.multiply(step).min(leaves).longValueExact());
     }
 
     /** An earlier attempt filled late: where the present one asks for more than is wanted it must go. */

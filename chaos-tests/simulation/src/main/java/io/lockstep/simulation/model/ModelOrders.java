@@ -145,14 +145,14 @@ final class ModelOrders {
         if (!held && leg.type() != OrderType.TRAILING_STOP && isReached(leg, leg.trigger(), price)) {
             return RejectReason.TRIGGER_PRICE;
         }
-        return shape(shard, leg.type(), leg.price(), leg.quantity());
+        return shape(shard, leg, leg.price(), leg.quantity());
     }
 
-    private RejectReason shape(ModelShard shard, OrderType type, long price, long quantity) {
-        if (!ModelOrder.isAtMarket(type) && !ModelRisk.isOnStep(shard.instrument, price)) {
+    private RejectReason shape(ModelShard shard, Input.Leg leg, long price, long quantity) {
+        if (!ModelOrder.isAtMarket(leg.type()) && !ModelRisk.isOnStep(shard.instrument, price)) {
             return RejectReason.PRICE_STEP;
         }
-        return risk.quantity(shard, quantity);
+        return risk.quantity(shard, leg, quantity, ModelFilters.part(shard.instrument, leg, quantity));
     }
 
     private RejectReason terms(ModelShard shard, Input.Leg leg) {
@@ -246,9 +246,8 @@ final class ModelOrders {
         if (order.aim == ModelOrder.Aim.END || order.state == OrderState.IN_DOUBT) {
             return RejectReason.WRONG_STATE;
         }
-        final RejectReason reason = order.started
-                ? risk.checkChange(order, price, left)
-                : shape(order.shard, order.leg.type(), price, left);
+        final RejectReason reason =
+                order.started ? risk.checkChange(order, price, left) : shape(order.shard, order.leg, price, left);
         if (reason == RejectReason.NONE) {
             worker.change(order, price, quantity);
         }

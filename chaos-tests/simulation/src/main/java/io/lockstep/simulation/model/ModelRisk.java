@@ -10,6 +10,8 @@ import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
+import io.lockstep.statemachine.engine.market.Venue;
+import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
@@ -57,6 +59,10 @@ final class ModelRisk {
             return !isAtMarket() ? price : side() == Side.BUY ? shard.instrument.ask : shard.instrument.bid;
         }
 
+        long firstPart() {
+            return ModelFilters.part(shard.instrument, leg, lots);
+        }
+
         long additional() {
             return Math.max(0, lots - reserved);
         }
@@ -82,8 +88,8 @@ final class ModelRisk {
     }
 
     private RejectReason checkWhole(Wish wish) {
-        RejectReason reason = quantity(wish.shard, wish.lots);
-        reason = reason == RejectReason.NONE ? attempt(wish) : reason;
+        RejectReason reason = quantity(wish.shard, wish.leg, wish.lots, wish.firstPart());
+        reason = reason == RejectReason.NONE ? attempt(wish, wish.firstPart()) : reason;
         return reason == RejectReason.NONE ? position(wish) : reason;
     }
 
@@ -92,22 +98,23 @@ final class ModelRisk {
         if (order.attempt >= MOST_ATTEMPTS) {
             return RejectReason.ATTEMPTS_EXHAUSTED;
         }
-        final RejectReason reason = quantity(order.shard, lots);
+        final RejectReason reason = quantity(order.shard, order.leg, lots, lots);
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        return attempt(new Wish(order.shard, order.strategy, order.leg, order.price, lots, order.reserved(), order));
+        return attempt(
+                new Wish(order.shard, order.strategy, order.leg, order.price, lots, order.reserved(), order), lots);
     }
 
     /** Another price and quantity for an order that was let through. */
     RejectReason checkChange(ModelOrder order, long price, long lots) {
         final Wish wish = new Wish(order.shard, order.strategy, order.leg, price, lots, order.reserved(), order);
-        RejectReason reason = quantity(order.shard, lots);
-        reason = reason == RejectReason.NONE ? attempt(wish) : reason;
+        RejectReason reason = quantity(order.shard, order.leg, lots, wish.firstPart());
+        reason = reason == RejectReason.NONE ? attempt(wish, wish.firstPart()) : reason;
         return reason == RejectReason.NONE && wish.additional() > 0 ? position(wish) : reason;
     }
 
-    RejectReason quantity(ModelShard shard, long lots) {
+    RejectReason quantity(ModelShard shard, Input.Leg leg, long lots, long part) {
         final var rules = shard.instrument.rules;
         if (lots <= 0 || lots % rules.quantityStepLots() != 0) {
             return RejectReason.QUANTITY_STEP;
@@ -120,7 +127,7 @@ final class ModelRisk {
         }
         return lots > rules.maxQuantityLots() || lots > shard.scope.limit(RiskLimit.MAX_ORDER_LOTS)
                 ? RejectReason.QUANTITY_ABOVE_MAXIMUM
-                : RejectReason.NONE;
+                : ModelFilters.marketQuantity(shard.instrument, leg, lots, part);
     }
 
     /** Whether it, with all others of its side, only makes the position smaller. */
@@ -131,7 +138,7 @@ final class ModelRisk {
         return closable.signum() > 0 && whole(wish.lots).add(others).compareTo(closable) <= 0;
     }
 
-    private RejectReason attempt(Wish wish) {
+    private RejectReason attempt(Wish wish, long part) {
         final ModelShard shard = wish.shard;
         final var rules = shard.instrument.rules;
         final TradingState state = world.narrowest(shard, wish.strategy);
@@ -157,7 +164,7 @@ final class ModelRisk {
             return RejectReason.SHARD_IN_DOUBT;
         }
         RejectReason reason = price(wish);
-        reason = reason == RejectReason.NONE ? notional(wish) : reason;
+        reason = reason == RejectReason.NONE ? notional(wish, part) : reason;
         if (reason != RejectReason.NONE) {
             return reason;
         }
@@ -192,7 +199,12 @@ final class ModelRisk {
                 instrument.mark > 0 ? whole(instrument.mark).shiftLeft(1) : instrument.twiceMiddle();
         final BigInteger away = twice.subtract(reference);
         final long bandPpm = away.signum() > 0 ? instrument.rules.bandUpPpm() : instrument.rules.bandDownPpm();
-        return bandPpm != 0 && passes(away.abs(), reference, bandPpm) ? RejectReason.PRICE_BAND : RejectReason.NONE;
+        final boolean isBound = instrument.rules.venue() != Venue.BINANCE_USDM
+                || away.signum() == wish.side().sign();
+        final boolean isOutside = isBound && bandPpm != 0 && passes(away.abs(), reference, bandPpm);
+        return isOutside || ModelFilters.isOutOfBounds(instrument, wish.price)
+                ? RejectReason.PRICE_BAND
+                : RejectReason.NONE;
     }
 
     static boolean isOnStep(ModelInstrument instrument, long price) {
@@ -204,11 +216,13 @@ final class ModelRisk {
         return distance.multiply(PPM).compareTo(price.multiply(whole(ppm))) > 0;
     }
 
-    private RejectReason notional(Wish wish) {
+    private RejectReason notional(Wish wish, long part) {
         final var rules = wish.shard.instrument.rules;
         final BigInteger notional = wish.shard.instrument.notional(wish.valuedAt(), whole(wish.lots));
-        final boolean isAboveVenue =
-                rules.maxNotionalUnits() > 0 && notional.compareTo(whole(rules.maxNotionalUnits())) > 0;
+        final Input.Filters filters = wish.shard.instrument.filters;
+        final boolean isAboveVenue = (!wish.isAtMarket() || filters.marketHasMaxNotional())
+                && rules.maxNotionalUnits() > 0
+                && notional.compareTo(whole(rules.maxNotionalUnits())) > 0;
         final boolean isAboveOwn =
                 notional.compareTo(whole(wish.shard.scope.limit(RiskLimit.MAX_ORDER_NOTIONAL_UNITS))) > 0;
         if (isAboveVenue || !fits(notional) || (isAboveOwn && !reduces(wish))) {
@@ -218,8 +232,12 @@ final class ModelRisk {
                 || wish.leg.timeInForce() == TimeInForce.IOC
                 || wish.leg.timeInForce() == TimeInForce.FOK;
         final boolean closes = wish.leg.reduceOnly() || (isImmediate && reduces(wish));
-        final boolean mayBeSmall = closes && !wish.shard.instrument.isSpot();
-        return !mayBeSmall && notional.compareTo(whole(rules.minNotionalUnits())) < 0
+        final boolean mayBeSmall =
+                (closes && !wish.shard.instrument.isSpot()) || (wish.isAtMarket() && !filters.marketHasMinNotional());
+        final BigInteger smallest = wish.leg.algorithm() == Algorithm.ICEBERG
+                ? wish.shard.instrument.notional(wish.valuedAt(), whole(part))
+                : notional;
+        return !mayBeSmall && smallest.compareTo(whole(rules.minNotionalUnits())) < 0
                 ? RejectReason.NOTIONAL_BELOW_MINIMUM
                 : RejectReason.NONE;
     }

@@ -1,5 +1,6 @@
 package io.lockstep.venue.exchange;
 
+import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 
 /** The rules of an instrument that an order's numbers must keep, and what the venue says where they do not. */
@@ -18,11 +19,14 @@ final class Filters {
             checkPrice(listing, stop.ticks());
         }
         checkQuantity(listing, terms.quantityLots());
+        if (terms.type().isMarket()) {
+            checkMarketQuantity(listing, terms.quantityLots());
+        }
         checkNotional(listing, terms, terms.type().isMarket() ? referenceTicks : terms.priceTicks());
     }
 
     /**
-     * Whether a price is near enough to the market. Spot judges both sides alike; USD-M only what would be paid too much, or
+     * Whether a price is near enough to the market. Spot has two bounds for each side; USD-M rejects only what would be paid too much, or
      * sold too cheap, and a market order by where it would begin to trade.
      *
      * @param marketTicks spot's average price of the last minutes, USD-M's mark; 0 is not known, and then nothing is judged
@@ -36,9 +40,12 @@ final class Filters {
         if (marketTicks == 0 || ticks == 0 || rules.bandUpPpm() == 0 || (isSpot && isMarket)) {
             return;
         }
-        final long highestTicks = marketTicks + Decimals.product(marketTicks, rules.bandUpPpm(), PPM_EXPONENT);
-        final long lowestTicks = marketTicks - Decimals.product(marketTicks, rules.bandDownPpm(), PPM_EXPONENT);
         final boolean isBuy = terms.side() == OrderSide.BUY;
+        final FeedFilters.SideBands bands = listing.bands();
+        final long highestTicks =
+                marketTicks + Decimals.product(marketTicks, isBuy ? bands.buyUpPpm() : bands.sellUpPpm(), PPM_EXPONENT);
+        final long lowestTicks = marketTicks
+                - Decimals.product(marketTicks, isBuy ? bands.buyDownPpm() : bands.sellDownPpm(), PPM_EXPONENT);
         final boolean isTooHigh = ticks > highestTicks && (isSpot || isBuy);
         final boolean isTooLow = ticks < lowestTicks && (isSpot || !isBuy);
         if (!isTooHigh && !isTooLow) {
@@ -79,6 +86,12 @@ final class Filters {
                             ? VenueError.filter("PRICE_FILTER")
                             : VenueError.USDM_PRICE_BELOW_ZERO);
         }
+        if (priceTicks < listing.rules().filters().minPriceTicks()) {
+            throw new Refusal(
+                    listing.market() == Market.SPOT
+                            ? VenueError.filter("PRICE_FILTER")
+                            : VenueError.USDM_PRICE_TOO_LOW);
+        }
         if (priceTicks > listing.maxPriceTicks()) {
             throw new Refusal(priceTooHigh(listing.market()));
         }
@@ -102,6 +115,39 @@ final class Filters {
         }
     }
 
+    static void checkMarketQuantity(Listing listing, long quantityLots) throws Refusal {
+        final FeedFilters.MarketOrders rules = listing.marketOrders();
+        final VenueError ofUsdm;
+        if (quantityLots < rules.minLots()) {
+            ofUsdm = VenueError.USDM_QUANTITY_TOO_SMALL;
+        } else if (quantityLots > rules.maxLots()) {
+            ofUsdm = VenueError.USDM_QUANTITY_TOO_LARGE;
+        } else if (quantityLots % rules.stepLots() != 0) {
+            ofUsdm = VenueError.USDM_QUANTITY_STEP;
+        } else {
+            return;
+        }
+        throw new Refusal(listing.market() == Market.SPOT ? VenueError.filter("MARKET_LOT_SIZE") : ofUsdm);
+    }
+
+    /** Spot's MAX_POSITION: the balance of the base asset, the open buys and this buy together. */
+    static void checkPosition(PaperAccount account, Holding holding, OrderTerms terms) throws Refusal {
+        final Listing listing = holding.listing();
+        final long capLots = listing.caps().positionLots();
+        if (capLots == 0 || terms.side() != OrderSide.BUY) {
+            return;
+        }
+        final long buyingLots = terms.quantityLots()
+                + holding.open().stream()
+                        .filter(order -> order.terms().side() == OrderSide.BUY)
+                        .mapToLong(PaperOrder::leavesLots)
+                        .sum();
+        final long heldUnits = account.balance(Market.SPOT, listing.rules().baseAsset());
+        if (Decimals.sum(heldUnits, listing.baseUnits(buyingLots)) > listing.baseUnits(capLots)) {
+            throw new Refusal(VenueError.filter("MAX_POSITION"));
+        }
+    }
+
     private static void checkNotional(Listing listing, OrderTerms terms, long priceTicks) throws Refusal {
         if (priceTicks == 0 || terms.mustReduce()) {
             return;
@@ -113,13 +159,15 @@ final class Filters {
         checkNotional(listing, notionalUnits, terms.type().isMarket());
     }
 
-    /** What an order is worth. A market order may be worth any much. */
+    /** Checks an order's value; the symbol's filters decide which bounds apply to a market order. */
     static void checkNotional(Listing listing, long notionalUnits, boolean isMarket) throws Refusal {
         final long maxUnits = listing.rules().terms().maxNotionalUnits();
-        if (!isMarket && maxUnits > 0 && notionalUnits > maxUnits) {
+        final FeedFilters.MarketOrders market = listing.rules().filters().marketOrders();
+        if ((!isMarket || market.hasMaxNotional()) && maxUnits > 0 && notionalUnits > maxUnits) {
             throw new Refusal(VenueError.filter("NOTIONAL"));
         }
-        if (notionalUnits < listing.rules().minNotionalUnits()) {
+        if ((!isMarket || market.hasMinNotional())
+                && notionalUnits < listing.rules().minNotionalUnits()) {
             throw new Refusal(
                     listing.market() == Market.SPOT
                             ? VenueError.filter("NOTIONAL")

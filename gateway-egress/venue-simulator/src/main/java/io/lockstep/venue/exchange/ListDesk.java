@@ -86,8 +86,15 @@ public final class ListDesk {
         for (final Leg leg : legs.subList(0, kind.contingency().equals("OTO") ? 1 : legs.size())) {
             entry.checkAtMatching(leg.order(), listing, leg.terms());
         }
-        if (account.holding(listing).open().size() + legs.size() > VenueLimits.OPEN_ORDERS) {
+        if (account.holding(listing).open().size() + legs.size()
+                > listing.caps().orders()) {
             throw new Refusal(VenueError.filter("MAX_NUM_ORDERS"));
+        }
+        if (account.lists().stream()
+                        .filter(list -> list.isOpen() && list.listing() == listing)
+                        .count()
+                >= listing.caps().orderLists()) {
+            throw new Refusal(VenueError.filter("MAX_NUM_ORDER_LISTS"));
         }
         if (legs.stream().map(leg -> leg.order().clientOrderId()).distinct().count() < legs.size()) {
             throw new Refusal(VenueError.DUPLICATE_ORDER);

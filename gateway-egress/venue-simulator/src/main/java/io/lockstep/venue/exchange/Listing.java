@@ -1,6 +1,7 @@
 package io.lockstep.venue.exchange;
 
 import io.lockstep.codecs.log.InstrumentStatus;
+import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -116,7 +117,46 @@ public final class Listing {
     /** The highest price that an order may have. */
     public long maxPriceTicks() {
         final int digits = Math.clamp(MAX_PRICE_DIGITS - rules.priceExponent(), 0, MAX_TICK_DIGITS);
-        return Math.max(MAX_PRICE_STEPS * rules.priceStepTicks(), Math.powExact(10L, digits));
+        return or(
+                rules.filters().maxPriceTicks(),
+                Math.max(MAX_PRICE_STEPS * rules.priceStepTicks(), Math.powExact(10L, digits)));
+    }
+
+    public long minPriceTicks() {
+        return or(rules.filters().minPriceTicks(), rules.priceStepTicks());
+    }
+
+    /** MARKET_LOT_SIZE, with LOT_SIZE's value for each bound that it disables. */
+    public FeedFilters.MarketOrders marketOrders() {
+        final FeedFilters.MarketOrders listed = rules.filters().marketOrders();
+        return new FeedFilters.MarketOrders(
+                or(listed.minLots(), rules.minQuantityLots()),
+                or(listed.maxLots(), rules.maxQuantityLots()),
+                or(listed.stepLots(), rules.quantityStepLots()),
+                listed.hasMinNotional(),
+                listed.hasMaxNotional());
+    }
+
+    /** The band of each side; both are the same unless the symbol lists PERCENT_PRICE_BY_SIDE. */
+    public FeedFilters.SideBands bands() {
+        final long upPpm = rules.terms().bandUpPpm();
+        final long downPpm = rules.terms().bandDownPpm();
+        final FeedFilters.SideBands listed = rules.filters().sideBands();
+        return listed.isListed() ? listed : new FeedFilters.SideBands(upPpm, downPpm, upPpm, downPpm);
+    }
+
+    /** The listed caps, or Binance's usual ones; only the position may be without a cap. */
+    public FeedFilters.AccountCaps caps() {
+        final FeedFilters.AccountCaps listed = rules.filters().caps();
+        return new FeedFilters.AccountCaps(
+                or(listed.orders(), VenueLimits.OPEN_ORDERS),
+                or(listed.algoOrders(), VenueLimits.OPEN_STOPS),
+                or(listed.orderLists(), VenueLimits.OPEN_ORDER_LISTS),
+                listed.positionLots());
+    }
+
+    private static long or(long listed, long otherwise) {
+        return listed > 0 ? listed : otherwise;
     }
 
     public int priceDecimals() {

@@ -50,6 +50,7 @@ final class OrderEntry {
         final long quoteUnits = BookTerms.quoteUnits(order);
         if (quoteUnits > 0) {
             Filters.checkNotional(listing, quoteUnits, true);
+            Filters.checkMarketQuantity(listing, settled.quantityLots());
         } else {
             checkFilters(listing, settled, book.referenceTicks(terms.side()));
         }
@@ -80,10 +81,11 @@ final class OrderEntry {
 
     /** @param bestTicks where a market order would begin to trade; 0 is not known */
     void checkFilters(Listing listing, OrderTerms terms, long bestTicks) throws Refusal {
-        Filters.check(listing, terms, bestTicks);
-        if (listing.rules().terms().bandUpPpm() > 0) {
-            Filters.checkBand(listing, terms, market.judgedByTicks(listing), bestTicks);
-        }
+        final boolean needsReference =
+                terms.type().isMarket() || listing.rules().terms().bandUpPpm() > 0;
+        final long referenceTicks = needsReference ? market.judgedByTicks(listing) : 0;
+        Filters.check(listing, terms, referenceTicks > 0 ? referenceTicks : bestTicks);
+        Filters.checkBand(listing, terms, referenceTicks, bestTicks);
     }
 
     /** The order has come to the matching engine. */
@@ -165,17 +167,19 @@ final class OrderEntry {
         if (holding.isOpen(request.clientOrderId())) {
             throw new Refusal(isSpot ? VenueError.DUPLICATE_ORDER : VenueError.USDM_DUPLICATE_ORDER);
         }
-        if (holding.open().size() >= VenueLimits.OPEN_ORDERS) {
+        if (holding.open().size() >= listing.caps().orders()) {
             throw new Refusal(isSpot ? VenueError.filter("MAX_NUM_ORDERS") : VenueError.USDM_TOO_MANY_ORDERS);
         }
         if (isSpot) {
+            Filters.checkPosition(account, holding, terms);
             funds.check(account, listing, terms, book);
         } else {
             Reductions.check(account, holding, terms);
             margins.check(account, holding, terms, book.referenceTicks(terms.side()), null);
         }
         if (terms.stop() != null) {
-            if (holding.open().stream().filter(order -> !order.isWorking()).count() >= VenueLimits.OPEN_STOPS) {
+            if (holding.open().stream().filter(order -> !order.isWorking()).count()
+                    >= listing.caps().algoOrders()) {
                 throw new Refusal(VenueError.filter("MAX_NUM_ALGO_ORDERS"));
             }
         }

@@ -97,6 +97,7 @@ public record VenueError(int code, String message, int httpStatus) {
     public static final VenueError USDM_PRICE_TOO_HIGH = bad(-4002, "Price greater than max price.");
     public static final VenueError USDM_QUANTITY_TOO_SMALL = bad(-4004, "Quantity less than min quantity.");
     public static final VenueError USDM_QUANTITY_TOO_LARGE = bad(-4005, "Quantity greater than max quantity.");
+    public static final VenueError USDM_PRICE_TOO_LOW = bad(-4013, "Price less than min price.");
     public static final VenueError USDM_PRICE_STEP = bad(-4014, "Price not increased by tick size.");
     public static final VenueError USDM_CLIENT_ID_TOO_LONG =
             bad(-4015, "Client order id length should not be more than 36 chars.");

@@ -20,6 +20,9 @@ public final class VenueLimits {
     /** Of these, on spot, those that wait for a price: MAX_NUM_ALGO_ORDERS. */
     public static final int OPEN_STOPS = 5;
 
+    /** Open order lists of a spot account on a symbol: MAX_NUM_ORDER_LISTS. */
+    public static final int OPEN_ORDER_LISTS = 20;
+
     /** Order lists of a spot account that can still be listed; when they are more, those that have ended are forgotten. */
     public static final int ORDER_LISTS = 10_000;
 

@@ -92,6 +92,7 @@ final class OkxErrors {
         same.put(VenueError.USDM_QUANTITY_STEP, LOT_SIZE);
         same.put(VenueError.USDM_QUANTITY_TOO_SMALL, TOO_SMALL);
         same.put(VenueError.USDM_QUANTITY_TOO_LARGE, TOO_LARGE);
+        same.put(VenueError.USDM_PRICE_TOO_LOW, PRICE_LIMIT);
         same.put(VenueError.USDM_MARKET_TOO_FAR, PRICE_LIMIT);
         same.put(VenueError.USDM_TOO_MANY_ORDERS, TOO_MANY);
         same.put(VenueError.NO_FUNDS, ok(51008, "Order failed. Insufficient balance in account"));
@@ -150,6 +151,7 @@ final class OkxErrors {
         return switch (message.substring(message.lastIndexOf(' ') + 1)) {
             case "PRICE_FILTER" -> PRECISION;
             case "LOT_SIZE", "NOTIONAL", "MIN_NOTIONAL" -> TOO_SMALL;
+            case "MARKET_LOT_SIZE" -> TOO_LARGE;
             case "MAX_NUM_ORDERS" -> TOO_MANY;
             default -> PRICE_LIMIT;
         };

@@ -1,6 +1,8 @@
 package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.lockstep.gatewayingress.feed.FeedFilters;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.venue.exchange.Decimals;
 import io.lockstep.venue.exchange.Json;
@@ -37,12 +39,21 @@ final class FiltersJson {
     private static void write(JsonGenerator json, String name, Listing listing) throws IOException {
         json.writeArrayFieldStart(name);
         filter(json, "PRICE_FILTER", () -> {
-            json.writeStringField("minPrice", listing.price(listing.rules().priceStepTicks()));
+            json.writeStringField("minPrice", listing.price(listing.minPriceTicks()));
             json.writeStringField("maxPrice", listing.price(listing.maxPriceTicks()));
             json.writeStringField("tickSize", listing.price(listing.rules().priceStepTicks()));
         });
-        filter(json, "LOT_SIZE", () -> quantities(json, listing));
-        filter(json, "MARKET_LOT_SIZE", () -> quantities(json, listing));
+        final FeedInstrument rules = listing.rules();
+        final FeedFilters.MarketOrders market = listing.marketOrders();
+        filter(
+                json,
+                "LOT_SIZE",
+                () -> quantities(
+                        json, listing, rules.minQuantityLots(), rules.maxQuantityLots(), rules.quantityStepLots()));
+        filter(
+                json,
+                "MARKET_LOT_SIZE",
+                () -> quantities(json, listing, market.minLots(), market.maxLots(), market.stepLots()));
         if (listing.market() == Market.SPOT) {
             writeSpot(json, listing);
         } else {
@@ -61,30 +72,37 @@ final class FiltersJson {
         });
         if (terms.bandUpPpm() > 0) {
             filter(json, "PERCENT_PRICE_BY_SIDE", () -> {
-                for (final String side : new String[] {"bid", "ask"}) {
-                    json.writeStringField(side + "MultiplierUp", multiplier(terms.bandUpPpm(), 0));
-                    json.writeStringField(side + "MultiplierDown", multiplier(-terms.bandDownPpm(), 0));
-                }
+                final FeedFilters.SideBands bands = listing.bands();
+                json.writeStringField("bidMultiplierUp", multiplier(bands.buyUpPpm(), 0));
+                json.writeStringField("bidMultiplierDown", multiplier(-bands.buyDownPpm(), 0));
+                json.writeStringField("askMultiplierUp", multiplier(bands.sellUpPpm(), 0));
+                json.writeStringField("askMultiplierDown", multiplier(-bands.sellDownPpm(), 0));
                 json.writeNumberField("avgPriceMins", MarketTape.AVERAGE_MINUTES);
             });
         }
         filter(json, "NOTIONAL", () -> {
             json.writeStringField("minNotional", Decimals.money(listing.rules().minNotionalUnits()));
-            json.writeBooleanField("applyMinToMarket", true);
+            json.writeBooleanField("applyMinToMarket", listing.marketOrders().hasMinNotional());
             if (terms.maxNotionalUnits() > 0) {
                 json.writeStringField("maxNotional", Decimals.money(terms.maxNotionalUnits()));
-                json.writeBooleanField("applyMaxToMarket", false);
+                json.writeBooleanField(
+                        "applyMaxToMarket", listing.marketOrders().hasMaxNotional());
             }
             json.writeNumberField("avgPriceMins", MarketTape.AVERAGE_MINUTES);
         });
-        limit(json, "MAX_NUM_ORDERS", "maxNumOrders", VenueLimits.OPEN_ORDERS);
-        limit(json, "MAX_NUM_ALGO_ORDERS", "maxNumAlgoOrders", VenueLimits.OPEN_STOPS);
+        limit(json, "MAX_NUM_ORDERS", "maxNumOrders", listing.caps().orders());
+        limit(json, "MAX_NUM_ORDER_LISTS", "maxNumOrderLists", listing.caps().orderLists());
+        limit(json, "MAX_NUM_ALGO_ORDERS", "maxNumAlgoOrders", listing.caps().algoOrders());
         limit(json, "MAX_NUM_ORDER_AMENDS", "maxNumOrderAmends", VenueLimits.AMENDMENTS);
+        final long positionLots = listing.caps().positionLots();
+        if (positionLots > 0) {
+            filter(json, "MAX_POSITION", () -> json.writeStringField("maxPosition", listing.quantity(positionLots)));
+        }
     }
 
     private static void writeUsdm(JsonGenerator json, Listing listing) throws IOException {
         final FeedTerms terms = listing.rules().terms();
-        limit(json, "MAX_NUM_ORDERS", "limit", VenueLimits.OPEN_ORDERS);
+        limit(json, "MAX_NUM_ORDERS", "limit", listing.caps().orders());
         limit(json, "MAX_NUM_ALGO_ORDERS", "limit", VenueLimits.OPEN_ALGO_ORDERS);
         filter(
                 json,
@@ -111,14 +129,15 @@ final class FiltersJson {
         json.writeEndObject();
     }
 
-    private static void limit(JsonGenerator json, String type, String name, int limit) throws IOException {
+    private static void limit(JsonGenerator json, String type, String name, long limit) throws IOException {
         filter(json, type, () -> json.writeNumberField(name, limit));
     }
 
-    private static void quantities(JsonGenerator json, Listing listing) throws IOException {
-        json.writeStringField("minQty", listing.quantity(listing.rules().minQuantityLots()));
-        json.writeStringField("maxQty", listing.quantity(listing.rules().maxQuantityLots()));
-        json.writeStringField("stepSize", listing.quantity(listing.rules().quantityStepLots()));
+    private static void quantities(JsonGenerator json, Listing listing, long minLots, long maxLots, long stepLots)
+            throws IOException {
+        json.writeStringField("minQty", listing.quantity(minLots));
+        json.writeStringField("maxQty", listing.quantity(maxLots));
+        json.writeStringField("stepSize", listing.quantity(stepLots));
     }
 
     /** One and so much more or less. */

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import java.io.IOException;
@@ -96,6 +97,10 @@ final class Floor implements AutoCloseable {
 
     Listing listing() {
         return venue.listings().in(market).getFirst();
+    }
+
+    void filters(FeedFilters filters) {
+        listing().change(listing().rules().withFilters(filters));
     }
 
     PaperVenue venue() {

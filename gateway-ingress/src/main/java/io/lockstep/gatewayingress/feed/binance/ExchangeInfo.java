@@ -110,7 +110,8 @@ public final class ExchangeInfo {
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 final String name = json.currentName();
                 unknown.look(FeedFields.FILTER, name);
-                if (json.nextToken() == JsonToken.VALUE_STRING) {
+                final JsonToken value = json.nextToken();
+                if (value == JsonToken.VALUE_STRING || value == JsonToken.VALUE_NUMBER_INT || value.isBoolean()) {
                     filter.put(name, json.getText());
                 } else {
                     json.skipChildren();

@@ -76,27 +76,26 @@ enum FeedFields implements KnownNames {
 
     /** Kinds of {@link #FILTER filters}, by their {@code filterType}. */
     FILTER_TYPE(
-            "PRICE_FILTER LOT_SIZE MIN_NOTIONAL NOTIONAL PERCENT_PRICE PERCENT_PRICE_BY_SIDE",
-            new Ignored("of market orders: the venue refuses what is beyond", "MARKET_LOT_SIZE"),
+            "PRICE_FILTER LOT_SIZE MARKET_LOT_SIZE MIN_NOTIONAL NOTIONAL PERCENT_PRICE PERCENT_PRICE_BY_SIDE"
+                    + " MAX_NUM_ORDERS MAX_NUM_ALGO_ORDERS MAX_NUM_ORDER_LISTS MAX_POSITION",
             new Ignored(
-                    "how many there may be at once: risk limits are lower, and the venue refuses what is beyond",
-                    "MAX_NUM_ORDERS MAX_NUM_ALGO_ORDERS MAX_NUM_ICEBERG_ORDERS MAX_NUM_ORDER_LISTS"
-                            + " MAX_NUM_ORDER_AMENDS MAX_POSITION MAX_ASSET"),
+                    "the gateway neither sends iceberg orders nor amends orders",
+                    "MAX_NUM_ICEBERG_ORDERS MAX_NUM_ORDER_AMENDS"),
+            new Ignored("specific to an account: the venue rejects what exceeds it", "MAX_ASSET"),
             new Ignored(
                     "of orders that the engine keeps itself", "ICEBERG_PARTS TRAILING_DELTA POSITION_RISK_CONTROL")),
 
     /** An entry of {@code filters}. */
     FILTER(
             "filterType tickSize stepSize minQty maxQty minNotional maxNotional notional multiplierUp multiplierDown"
-                    + " bidMultiplierUp bidMultiplierDown askMultiplierUp askMultiplierDown",
-            new Ignored("wider than the band around the market", "minPrice maxPrice"),
+                    + " bidMultiplierUp bidMultiplierDown askMultiplierUp askMultiplierDown minPrice maxPrice"
+                    + " applyToMarket applyMinToMarket applyMaxToMarket limit maxNumOrders maxNumAlgoOrders maxNumOrderLists maxPosition",
             new Ignored("the decimals of numbers that are read as they stand", "priceExponent multiplierDecimal"),
-            new Ignored("how the venue values a market order", "applyToMarket applyMinToMarket applyMaxToMarket"),
             new Ignored("over how long the venue takes its average", "avgPriceMins"),
             new Ignored(
                     "of filters that are left out",
-                    "limit maxNumOrders maxNumAlgoOrders maxNumIcebergOrders maxNumOrderLists maxNumOrderAmends"
-                            + " maxPosition asset minTrailingAboveDelta maxTrailingAboveDelta minTrailingBelowDelta"
+                    "maxNumIcebergOrders maxNumOrderAmends"
+                            + " asset minTrailingAboveDelta maxTrailingAboveDelta minTrailingBelowDelta"
                             + " maxTrailingBelowDelta positionControlSide")),
 
     /** An entry of fundingInfo. */

@@ -55,6 +55,8 @@ final class SymbolRules {
     private List<String> multipliersUp = List.of();
     private List<String> multipliersDown = List.of();
 
+    private final SymbolFilters filters = new SymbolFilters();
+
     void setText(String name, String value) {
         switch (name) {
             case "symbol" -> symbol = value;
@@ -78,6 +80,7 @@ final class SymbolRules {
 
     /** The smallest order goes by two names: spot's NOTIONAL took the place of MIN_NOTIONAL, USD-M spells it notional. */
     void addFilter(Map<String, String> filter) {
+        filters.add(filter);
         switch (filter.getOrDefault("filterType", "")) {
             case "PRICE_FILTER" -> tickSize = filter.get("tickSize");
             case "LOT_SIZE" -> {
@@ -123,7 +126,8 @@ final class SymbolRules {
                 number(minQuantity, "LOT_SIZE.minQty", quantityExponent),
                 positive(maxQuantity, "LOT_SIZE.maxQty", quantityExponent),
                 minNotional == null ? 0 : number(minNotional, "minNotional", UNITS_EXPONENT),
-                terms(kind));
+                terms(kind),
+                filters.read(priceExponent, quantityExponent));
     }
 
     private FeedTerms terms(InstrumentKind kind) throws RulesException {

@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.BuiltInInstruments;
+import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
@@ -55,6 +56,37 @@ class ExchangeInfoTest {
                 .terms();
     }
 
+    private static FeedFilters marketLots(long min, long max, long step) {
+        return new FeedFilters(
+                0,
+                0,
+                new FeedFilters.MarketOrders(min, max, step, true, false),
+                FeedFilters.NONE.sideBands(),
+                FeedFilters.NONE.caps());
+    }
+
+    @Test
+    void shouldReadEveryOtherFilterThatIsApplied() throws RulesException {
+        final String entry = SPOT_ENTRY
+                .replace("'tickSize'", "'minPrice':'0.50000000','maxPrice':'1000.00000000','tickSize'")
+                .replace(
+                        "'avgPriceMins':5}",
+                        "'applyToMarket':false},"
+                                + "{'filterType':'PERCENT_PRICE_BY_SIDE','bidMultiplierUp':'1.2','bidMultiplierDown':'0.2',"
+                                + "'askMultiplierUp':'5','askMultiplierDown':'0.8'},"
+                                + "{'filterType':'MAX_NUM_ORDERS','maxNumOrders':25},"
+                                + "{'filterType':'MAX_NUM_ALGO_ORDERS','maxNumAlgoOrders':3},"
+                                + "{'filterType':'MAX_NUM_ORDER_LISTS','maxNumOrderLists':7},"
+                                + "{'filterType':'MAX_POSITION','maxPosition':'10.00000000'}");
+        assertThat(parseSpotEntry(entry).filters())
+                .isEqualTo(new FeedFilters(
+                        50,
+                        100_000,
+                        new FeedFilters.MarketOrders(0, 1, 0, false, false),
+                        new FeedFilters.SideBands(200_000, 800_000, 4_000_000, 200_000),
+                        new FeedFilters.AccountCaps(25, 3, 7, 10)));
+    }
+
     @Test
     void shouldReadTheBuiltInRulesOfSpot() {
         assertThat(BuiltInInstruments.all().subList(0, 2))
@@ -73,7 +105,8 @@ class ExchangeInfoTest {
                                 1,
                                 900_000_000,
                                 500_000_000,
-                                SPOT_TERMS),
+                                SPOT_TERMS,
+                                marketLots(0, 10_000_000, 0)),
                         new FeedInstrument(
                                 2,
                                 Venue.BINANCE_SPOT,
@@ -88,7 +121,8 @@ class ExchangeInfoTest {
                                 1,
                                 90_000_000,
                                 500_000_000,
-                                SPOT_TERMS));
+                                SPOT_TERMS,
+                                marketLots(0, 20_000_000, 0)));
     }
 
     @Test
@@ -109,7 +143,8 @@ class ExchangeInfoTest {
                                 1,
                                 1_000_000,
                                 10_000_000_000L,
-                                FeedTerms.perpetual("USDT")),
+                                FeedTerms.perpetual("USDT"),
+                                marketLots(1, 120_000, 1)),
                         new FeedInstrument(
                                 3,
                                 Venue.BINANCE_USDM,
@@ -124,7 +159,8 @@ class ExchangeInfoTest {
                                 1,
                                 10_000_000,
                                 2_000_000_000L,
-                                FeedTerms.perpetual("USDT")));
+                                FeedTerms.perpetual("USDT"),
+                                marketLots(1, 2_000_000, 1)));
     }
 
     @Test
@@ -144,7 +180,8 @@ class ExchangeInfoTest {
                         2,
                         900,
                         1_000_000_000,
-                        FeedTerms.spot("USDT")));
+                        FeedTerms.spot("USDT"),
+                        marketLots(0, 1, 0)));
     }
 
     @Test

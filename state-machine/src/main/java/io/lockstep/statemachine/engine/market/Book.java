@@ -43,6 +43,7 @@ public final class Book {
     }
 
     void redefine(Instrument newDefinition) {
+        newDefinition.filters().copy(instrument.filters());
         instrument = newDefinition;
     }
 

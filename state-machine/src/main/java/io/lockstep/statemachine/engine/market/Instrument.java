@@ -20,6 +20,7 @@ public final class Instrument {
     private static final char FIRST_BEYOND_LATIN = '\u0370';
 
     private final InstrumentTerms terms;
+    private final OrderFilters filters = new OrderFilters();
     private final int quantityAssetId;
     private final int settleAssetId;
     private final long unitsPerLot;
@@ -183,6 +184,11 @@ public final class Instrument {
 
     public InstrumentTerms terms() {
         return terms;
+    }
+
+    /** They are set by an input of their own, and outlast a new definition. */
+    public OrderFilters filters() {
+        return filters;
     }
 
     public int instrumentId() {

@@ -81,7 +81,7 @@ final class OrderChecks {
         if (isPriced && (priceTicks <= 0 || priceTicks % shard.instrument().priceStepTicks() != 0)) {
             return RejectReason.PRICE_STEP;
         }
-        return risk.checkQuantity(shard, quantityLots);
+        return risk.checkQuantity(shard, terms, quantityLots);
     }
 
     /** Whether an order that waits for a price may wait for this one. */

@@ -150,7 +150,7 @@ final class OrderWorker {
             reserve(order, order.leavesLots());
             slice(order);
         } else {
-            sendAttempt(order, order.nextPart());
+            sendAttempt(order, risk.withSmallRemainder(order, order.nextPart()));
         }
     }
 
@@ -167,7 +167,7 @@ final class OrderWorker {
     }
 
     private void slice(SyntheticOrder order) {
-        final long share = order.nextSlice();
+        final long share = risk.withSmallRemainder(order, order.nextSlice());
         order.slicesLeft--;
         if (order.slicesLeft > 0) {
             final long intervalNs = order.terms.durationNs / order.terms.slices;
@@ -323,11 +323,12 @@ final class OrderWorker {
     }
 
     private void nextAttempt(SyntheticOrder order) {
-        final RejectReason reason = checkAttempt(order, order.nextPart());
+        final long lots = risk.withSmallRemainder(order, order.nextPart());
+        final RejectReason reason = checkAttempt(order, lots);
         if (reason != RejectReason.NONE) {
             refuse(order, reason);
         } else {
-            sendAttempt(order, order.nextPart());
+            sendAttempt(order, lots);
         }
     }
 

@@ -15,7 +15,7 @@ public enum Check {
     BOOK_AGE_NS("the market data is fresh"),
     PRICE_STEP("the price is a multiple of the instrument's step"),
     PRICE_COLLAR("the price is not too much worse than the middle of the market; in half ticks"),
-    PRICE_BAND("the price is within the venue's band"),
+    PRICE_BAND("the price is within the venue's band and price bounds"),
     MIN_NOTIONAL("the order's value is not below the instrument's minimum"),
     MAX_NOTIONAL(
             "the order's value is not above the venue's maximum, and if it does not only reduce, not above the shard's"),

@@ -13,6 +13,9 @@ final class CheckedOrder {
     long priceTicks;
     long lots;
 
+    /** The part of {@link #lots} that is sent at once. */
+    long partLots;
+
     /** What the exposure holds for it already. */
     long reservedLots;
 
@@ -25,6 +28,7 @@ final class CheckedOrder {
         terms = newTerms;
         priceTicks = price;
         lots = newLots;
+        partLots = newLots;
         reservedLots = reserved;
         isOpen = false;
     }

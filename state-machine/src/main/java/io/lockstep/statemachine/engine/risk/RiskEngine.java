@@ -26,6 +26,7 @@ public final class RiskEngine {
     private final ScopeChecks scopeChecks;
     private final Levels levels;
     private final Checks checks;
+    private final VenueFilters venueFilters;
     private final CheckedOrder order = new CheckedOrder();
 
     public RiskEngine(EngineClock clock, RiskScopes scopes, Portfolio portfolio, Margins margins, Levels levels) {
@@ -33,6 +34,7 @@ public final class RiskEngine {
         this.scopes = scopes;
         this.levels = levels;
         checks = new Checks();
+        venueFilters = new VenueFilters(levels, checks);
         scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, checks);
     }
 
@@ -63,7 +65,7 @@ public final class RiskEngine {
 
     private RejectReason checkWhole() {
         checks.begin(order);
-        RejectReason reason = quantity(order.shard(), order.lots);
+        RejectReason reason = wholeQuantity();
         if (reason == RejectReason.NONE) {
             reason = attempt();
         }
@@ -74,7 +76,7 @@ public final class RiskEngine {
     public RejectReason checkAttempt(SyntheticOrder of, long lots) {
         order.begin(of.shard(), of.strategyId(), of.terms(), of.priceTicks(), lots, of.reservedLots());
         checks.begin(order);
-        final RejectReason reason = quantity(of.shard(), lots);
+        final RejectReason reason = quantity(of.shard(), of.terms(), lots, lots);
         return reason == RejectReason.NONE ? attempt() : reason;
     }
 
@@ -82,7 +84,7 @@ public final class RiskEngine {
     public RejectReason checkReplace(SyntheticOrder of, long priceTicks, long lots) {
         order.begin(of.shard(), of.strategyId(), of.terms(), priceTicks, lots, of.reservedLots());
         checks.begin(order);
-        RejectReason reason = quantity(of.shard(), lots);
+        RejectReason reason = wholeQuantity();
         if (reason == RejectReason.NONE) {
             reason = attempt();
         }
@@ -97,9 +99,21 @@ public final class RiskEngine {
     }
 
     /** Steps and bounds, the instrument's and the shard's: all that can be said of an order that only waits. */
-    public RejectReason checkQuantity(Shard shard, long lots) {
+    public RejectReason checkQuantity(Shard shard, OrderTerms terms, long lots) {
         checks.beginQuantity(shard, lots);
-        return quantity(shard, lots);
+        return quantity(shard, terms, lots, VenueFilters.firstPartLots(shard, terms, lots));
+    }
+
+    /** Returns the next part of an iceberg or TWAP, or all that is left if the remainder would be too small to send. */
+    public long withSmallRemainder(SyntheticOrder of, long partLots) {
+        final long restLots = of.leavesLots() - partLots;
+        if (restLots <= 0 || !levels.has(Behaviour.SMALL_REMAINDERS)) {
+            return partLots;
+        }
+        order.begin(of.shard(), of.strategyId(), of.terms(), of.priceTicks(), restLots, of.reservedLots());
+        return venueFilters.isTooSmall(order) && VenueFilters.fitsOneOrder(order, of.leavesLots())
+                ? of.leavesLots()
+                : partLots;
     }
 
     /** Whether anything may be asked for at all: also of orders that will only wait. */
@@ -130,7 +144,12 @@ public final class RiskEngine {
         return shard.inDoubt() == 0 ? RejectReason.NONE : RejectReason.SHARD_IN_DOUBT;
     }
 
-    private RejectReason quantity(Shard shard, long lots) {
+    private RejectReason wholeQuantity() {
+        order.partLots = VenueFilters.firstPartLots(order.shard(), order.terms(), order.lots);
+        return quantity(order.shard(), order.terms(), order.lots, order.partLots);
+    }
+
+    private RejectReason quantity(Shard shard, OrderTerms terms, long lots, long partLots) {
         final Instrument instrument = shard.instrument();
         final boolean isStep = lots > 0 && lots % instrument.quantityStepLots() == 0;
         if (!checks.show(Check.QUANTITY_STEP, lots, instrument.quantityStepLots(), isStep)) {
@@ -144,7 +163,9 @@ public final class RiskEngine {
             return RejectReason.NO_LIMITS;
         }
         final long most = Math.min(instrument.maxQuantityLots(), shard.limit(RiskLimit.MAX_ORDER_LOTS));
-        return checks.atMost(Check.MAX_QUANTITY, lots, most) ? RejectReason.NONE : RejectReason.QUANTITY_ABOVE_MAXIMUM;
+        return checks.atMost(Check.MAX_QUANTITY, lots, most)
+                ? venueFilters.marketQuantity(shard, terms, lots, partLots)
+                : RejectReason.QUANTITY_ABOVE_MAXIMUM;
     }
 
     private RejectReason attempt() {
@@ -219,31 +240,25 @@ public final class RiskEngine {
         if (!checks.show(Check.PRICE_COLLAR, worse, allowed, isWithin)) {
             return RejectReason.PRICE_COLLAR;
         }
-        return checks.flag(Check.PRICE_BAND, isWithinBand(book, ticks)) ? RejectReason.NONE : RejectReason.PRICE_BAND;
-    }
-
-    /** The venue's own band, around its mark where there is one; a price in it has passed the collar, so it is not huge. */
-    private static boolean isWithinBand(Book book, long priceTicks) {
-        final Instrument instrument = book.instrument();
-        final long twiceReference = book.markTicks() > 0 ? 2 * book.markTicks() : book.twiceMidTicks();
-        final long twiceAway = 2 * priceTicks - twiceReference;
-        final long bandPpm = twiceAway > 0 ? instrument.bandUpPpm() : instrument.bandDownPpm();
-        return bandPpm == 0 || Math.abs(twiceAway) <= Money.multiplyDivide(twiceReference, bandPpm, PPM);
+        final boolean isAccepted =
+                venueFilters.isWithinBounds(book, ticks) && venueFilters.isWithinBand(book, order.side(), ticks);
+        return checks.flag(Check.PRICE_BAND, isAccepted) ? RejectReason.NONE : RejectReason.PRICE_BAND;
     }
 
     private RejectReason notional() {
         final Shard shard = order.shard();
         final Instrument instrument = shard.instrument();
         final long notionalUnits = instrument.notionalUnits(order.valuedTicks(), order.lots);
-        final long venueMost = instrument.maxNotionalUnits() > 0 ? instrument.maxNotionalUnits() : Long.MAX_VALUE;
+        final long venueMost = venueFilters.maxNotionalUnits(order);
         final long own = shard.limit(RiskLimit.MAX_ORDER_NOTIONAL_UNITS);
         final long most = Math.min(venueMost, mayBeLarge() ? Math.max(own, notionalUnits) : own);
         final boolean fits = notionalUnits != Money.OVERFLOW && notionalUnits <= most;
         if (!checks.show(Check.MAX_NOTIONAL, notionalUnits, most, fits)) {
             return RejectReason.NOTIONAL_ABOVE_MAXIMUM;
         }
-        final long least = mayBeSmall(instrument) ? 0 : instrument.minNotionalUnits();
-        return checks.atLeast(Check.MIN_NOTIONAL, notionalUnits, least)
+        final long least = mayBeSmall(instrument) ? 0 : venueFilters.minNotionalUnits(order);
+        final long smallestUnits = instrument.notionalUnits(order.valuedTicks(), venueFilters.smallestLots(order));
+        return checks.atLeast(Check.MIN_NOTIONAL, smallestUnits, least)
                 ? RejectReason.NONE
                 : RejectReason.NOTIONAL_BELOW_MINIMUM;
     }
