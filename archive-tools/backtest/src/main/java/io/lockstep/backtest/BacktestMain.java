@@ -1,7 +1,6 @@
 package io.lockstep.backtest;
 
 import io.lockstep.archivetools.ArchiveMain;
-import io.lockstep.archivetools.CountLine;
 import io.lockstep.archivetools.grid.Cores;
 import io.lockstep.archivetools.grid.Grid;
 import io.lockstep.backtest.data.PastMarket;
@@ -24,10 +23,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code ./lockstep backtest}: runs strategies on historical market data. */
@@ -57,6 +58,16 @@ public final class BacktestMain implements Callable<Integer> {
 
     @Mixin
     private final ReadArguments reading = new ReadArguments();
+
+    @Mixin
+    private final SearchArguments searching = new SearchArguments();
+
+    @Option(
+            names = "--progress",
+            negatable = true,
+            description =
+                    "Show the progress of a long run on standard error (default: yes, except with --json outside a terminal).")
+    private @Nullable Boolean showsProgress;
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -91,16 +102,20 @@ public final class BacktestMain implements Callable<Integer> {
     }
 
     private int run() throws IOException {
-        final Grid grid = Grid.of(arguments.parameters);
+        final Grid grid = Grid.ofAnySize(arguments.parameters);
+        final Search.Options searchOptions = searching.options(grid);
         final Backtest.Span span = Setup.span(arguments);
         final PastMarket market =
                 Sources.open(arguments.sources, arguments.symbols, span.dataFromNs(), span.toNs(), reading.options());
         final Plan plan = Setup.plan(arguments, grid.fixed(), market, this::warn);
-        if (grid.size() > 1) {
-            return search(market, plan, grid, span);
+        if (searchOptions != null) {
+            return search(market, plan, searchOptions, span);
         }
-        final Result result = Backtest.play(market, List.of(plan), span, _ -> {}, (_, _, _) -> {})
-                .getFirst();
+        final Result result;
+        try (ProgressReport progress = progress()) {
+            result = Backtest.play(market, List.of(plan), span, _ -> {}, progress::onBacktest)
+                    .getFirst();
+        }
         final PrintWriter out = spec.commandLine().getOut();
         if (arguments.isJson) {
             out.println(ResultJson.of(result, command()));
@@ -115,11 +130,18 @@ public final class BacktestMain implements Callable<Integer> {
         return result.dealing().fills() > 0 ? 0 : 1;
     }
 
-    private int search(PastMarket market, Plan plan, Grid grid, Backtest.Span span) throws IOException {
-        final int threads = Cores.threads(grid.size(), Search.BYTES_EACH);
+    private ProgressReport progress() {
+        return new ProgressReport(
+                spec.commandLine().getErr(),
+                ProgressReport.Style.of(showsProgress, arguments.isJson),
+                System::nanoTime);
+    }
+
+    private int search(PastMarket market, Plan plan, Search.Options options, Backtest.Span span) throws IOException {
+        final int threads = Cores.threads(options.sample(), Search.BYTES_EACH);
         final Search search;
-        try (CountLine line = new CountLine("combinations")) {
-            search = Search.run(market, plan, grid, span, threads, line::add);
+        try (ProgressReport progress = progress()) {
+            search = Search.run(market, plan, options, span, threads, progress::onSearch);
         }
         final PrintWriter out = spec.commandLine().getOut();
         if (arguments.isJson) {

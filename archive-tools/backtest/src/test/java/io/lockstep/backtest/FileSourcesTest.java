@@ -57,6 +57,7 @@ final class FileSourcesTest {
     @CsvSource({
         "SHIBUSDT, spot, 0.00001412, 15274305779676, 10000, -9, 0",
         "PEPEUSDT, linear, 0.000000123456789012, 98765432109876.54321, 10000, -14, 1",
+        "MOGUSDT, spot, 0.00000002345, 987654321098765432, 10000, -12, 2",
         "ADABTC, spot, 0.00005431, 12345.67890123, 1, -9, -1",
         "DOGEUSD, linear, 0.0523456789123456, 1234567.123456789, 10000, -9, -4",
         "BTCUSD, linear, 94419.7578125, 25723117817, 10000, -3, -5"
@@ -116,6 +117,38 @@ final class FileSourcesTest {
         assertThat(result)
                 .contains("\"to\":\"2024-02-01T09:40", "XRPEUR")
                 .doesNotContain("assuming a linear perpetual");
+    }
+
+    @Test
+    void shouldSearchASampleOfALargeGrid() throws IOException {
+        final Path file = file(
+                "XRPEUR.csv",
+                "time,open,high,low,close",
+                i -> (1_704_067_200 + 60 * i) + (i == 9 ? ",15,x,14,15" : ",15,16,14,15"));
+
+        assertThat(backtest(file, "--set=halfSpread=1..20000..1", "--sample=3", "--seed=9", "--rank-by=profit-factor"))
+                .contains(
+                        "\"rankBy\":\"profitFactor\",\"gridSize\":20000,\"seed\":9", "skipped 1 row with invalid data");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--set=x=1..20000..1 | the grid has 20000 combinations, but the limit is 10000",
+                "--set=x=1,2 --sample=0 | --sample must be between 1 and 10000, but is 0",
+                "--set=x=1,2 --seed=1 | --seed has no effect without --sample",
+                "--set=x=1,2 --rank-by=luck | --rank-by luck is not a metric: use one of profit,",
+                "--rank-by=sharpe | apply to a parameter search"
+            })
+    void shouldRejectSearchOptionsBeforeReadingData(String options, String message) {
+        final StringWriter err = new StringWriter();
+
+        assertThat(BacktestMain.commandLine()
+                        .setErr(new PrintWriter(err))
+                        .execute(("--source=none " + options).split(" ", -1)))
+                .isEqualTo(2);
+        assertThat(err.toString()).contains(message);
     }
 
     @Test

@@ -1,12 +1,19 @@
 package io.lockstep.archivetools.grid;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * All combinations of parameters' values.
@@ -18,52 +25,61 @@ public record Grid(List<Axis> axes, Map<String, String> fixed) {
     /** A parameter, and the values it is tried with. */
     public record Axis(String name, List<String> values) {}
 
-    /** More would take days, and find only luck. */
+    /** The most combinations that are tried: more would take days, and mostly find overfitted ones. */
     public static final int MOST = 10_000;
+
+    private static final int MAX_RANGE_VALUES = 1_000_000;
 
     private static final String NUMBER = "[-+]?\\d+(?:\\.\\d+)?";
     private static final Pattern RANGE = Pattern.compile(
             "(%s) ?(\\D*?)\\.\\.(%s) ?(\\D*?)(?:\\.\\.(%s) ?(\\D*))?".formatted(NUMBER, NUMBER, NUMBER));
 
     /**
-     * @param parameters as people write them: one value, several with commas between, or a range: 10bp..50bp..10bp
-     * @throws IllegalArgumentException that says what can be written
+     * A grid that is small enough to be tried completely.
+     *
+     * @see #ofAnySize
      */
     public static Grid of(Map<String, String> parameters) {
+        final Grid grid = ofAnySize(parameters);
+        if (grid.isLargerThan(MOST)) {
+            throw new IllegalArgumentException("the grid has more than " + MOST
+                    + " combinations: search with fewer values first, then refine around the best");
+        }
+        return grid;
+    }
+
+    /**
+     * @param parameters each with one value, several separated by commas, or a range such as 10bp..50bp..10bp
+     * @throws IllegalArgumentException if a range is invalid
+     */
+    public static Grid ofAnySize(Map<String, String> parameters) {
         final List<Axis> axes = new ArrayList<>();
         final Map<String, String> fixed = new LinkedHashMap<>();
-        long size = 1;
         for (final Map.Entry<String, String> parameter : parameters.entrySet()) {
             final List<String> values = values(parameter.getKey(), parameter.getValue());
             if (values.size() == 1) {
                 fixed.put(parameter.getKey(), values.getFirst());
-                continue;
-            }
-            axes.add(new Axis(parameter.getKey(), values));
-            size *= values.size();
-            if (size > MOST) {
-                throw new IllegalArgumentException("these are more than " + MOST
-                        + " combinations: try fewer values first, then more between the best");
+            } else {
+                axes.add(new Axis(parameter.getKey(), values));
             }
         }
         return new Grid(List.copyOf(axes), fixed);
     }
 
     private static List<String> values(String name, String text) {
-        final List<String> values = new ArrayList<>();
+        final Set<String> values = new LinkedHashSet<>();
         for (final String each : text.split(",", -1)) {
             final String value = each.strip();
-            final List<String> expanded = value.contains("..") ? range(name, value) : List.of(value);
-            expanded.stream().filter(one -> !values.contains(one)).forEach(values::add);
+            values.addAll(value.contains("..") ? range(name, value) : List.of(value));
         }
-        return values;
+        return List.copyOf(values);
     }
 
     private static List<String> range(String name, String text) {
         final Matcher range = RANGE.matcher(text);
         if (!range.matches() || range.group(5) == null) {
             throw new IllegalArgumentException("'" + name + "=" + text
-                    + "' is no range: write from, to and step, 10..50..10 say, or values with commas between");
+                    + "' is not a range: write from..to..step, such as 10..50..10, or values separated by commas");
         }
         final String unit = unit(name, text, range);
         final BigDecimal to = new BigDecimal(range.group(3));
@@ -74,7 +90,11 @@ public record Grid(List<Axis> axes, Map<String, String> fixed) {
                     "'" + name + "=" + text + "' is empty: write the lower end first, and a step above 0");
         }
         final List<String> values = new ArrayList<>();
-        for (; at.compareTo(to) <= 0 && values.size() <= MOST; at = at.add(step)) {
+        for (; at.compareTo(to) <= 0; at = at.add(step)) {
+            if (values.size() == MAX_RANGE_VALUES) {
+                throw new IllegalArgumentException(
+                        "'" + name + "=" + text + "' has more than " + MAX_RANGE_VALUES + " values: use a larger step");
+            }
             values.add(at.toPlainString() + unit);
         }
         return values;
@@ -94,8 +114,38 @@ public record Grid(List<Axis> axes, Map<String, String> fixed) {
         return unit;
     }
 
+    /** The number of combinations. */
+    public BigInteger count() {
+        return axes.stream()
+                .map(axis -> BigInteger.valueOf(axis.values.size()))
+                .reduce(BigInteger.ONE, BigInteger::multiply);
+    }
+
+    public boolean isLargerThan(int combinations) {
+        return count().compareTo(BigInteger.valueOf(combinations)) > 0;
+    }
+
+    /** The number of combinations of a grid that can be tried completely. */
     public int size() {
-        return axes.stream().mapToInt(axis -> axis.values.size()).reduce(1, Math::multiplyExact);
+        return count().intValueExact();
+    }
+
+    /** Distinct combinations, drawn uniformly; all in their order if the grid has no more. A larger sample extends a smaller one. */
+    public List<Map<String, String>> sample(int combinations, long seed) {
+        if (!isLargerThan(combinations)) {
+            return IntStream.range(0, size()).mapToObj(this::combination).toList();
+        }
+        final RandomGenerator random = new SplittableRandom(seed);
+        final Set<List<String>> drawn = new HashSet<>();
+        final List<Map<String, String>> sample = new ArrayList<>();
+        while (sample.size() < combinations) {
+            final Map<String, String> values = new LinkedHashMap<>();
+            axes.forEach(axis -> values.put(axis.name, axis.values.get(random.nextInt(axis.values.size()))));
+            if (drawn.add(List.copyOf(values.values()))) {
+                sample.add(values);
+            }
+        }
+        return sample;
     }
 
     /** The values of one combination; the last parameter changes first. */

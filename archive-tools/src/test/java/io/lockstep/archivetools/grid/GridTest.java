@@ -3,11 +3,14 @@ package io.lockstep.archivetools.grid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,11 +47,12 @@ final class GridTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "10..30        | is no range: write from, to and step",
+                "10..30        | is not a range: write from..to..step",
                 "30..10..5     | is empty: write the lower end first",
                 "10..30..0     | is empty",
                 "1s..3m..1s    | has two units",
-                "a..b..c       | is no range",
+                "a..b..c       | is not a range",
+                "0..1000000..1 | has more than 1000000 values",
                 "0..100000..1  | more than 10000 combinations"
             })
     void shouldSayWhatCanBeWritten(String text, String message) {
@@ -61,6 +65,34 @@ final class GridTest {
         assertThat(Cores.threads(1_000, 160, 2, 512)).isEqualTo(2);
         assertThat(Cores.threads(1, 160, 64, 512)).isEqualTo(1);
         assertThat(Cores.threads(1_000, 160, 64, 100)).isEqualTo(1);
+    }
+
+    @Test
+    void shouldSampleDistinctCombinationsFromAllOverAHugeGrid() {
+        final Map<String, String> parameters = new LinkedHashMap<>();
+        IntStream.range(0, 8).forEach(axis -> parameters.put("p" + axis, "0..999..1"));
+        final Grid grid = Grid.ofAnySize(parameters);
+
+        final List<Map<String, String>> sample = grid.sample(200, 7);
+
+        assertThat(grid.count()).isEqualTo(BigInteger.TEN.pow(24));
+        assertThat(sample).hasSize(200).doesNotHaveDuplicates().isNotEqualTo(grid.sample(200, 8));
+        assertThat(grid.sample(50, 7)).isEqualTo(sample.subList(0, 50));
+        for (final String name : parameters.keySet()) {
+            assertThat(sample.stream()
+                            .mapToInt(values -> Integer.parseInt(values.get(name)))
+                            .average()
+                            .orElseThrow())
+                    .isBetween(400.0, 600.0);
+        }
+    }
+
+    @Test
+    void shouldSampleWithoutRepetitionUpToTheWholeGrid() {
+        final Grid grid = Grid.of(Map.of("x", "1..20..1"));
+
+        assertThat(grid.sample(19, 1)).hasSize(19).doesNotHaveDuplicates();
+        assertThat(grid.sample(25, 1)).hasSize(20).startsWith(Map.of("x", "1"));
     }
 
     @Test

@@ -50,6 +50,7 @@ final class BacktestCommand implements Callable<Integer> {
             figures.add("backtest.quotes.engineRatio", quotes / bare, "ratio");
             bench.run(figures, "trades", MadeFiles.trades(folder, rows));
             bench.runBesideTa4j(figures, "candles", MadeFiles.candles(folder, rows));
+            SearchBench.run(figures, folder, 2 * rows, options.orDefault(rounds, 5, 1));
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }

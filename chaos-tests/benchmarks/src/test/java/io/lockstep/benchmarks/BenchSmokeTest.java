@@ -130,7 +130,8 @@ final class BenchSmokeTest {
                         "backtest.candles",
                         "backtest.candles.ta4j",
                         "backtest.candles.onlyRead",
-                        "backtest.candles.timesAsFastAsTa4j")
+                        "backtest.candles.timesAsFastAsTa4j",
+                        "backtest.search.twoCoreRatio")
                 .allSatisfy((name, figure) -> assertThat(figure).isPositive());
     }
 

@@ -113,7 +113,7 @@ final class TablePlayback implements Playback {
 
     @Override
     public double progress() {
-        return -1;
+        return source.progress();
     }
 
     @Override

@@ -6,27 +6,28 @@ import io.lockstep.archivetools.page.Html;
 import io.lockstep.archivetools.page.PageHead;
 import io.lockstep.backtest.report.SearchSummary;
 import io.lockstep.backtest.report.Words;
+import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.backtest.search.Trial;
 import io.lockstep.codecs.Release;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
-/** A search as a page: where profits are, and every combination. */
+/** A search as an HTML page: a heat map of the ranking metric, and a table of the combinations. */
 public final class SearchPage {
-    private static final int MOST_ROWS = 1_000;
+    private static final int MAX_ROWS = 1_000;
 
     private final Search search;
     private final Html page = new Html();
-    private final long mostUnits;
 
     private SearchPage(Search search) {
         this.search = search;
-        mostUnits = search.trials().stream()
-                .mapToLong(trial -> Math.abs(trial.profitUnits()))
-                .max()
-                .orElse(1);
     }
 
-    /** @param command that comes to the same again */
+    /** @param command reproduces the search */
     public static String of(Search search, String command) {
         final SearchPage page = new SearchPage(search);
         page.begin();
@@ -37,48 +38,78 @@ public final class SearchPage {
     }
 
     private void begin() {
+        final List<String> names =
+                search.grid().axes().stream().map(Grid.Axis::name).toList();
         PageHead.write(
                 page,
-                search.trials().size() + " combinations of "
-                        + String.join(
-                                ", ",
-                                search.grid().axes().stream()
-                                        .map(Grid.Axis::name)
-                                        .toList()),
-                Words.span(search.fromNs(), search.toNs()));
+                "Parameter search: " + String.join(", ", names),
+                SearchSummary.scope(search) + ", " + Words.span(search.fromNs(), search.toNs()));
         page.raw("<ul>");
-        SearchSummary.doubts(search).forEach(line -> page.element("li", line));
+        SearchSummary.caveats(search).forEach(line -> page.element("li", line));
         page.raw("</ul>");
     }
 
+    /** Shows only the values that were tried, and nothing for a sample of a grid that is too fine to draw. */
     private void map() {
-        GridMap.write(page, search.grid(), "Profit", "the best of all others", values -> {
-            final long units = search.trials().stream()
-                    .filter(trial -> trial.values().entrySet().containsAll(values.entrySet()))
-                    .mapToLong(Trial::profitUnits)
-                    .max()
-                    .orElse(0);
-            return new GridMap.Cell(Words.signed(units), (double) units / Math.max(1, mostUnits));
+        final Grid tried =
+                new Grid(search.grid().axes().stream().map(this::tried).toList(), Map.of());
+        final Grid drawn = new Grid(tried.axes().stream().limit(2).toList(), Map.of());
+        if (drawn.isLargerThan(Grid.MOST)) {
+            return;
+        }
+        final Metric metric = search.options().rankBy();
+        final Map<List<String>, Trial> best = new HashMap<>();
+        search.trials().forEach(trial -> best.putIfAbsent(key(trial.values()), trial));
+        final double largest = best.values().stream()
+                .mapToDouble(trial -> Math.abs(score(metric, trial)))
+                .filter(score -> score > 0 && Double.isFinite(score))
+                .max()
+                .orElse(1);
+        final String title = metric == Metric.PROFIT ? "Profit" : metric.key();
+        GridMap.write(page, tried, title, "best over the other parameters", values -> {
+            final Trial trial = best.get(key(values));
+            return trial == null
+                    ? new GridMap.Cell("", 0)
+                    : new GridMap.Cell(
+                            SearchSummary.text(metric, trial), Math.clamp(score(metric, trial) / largest, -1, 1));
         });
     }
 
+    private Grid.Axis tried(Grid.Axis axis) {
+        final Set<String> tried = new HashSet<>();
+        search.trials().forEach(trial -> tried.add(trial.values().get(axis.name())));
+        return new Grid.Axis(
+                axis.name(), axis.values().stream().filter(tried::contains).toList());
+    }
+
+    /** The values of the first two parameters. */
+    private static List<String> key(Map<String, String> values) {
+        return values.values().stream().limit(2).toList();
+    }
+
+    /** Positive for a good value, negative for a bad one. */
+    private static double score(Metric metric, Trial trial) {
+        final double value = trial.metric(metric) - (metric == Metric.PROFIT_FACTOR ? 1 : 0);
+        return Double.isNaN(value) ? 0 : metric.isHigherBetter() ? value : -value;
+    }
+
     private void table() {
-        page.element("h2", search.trials().size() > MOST_ROWS ? "The best " + MOST_ROWS : "All, the best first")
+        page.element("h2", search.trials().size() > MAX_ROWS ? "The best " + MAX_ROWS : "All combinations, best first")
                 .raw("<div class=\"scroll\"><table class=\"rows\"><tr>");
         SearchSummary.headings(search).forEach(name -> page.element("th", name));
         page.raw("</tr>");
-        search.trials().stream().limit(MOST_ROWS).forEach(trial -> {
+        search.trials().stream().limit(MAX_ROWS).forEach(trial -> {
             page.raw("<tr>");
-            SearchSummary.cells(trial).forEach(cell -> page.element("td", cell));
+            SearchSummary.cells(search, trial).forEach(cell -> page.element("td", cell));
             page.raw("</tr>");
         });
         page.raw("</table></div>");
     }
 
     private void end(String command) {
-        page.element("h2", "The best alone")
+        page.element("h2", "Options of the best combination")
                 .element("pre", SearchSummary.options(search.trials().getFirst().values()))
-                .element("h2", "The same again")
+                .element("h2", "Reproduce this search")
                 .element("pre", command)
                 .element("footer", Release.NAME + ". Times are UTC.")
                 .raw("</body></html>\n");

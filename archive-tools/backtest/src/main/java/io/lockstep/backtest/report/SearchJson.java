@@ -3,6 +3,7 @@ package io.lockstep.backtest.report;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.archivetools.UnitWords;
+import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.search.Chance;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.backtest.search.Trial;
@@ -12,14 +13,14 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.Map;
 
-/** A search for scripts: in the terms of {@link ResultJson}. */
+/** A search as JSON, with the field names of {@link ResultJson}. */
 public final class SearchJson {
     private static final JsonFactory FACTORY = new JsonFactory();
     private static final int UNITS = -8;
 
     private SearchJson() {}
 
-    /** @param command that comes to the same again */
+    /** @param command reproduces the search */
     public static String of(Search search, String command) {
         final StringWriter text = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(text)) {
@@ -27,6 +28,16 @@ public final class SearchJson {
             json.writeStringField("version", Release.NAME);
             json.writeStringField("command", command);
             json.writeStringField("asset", search.asset());
+            json.writeStringField("rankBy", search.options().rankBy().key());
+            json.writeFieldName("gridSize");
+            json.writeNumber(search.grid().count());
+            json.writeFieldName("seed");
+            json.writeObject(search.options().isSampled() ? search.options().seed() : null);
+            json.writeArrayFieldStart("warnings");
+            for (final String warning : search.warnings()) {
+                json.writeString(warning);
+            }
+            json.writeEndArray();
             json.writeArrayFieldStart("trials");
             for (final Trial trial : search.trials()) {
                 trial(json, trial);
@@ -55,10 +66,12 @@ public final class SearchJson {
         json.writeFieldName("parameters");
         values(json, trial.values());
         units(json, "profit", trial.profitUnits());
-        number(json, "profitPart", trial.profitPart());
-        number(json, "drawdownPart", trial.fallPart());
-        number(json, "sharpe", trial.sharpe());
-        json.writeNumberField("trades", trial.trades());
+        for (final Metric metric : Metric.values()) {
+            if (metric != Metric.PROFIT && metric != Metric.TRADES) { // these two are exact
+                number(json, metric.key(), trial.metric(metric));
+            }
+        }
+        json.writeNumberField("trades", (long) trial.metric(Metric.TRADES));
         json.writeNumberField("fills", trial.fills());
         json.writeEndObject();
     }

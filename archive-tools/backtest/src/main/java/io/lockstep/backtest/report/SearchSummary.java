@@ -2,6 +2,7 @@ package io.lockstep.backtest.report;
 
 import io.lockstep.archivetools.TextTable;
 import io.lockstep.archivetools.grid.Grid;
+import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.search.Chance;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.backtest.search.Trial;
@@ -10,65 +11,106 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** What a search found: the best combinations in a table, and how much of it may be luck. */
+/** The best combinations of a search as a table, with estimates of overfitting. */
 public final class SearchSummary {
-    private static final int MOST_ROWS = 10;
-    private static final double CONVINCING = 0.95;
+    private static final int MAX_ROWS = 10;
+    private static final double SIGNIFICANT = 0.95;
+
+    /** Any other metric gets a column if the search is ranked by it. */
+    private static final List<Metric> COLUMNS =
+            List.of(Metric.PROFIT, Metric.PROFIT_PART, Metric.DRAWDOWN_PART, Metric.SHARPE, Metric.TRADES);
 
     private SearchSummary() {}
 
     public static void print(Search search, PrintWriter out) {
-        out.println(search.trials().size() + " combinations, " + Words.span(search.fromNs(), search.toNs()));
+        out.println(scope(search) + ", " + Words.span(search.fromNs(), search.toNs()));
         out.println();
         final List<List<String>> rows = new ArrayList<>();
         rows.add(headings(search));
-        search.trials().stream().limit(MOST_ROWS).forEach(trial -> rows.add(cells(trial)));
+        search.trials().stream().limit(MAX_ROWS).forEach(trial -> rows.add(cells(search, trial)));
         TextTable.write(rows, search.grid().axes().size(), out::println);
-        if (search.trials().size() > MOST_ROWS) {
-            out.println("… and " + (search.trials().size() - MOST_ROWS) + " more: --report or --json have them all");
+        if (search.trials().size() > MAX_ROWS) {
+            out.println("… and " + (search.trials().size() - MAX_ROWS) + " more: --report and --json list all");
         }
         out.println();
-        doubts(search).forEach(out::println);
+        caveats(search).forEach(out::println);
         out.flush();
     }
 
-    /** Names of {@link #cells}. */
+    /** How many combinations were tried, and how they are ranked. */
+    public static String scope(Search search) {
+        final Search.Options options = search.options();
+        final String count = options.isSampled()
+                ? " of " + search.grid().count() + " combinations (random sample, seed " + options.seed() + ")"
+                : " combinations";
+        return search.trials().size() + count + ", ranked by "
+                + options.rankBy().key();
+    }
+
+    private static List<Metric> columns(Search search) {
+        return Stream.concat(COLUMNS.stream(), Stream.of(search.options().rankBy()))
+                .distinct()
+                .toList();
+    }
+
+    /** The names of {@link #cells}. */
     public static List<String> headings(Search search) {
         final List<String> names = new ArrayList<>(
                 search.grid().axes().stream().map(Grid.Axis::name).toList());
-        names.addAll(List.of("profit, " + search.asset(), "of capital", "drawdown", "Sharpe", "trades"));
+        for (final Metric metric : columns(search)) {
+            names.add(
+                    switch (metric) {
+                        case PROFIT -> "profit, " + search.asset();
+                        case PROFIT_PART -> "of capital";
+                        case DRAWDOWN_PART -> "drawdown";
+                        case DRAWDOWN -> "drawdown, " + search.asset();
+                        case SHARPE -> "Sharpe";
+                        default -> metric.key();
+                    });
+        }
         return names;
     }
 
-    public static List<String> cells(Trial trial) {
+    public static List<String> cells(Search search, Trial trial) {
         final List<String> cells = new ArrayList<>(trial.values().values());
-        cells.addAll(List.of(
-                Words.signed(trial.profitUnits()),
-                Words.percent(trial.profitPart()),
-                Words.percent(-trial.fallPart()),
-                Words.number(trial.sharpe()),
-                Words.count(trial.trades())));
+        columns(search).forEach(metric -> cells.add(text(metric, trial)));
         return cells;
     }
 
-    /** What speaks against believing in the best one. */
-    public static List<String> doubts(Search search) {
+    public static String text(Metric metric, Trial trial) {
+        final double value = trial.metric(metric);
+        return switch (metric) {
+            case PROFIT -> Words.signed(trial.profitUnits());
+            case EXPECTANCY -> Double.isNaN(value) ? Words.number(value) : Words.signed(Math.round(value * 1e8));
+            case DRAWDOWN -> Words.signed(-Math.round(value * 1e8));
+            case DRAWDOWN_PART -> Words.percent(-value);
+            case PROFIT_PART, CAGR, WIN_RATE -> Words.percent(value);
+            case TRADES -> Words.count((long) value);
+            default -> value == Double.POSITIVE_INFINITY ? "∞" : Words.number(value);
+        };
+    }
+
+    /** Reasons not to trust the best result. */
+    public static List<String> caveats(Search search) {
         final List<String> lines = new ArrayList<>();
-        final Trial best = search.trials().getFirst();
         final Chance chance = search.chance();
-        if (best.fills() == 0) {
-            lines.add("The best one traded nothing. Test one combination alone to see why.");
+        if (search.trials().getFirst().fills() == 0) {
+            lines.add("The best combination had no fills. Backtest it alone to see the reasons.");
         } else if (chance == null) {
-            lines.add("Too short a time to say how much of the best result is luck.");
+            lines.add("Deflated Sharpe ratio: not available, because there are too few returns or combinations.");
         } else {
-            lines.add("Luck alone would give the best of " + search.trials().size() + " a Sharpe ratio of about "
-                    + Words.number(chance.sharpe()) + ". That this one is better than luck is "
-                    + Words.percent(chance.skill()) + " likely"
-                    + (chance.skill() < CONVINCING ? ": do not trust it before it has earned on other data." : "."));
+            lines.add("Deflated Sharpe ratio: " + Words.percent(chance.skill())
+                    + ", the probability that the best combination beats the Sharpe ratio of "
+                    + Words.number(chance.sharpe()) + " that the best of "
+                    + search.trials().size() + " reaches by chance"
+                    + (chance.skill() < SIGNIFICANT ? ". Validate it on other data before you trust it." : "."));
         }
-        lines.add("Chosen in each fifth of the time by what had earned most before: "
-                + Words.money(search.forward().profitUnits(), search.asset()) + " in the last four.");
+        lines.add(
+                "Walk-forward profit: " + Words.money(search.forward().profitUnits(), search.asset())
+                        + " in the last four fifths of the period, each traded with the most profitable combination until then.");
+        search.warnings().forEach(warning -> lines.add("Warning: " + warning));
         return lines;
     }
 

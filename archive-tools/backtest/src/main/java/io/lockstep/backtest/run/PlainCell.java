@@ -34,14 +34,13 @@ public final class PlainCell {
      */
     public static CellConfig of(List<FeedInstrument> instruments, String kind, String name, int legs, long pauseNs) {
         final boolean isPair = legs == 2;
-        final long second = TimeUnit.SECONDS.toNanos(1);
-        final CellConfig.Limits limits = new CellConfig.Limits(
-                "1000000000", "1000000000", COLLAR_PPM, "1000000000", MOST_ORDERS, second, 3 * pauseNs, 10 * second);
+
         final List<CellConfig.Shard> shards = new ArrayList<>();
         final List<CellConfig.Strategy> strategies = new ArrayList<>();
         for (final FeedInstrument each : instruments) {
             final int id = each.instrumentId();
-            shards.add(new CellConfig.Shard(id, Market.of(each.venue()) == Market.SPOT ? 0 : 1, id, limits));
+            shards.add(new CellConfig.Shard(
+                    id, Market.of(each.venue()) == Market.SPOT ? 0 : 1, id, limits(each, pauseNs)));
             if (!isPair) {
                 strategies.add(new CellConfig.Strategy(
                         id, instruments.size() == 1 ? name : name + "-" + id, kind, id, NO_SHARD, true, Map.of()));
@@ -58,5 +57,13 @@ public final class PlainCell {
                         .toList(),
                 shards,
                 strategies);
+    }
+
+    /** A billion coins of an instrument that trades in whole coins can be worth only a few dollars. */
+    private static CellConfig.Limits limits(FeedInstrument instrument, long pauseNs) {
+        final long second = TimeUnit.SECONDS.toNanos(1);
+        final String maxQuantity = instrument.quantityExponent() >= 0 ? "90000000000" : "1000000000";
+        return new CellConfig.Limits(
+                maxQuantity, "1000000000", COLLAR_PPM, maxQuantity, MOST_ORDERS, second, 3 * pauseNs, 10 * second);
     }
 }

@@ -3,6 +3,7 @@ package io.lockstep.backtest.search;
 import io.lockstep.archivetools.grid.Cores;
 import io.lockstep.archivetools.grid.Grid;
 import io.lockstep.backtest.data.PastMarket;
+import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.Plan;
@@ -14,69 +15,125 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A market, traded with every combination of a grid.
+ * The backtests of all combinations of a parameter grid, or of a random sample of them.
  *
- * @param asset that money is counted in
- * @param trials the most profitable first
- * @param chance null where it cannot be said
+ * @param asset the reporting asset
+ * @param trials the best first
+ * @param chance the deflated Sharpe ratio of the best; null if there are too few returns
+ * @param warnings about the data
  */
 public record Search(
         String asset,
         long fromNs,
         long toNs,
-        Grid grid,
+        Options options,
         List<Trial> trials,
         Forward forward,
-        @Nullable Chance chance) {
-    /** So many at most share one reading of the data. */
-    private static final int TOGETHER = 16;
-
-    /** What an engine, a gateway and a venue take that play a combination, with all they remember. */
+        @Nullable Chance chance,
+        List<String> warnings) {
+    /** The heap that one backtest needs. */
     public static final long BYTES_EACH = 10 << 20;
 
-    private record Tried(List<Trial> trials, Result last) {}
+    /**
+     * What is searched.
+     *
+     * @param sample the number of combinations that are tried; all if the grid has no more
+     * @param seed of the sample
+     */
+    public record Options(Grid grid, Metric rankBy, int sample, long seed) {
+        /** The whole grid, ranked by profit. */
+        public static Options of(Grid grid) {
+            return new Options(grid, Metric.PROFIT, Grid.MOST, 0);
+        }
+
+        public boolean isSampled() {
+            return grid.isLargerThan(sample);
+        }
+    }
+
+    /** Called from all threads. */
+    @FunctionalInterface
+    public interface Progress {
+        /** @param done completed backtests, plus the completed fractions of those that are running */
+        void on(double done, int all);
+    }
+
+    /** A result is reduced to this at once, because thousands of them would not fit into memory. */
+    private record Finished(Trial trial, String asset, long fromNs, long toNs) {}
 
     /**
+     * Runs the backtests. The market is read once.
+     *
      * @param plan what all combinations have in common
-     * @param threads each reads the data for itself
      */
     public static Search run(
-            PastMarket market, Plan plan, Grid grid, Backtest.Span span, int threads, Cores.Progress progress)
+            PastMarket market, Plan plan, Options options, Backtest.Span span, int threads, Progress progress)
             throws IOException {
-        final long memory = Runtime.getRuntime().maxMemory();
-        return of(
-                grid,
-                Cores.share(
-                        grid.size(),
-                        threads,
-                        Math.clamp(memory / (threads * BYTES_EACH), 1, TOGETHER),
-                        (first, end) -> play(market, plan, grid, span, first, end),
-                        progress));
-    }
-
-    private static Tried play(PastMarket market, Plan plan, Grid grid, Backtest.Span span, int from, int to)
-            throws IOException {
-        final List<Plan> plans = new ArrayList<>();
-        final List<Map<String, String>> values = new ArrayList<>();
-        for (int i = from; i < to; i++) {
-            values.add(grid.combination(i));
-            plans.add(plan.with(values.getLast()));
+        final List<Map<String, String>> combinations = options.grid.sample(options.sample, options.seed);
+        final Tally tally = new Tally(combinations.size(), progress);
+        final List<Finished> finished;
+        try (StepCache cache = new StepCache(market, span.toNs())) {
+            final PastMarket cached = new CachedMarket(market, cache);
+            final Cores.Work<Finished> backtest = (number, _) -> {
+                final Map<String, String> values = combinations.get(number);
+                final Result result = Backtest.play(
+                                cached,
+                                List.of(plan.with(values)),
+                                span,
+                                _ -> {},
+                                (_, _, part) -> tally.set(number, part))
+                        .getFirst();
+                tally.set(number, 1);
+                return new Finished(Trial.of(number, values, result), result.asset(), result.fromNs(), result.toNs());
+            };
+            finished = Cores.share(combinations.size(), threads, 1, backtest, (_, _) -> {});
         }
-        final List<Result> results = Backtest.play(market, plans, span, _ -> {}, (_, _, _) -> {});
-        final List<Trial> trials = new ArrayList<>();
-        for (int i = 0; i < results.size(); i++) {
-            trials.add(Trial.of(from + i, values.get(i), results.get(i)));
-        }
-        return new Tried(trials, results.getLast());
-    }
-
-    private static Search of(Grid grid, List<Tried> all) {
-        final List<Trial> trials = new ArrayList<>();
-        all.forEach(tried -> trials.addAll(tried.trials));
-        final Result any = all.getLast().last;
+        final List<Trial> trials =
+                new ArrayList<>(finished.stream().map(Finished::trial).toList());
         final Forward forward = Forward.of(trials);
-        trials.sort(Comparator.comparingLong(Trial::profitUnits).reversed().thenComparingInt(Trial::number));
+        trials.sort(bestFirst(options.rankBy));
+        final Finished any = finished.getLast();
         return new Search(
-                any.asset(), any.fromNs(), any.toNs(), grid, trials, forward, Chance.of(trials, trials.getFirst()));
+                any.asset,
+                any.fromNs,
+                any.toNs,
+                options,
+                trials,
+                forward,
+                Chance.of(trials, trials.getFirst()),
+                market.warnings());
+    }
+
+    /** An undefined value ranks last. So does a combination without fills where less is better, or it would always win. */
+    static Comparator<Trial> bestFirst(Metric metric) {
+        final int sign = metric.isHigherBetter() ? -1 : 1;
+        return Comparator.comparing(
+                        (Trial trial) -> Double.isNaN(trial.metric(metric)) || (sign > 0 && trial.fills() == 0))
+                .thenComparingDouble(trial -> sign * trial.metric(metric))
+                .thenComparing(Comparator.comparingLong(Trial::profitUnits).reversed())
+                .thenComparingInt(Trial::number);
+    }
+
+    public Grid grid() {
+        return options.grid;
+    }
+
+    /** Adds up the progress of all backtests. */
+    private static final class Tally {
+        private final double[] parts;
+        private final Progress progress;
+        private double done;
+
+        private Tally(int all, Progress progress) {
+            this.parts = new double[all];
+            this.progress = progress;
+        }
+
+        /** @param part negative if it is unknown */
+        private synchronized void set(int number, double part) {
+            done += Math.max(0, part) - parts[number];
+            parts[number] = Math.max(0, part);
+            progress.on(done, parts.length);
+        }
     }
 }

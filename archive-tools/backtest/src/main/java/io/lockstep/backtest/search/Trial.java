@@ -1,43 +1,44 @@
 package io.lockstep.backtest.search;
 
 import io.lockstep.backtest.result.Equity;
+import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.result.Returns;
 import io.lockstep.backtest.result.Series;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a combination came to, in little memory: there may be thousands.
+ * The figures of one combination. It is small, because a search keeps thousands.
  *
- * @param number of the combination
- * @param values of the parameters that have several
- * @param fallPart the largest drawdown
- * @param returns null where the time was too short to say
- * @param partUnits the profit in each of {@link Forward#PARTS} equal parts of the time
+ * @param number its position among the combinations that were tried
+ * @param values of the parameters that vary
+ * @param returns null if the period is too short for statistics
+ * @param partUnits the profit in each of {@link Forward#PARTS} equal parts of the period
  */
 public record Trial(
         int number,
         Map<String, String> values,
         long profitUnits,
-        double profitPart,
-        double fallPart,
-        long trades,
         long fills,
+        Map<Metric, Double> metrics,
         @Nullable Returns returns,
         List<Long> partUnits) {
     static Trial of(int number, Map<String, String> values, Result result) {
         final Equity equity = result.equity();
+        final Map<Metric, Double> metrics = new EnumMap<>(Metric.class);
+        for (final Metric metric : Metric.values()) {
+            metrics.put(metric, metric.of(result));
+        }
         return new Trial(
                 number,
                 values,
                 equity.profitUnits(),
-                equity.profitPart(),
-                equity.fallPart(),
-                result.trades().count(),
                 result.dealing().fills(),
+                metrics,
                 equity.isLongEnough() ? equity.returns() : null,
                 parts(result));
     }
@@ -60,8 +61,8 @@ public record Trial(
         return parts;
     }
 
-    /** For a year; not a number where it cannot be said. */
-    public double sharpe() {
-        return returns == null ? Double.NaN : returns.sharpe();
+    /** NaN if it is undefined. */
+    public double metric(Metric metric) {
+        return metrics.getOrDefault(metric, Double.NaN);
     }
 }
