@@ -58,6 +58,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     private final AccountBooks books;
     private final OpenOrders openOrders;
     private final Takeover takeover;
+    private final MarginReporter margins;
     private final HoldingsCheck holdingsCheck;
     private State state = State.NO_LEASE;
     private long epoch;
@@ -89,10 +90,11 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         orders = new KnownOrders(reports, tradeReader, doubts, cancels, shards, gate::onEnded);
         sender = new Sender(session, journal, gate, statistics, orders);
         killSwitch = new KillSwitch(gate.killFiles(), session, shards, orders, this::doubt, this::send);
-        deadMan = new DeadManSwitch(session, settings.countdownNs());
+        deadMan = new DeadManSwitch(session, shards, settings.countdownNs());
         books = new AccountBooks(session, shards.values(), tradeReader, bookings::book);
         openOrders = new OpenOrders(
                 session, shards.values(), tradeReader, orders, doubts, settings.openOrdersEveryNs(), this::onUnworked);
+        margins = new MarginReporter(session, reports);
         takeover = new Takeover(session, tradeReader, shards.values(), new Reconciled());
         holdingsCheck = new HoldingsCheck(
                 session, bookings::count, books, bookings::seen, holdings -> bookings.report(holdings, nowNs));
@@ -113,7 +115,8 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
             doubts.onTimer(nowNs);
         }
         if (state != State.NO_LEASE) {
-            pollDeadMan();
+            deadMan.poll(nowNs, orders.onBook());
+            margins.poll(nowNs);
         }
         takeover.poll(nowNs);
         if (state == State.TRADING) {
@@ -125,12 +128,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         return reports.poll() + repeated;
     }
 
-    private void pollDeadMan() {
-        if (deadMan.isDue(nowNs)) {
-            orders.onBook().forEach(id -> watch(id.shardId()));
-            deadMan.poll(nowNs);
-        }
-    }
+    
 
     /** Whether everything that was open is reconciled and orders are sent. */
     public boolean isTrading() {
@@ -167,6 +165,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         epoch = newEpoch;
         reports.onLease(newEpoch);
         shards.clear();
+        margins.onLease();
         newShards.forEach(this::onShard);
         orders.onLease(believedOnBook);
         endLease();
@@ -183,6 +182,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         shards.put(shard.shardId(), shard);
         tradeReader.startAt(shard.shardId(), shard.lastTradeId());
         session.shards(List.of(shard));
+        margins.onShard(shard);
     }
 
     @Override
@@ -235,7 +235,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     private void place(PlaceRequest request) {
         if (!killSwitch.holdsBack(request)) {
-            watch(request.id().shardId());
+            deadMan.need(nowNs, request.id().shardId());
             send(request);
         }
     }
@@ -244,12 +244,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         sender.send(nowNs, request, shards.get(request.id().shardId()));
     }
 
-    private void watch(int shardId) {
-        final VenueShard shard = shards.get(shardId);
-        if (shard != null) {
-            deadMan.need(nowNs, shard);
-        }
-    }
+    
 
     @Override
     public void onReady() {
@@ -313,6 +308,11 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     @Override
     public void onBooked() {
         books.onBooked(nowNs);
+    }
+
+    @Override
+    public void onMarginChanged(String symbol) {
+        margins.refresh(symbol);
     }
 
     @Override

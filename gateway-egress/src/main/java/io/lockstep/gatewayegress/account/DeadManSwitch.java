@@ -1,11 +1,13 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -39,13 +41,15 @@ final class DeadManSwitch {
     }
 
     private final VenueSession session;
+    private final Map<Integer, VenueShard> shards;
     private final long countdownNs;
     private final long everyNs;
     private long dueNs;
     private final Map<String, Countdown> bySymbol = new TreeMap<>();
 
     /** @param countdownNs 0 is none */
-    DeadManSwitch(VenueSession session, long countdownNs) {
+    DeadManSwitch(VenueSession session, Map<Integer, VenueShard> shards, long countdownNs) {
+        this.shards = shards;
         this.session = session;
         this.countdownNs = session.hasDeadManSwitch() ? countdownNs : 0;
         everyNs = countdownNs / WORDS;
@@ -57,8 +61,9 @@ final class DeadManSwitch {
     }
 
     /** Orders of the shard are at the venue, or on their way there. */
-    void need(long nowNs, VenueShard shard) {
-        if (countdownNs == 0) {
+    void need(long nowNs, int shardId) {
+        final VenueShard shard = shards.get(shardId);
+        if (countdownNs == 0 || shard == null) {
             return;
         }
         Countdown countdown = bySymbol.get(shard.symbol());
@@ -72,13 +77,14 @@ final class DeadManSwitch {
         }
     }
 
-    /** Whether to say what is needed, and poll. */
-    boolean isDue(long nowNs) {
-        return countdownNs > 0 && nowNs >= dueNs && session.isReady();
-    }
+    
 
     /** Tells the venue what it must be told; to be called while the lease is held. */
-    void poll(long nowNs) {
+    void poll(long nowNs, Set<AttemptId> onBook) {
+        if (countdownNs == 0 || nowNs < dueNs || !session.isReady()) {
+            return;
+        }
+        onBook.forEach(id -> need(nowNs, id.shardId()));
         dueNs = nowNs + LOOK_NS;
         for (final Countdown each : List.copyOf(bySymbol.values())) {
             if (!each.isAsking && nowNs >= each.notBeforeNs) {

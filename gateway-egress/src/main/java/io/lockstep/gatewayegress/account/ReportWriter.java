@@ -7,6 +7,8 @@ import io.lockstep.codecs.log.ExecutionReportEncoder;
 import io.lockstep.codecs.log.FundingReportEncoder;
 import io.lockstep.codecs.log.GateClosedEncoder;
 import io.lockstep.codecs.log.Liquidity;
+import io.lockstep.codecs.log.MarginMode;
+import io.lockstep.codecs.log.MarginReportEncoder;
 import io.lockstep.codecs.log.PositionReportEncoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.TransferReportEncoder;
@@ -14,6 +16,7 @@ import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueFunding;
+import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.process.log.LogWriter;
@@ -127,6 +130,22 @@ final class ReportWriter {
                 balance(asset, walletUnits, timeNs);
             }
         }
+    }
+
+    void margin(int shardId, VenueMargin margin) {
+        add(under -> {
+            final MarginReportEncoder report = writer.begin(new MarginReportEncoder())
+                    .shardId(shardId)
+                    .epoch(under)
+                    .marginMode(margin.isIsolated() ? MarginMode.ISOLATED : MarginMode.CROSS)
+                    .leverage(margin.leverage())
+                    .floorsInLots((short) (margin.floorsInLots() ? 1 : 0));
+            final MarginReportEncoder.BracketsEncoder brackets = report.bracketsCount(margin.brackets().size());
+            for (VenueMargin.Bracket bracket : margin.brackets()) {
+                brackets.next().floor(bracket.floor()).maintenancePpm(bracket.maintenancePpm()).deductionUnits(bracket.deductionUnits());
+            }
+            writer.commit(report);
+        });
     }
 
     /** Nothing is sent any more. */

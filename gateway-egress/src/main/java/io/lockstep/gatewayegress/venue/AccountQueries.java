@@ -38,4 +38,9 @@ public interface AccountQueries {
 
     /** How many trades the venue gives at once: as many mean that there may be more. */
     int tradesAtOnce();
+
+    /** Leverage, margin mode and brackets of a derivative shard. */
+    default void margin(long nowNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
+        then.accept(new VenueAnswer.Unknown<>("this venue has no margin terms"));
+    }
 }

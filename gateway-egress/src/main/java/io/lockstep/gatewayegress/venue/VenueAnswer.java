@@ -1,5 +1,7 @@
 package io.lockstep.gatewayegress.venue;
 
+import java.util.function.Consumer;
+
 /** What came of a request to a venue: an answer, a refusal, or nothing that would settle it. */
 public sealed interface VenueAnswer<T> {
     /** The venue answered. */
@@ -10,4 +12,15 @@ public sealed interface VenueAnswer<T> {
 
     /** Time-out, lost connection, or an error that leaves it open whether something was done. */
     record Unknown<T>(String why) implements VenueAnswer<T> {}
+
+    /** Chains two requests: a value goes to the next step, and a failure straight to whoever awaits the second response. */
+    static <T, R> Consumer<VenueAnswer<T>> onOk(Consumer<T> next, Consumer<VenueAnswer<R>> then) {
+        return answer -> {
+            switch (answer) {
+                case Ok<T>(var value) -> next.accept(value);
+                case Refused<T>(var code, var message) -> then.accept(new Refused<>(code, message));
+                case Unknown<T>(var why) -> then.accept(new Unknown<>(why));
+            }
+        };
+    }
 }

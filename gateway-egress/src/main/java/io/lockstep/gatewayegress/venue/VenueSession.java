@@ -59,6 +59,9 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
         /** Something else was booked than trades, such as funding: {@link #bookings} will list it. */
         default void onBooked() {}
 
+        /** The account's leverage on a symbol has changed: {@link #margin} returns the new terms. */
+        default void onMarginChanged(String symbol) {}
+
         /** Something was said of an order of ours that made no sense: where it stands must be asked for. */
         void onUnclear(VenueShard shard, String clientOrderId);
     }

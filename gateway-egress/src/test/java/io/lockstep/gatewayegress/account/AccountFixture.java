@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.GateClosedDecoder;
+import io.lockstep.codecs.log.MarginReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.PositionReportDecoder;
 import io.lockstep.codecs.log.SourceHelloDecoder;
@@ -52,6 +53,10 @@ abstract class AccountFixture {
     static final long SECOND_NS = 1_000_000_000L;
     static final AttemptId ATTEMPT = new AttemptId(3, 40, 2);
     static final String OURS = ATTEMPT.clientOrderId(1);
+    private static final String BRACKETS = """
+            {"bracket":1,"initialLeverage":75,"notionalCap":10000,"notionalFloor":0,"maintMarginRatio":0.0065,"cum":0.0},
+            {"bracket":2,"initialLeverage":50,"notionalCap":9223372036854775807,"notionalFloor":1.0E4,"maintMarginRatio":0.01,"cum":35.0}
+            """;
 
     /** The venue, as bytes: what it is asked it answers in the next step. */
     final class Wire implements VenueWire {
@@ -115,6 +120,7 @@ abstract class AccountFixture {
                 events.add(() -> session.onRest(nowNs, requestId, VenueWire.RestAnswer.of(400, refusal)));
                 return;
             }
+            final String symbol = pathAndQuery.replaceFirst(".*symbol=([A-Z]*).*", "$1");
             final String body = switch (path) {
                 case "income" -> array(incomes);
                 case "balance" ->
@@ -125,6 +131,8 @@ abstract class AccountFixture {
                     array(pathAndQuery.contains("symbol=BTCUSDT") ? tradesFrom(pathAndQuery) : List.of());
                 case "openOrders" -> array(pathAndQuery.contains("symbol=BTCUSDT") ? open : List.of());
                 case "allOrders" -> array(all);
+                case "symbolConfig" -> "[{\"symbol\":\"" + symbol + "\"," + symbolConfig + "}]";
+                case "leverageBracket" -> "{\"symbol\":\"" + symbol + "\",\"brackets\":[" + BRACKETS + "]}";
                 case "dual" -> "{\"dualSidePosition\":false}";
                 case "time" -> "{\"serverTime\":" + nowNs / 1_000_000 + "}";
                 default -> "[]";
@@ -175,6 +183,8 @@ abstract class AccountFixture {
 
     long lastTradeId;
     String wallet = "1000";
+    String symbolConfig = "\"marginType\":\"CROSSED\",\"leverage\":20";
+    final List<String> margins = new ArrayList<>();
     String position = "";
     final LogWriter writer = new LogWriter(1, 1, 64 * 1024);
 
@@ -284,6 +294,8 @@ abstract class AccountFixture {
             final PositionReportDecoder report = new PositionReportDecoder().wrapAndApplyHeader(copy, 0, header);
             holdings.add(report.shardId() + ": " + report.positionLots());
             acknowledge(report.origin().sequence());
+        } else if (header.templateId() == MarginReportDecoder.TEMPLATE_ID) {
+            onMargin(new MarginReportDecoder().wrapAndApplyHeader(copy, 0, header));
         } else if (header.templateId() == GateClosedDecoder.TEMPLATE_ID) {
             closed++;
             acknowledge(new GateClosedDecoder()
@@ -304,6 +316,15 @@ abstract class AccountFixture {
             acknowledge(report.origin().sequence());
         }
         return true;
+    }
+
+    private void onMargin(MarginReportDecoder report) {
+        final StringBuilder line = new StringBuilder(report.shardId() + " " + report.epoch() + " " + report.marginMode() + " " + report.leverage());
+        for (MarginReportDecoder.BracketsDecoder each : report.brackets()) {
+            line.append(" " + each.floor() + ":" + each.maintenancePpm() + ":" + each.deductionUnits());
+        }
+        margins.add(line.toString());
+        acknowledge(report.origin().sequence());
     }
 
     private void acknowledge(long sequence) {

@@ -27,7 +27,7 @@ final class AccountEvents {
             Map.entry("TRADE_LITE", BinanceFields.TRADE_LITE),
             Map.entry("ALGO_UPDATE", BinanceFields.ALGO_UPDATE),
             Map.entry("CONDITIONAL_ORDER_TRIGGER_REJECT", BinanceFields.CONDITIONAL_ORDER_TRIGGER_REJECT),
-            Map.entry("ACCOUNT_CONFIG_UPDATE", BinanceFields.ACCOUNT_CONFIG_UPDATE),
+            
             Map.entry("MARGIN_CALL", BinanceFields.MARGIN_CALL),
             Map.entry("STRATEGY_UPDATE", BinanceFields.STRATEGY_UPDATE),
             Map.entry("GRID_UPDATE", BinanceFields.GRID_UPDATE),
@@ -39,6 +39,7 @@ final class AccountEvents {
     private static final Map<String, BinanceFields> OF_ACCOUNT = Map.of(
             "balanceUpdate", BinanceFields.BALANCE_UPDATE,
             "outboundAccountPosition", BinanceFields.OUTBOUND_ACCOUNT_POSITION,
+            "ACCOUNT_CONFIG_UPDATE", BinanceFields.ACCOUNT_CONFIG_UPDATE,
             "ACCOUNT_UPDATE", BinanceFields.ACCOUNT_UPDATE);
 
     /** Why balances changed, where nothing but a trade was booked. */
@@ -122,6 +123,10 @@ final class AccountEvents {
                 case BALANCE_UPDATE -> {
                     final VenueTransfer transfer = BinanceDialect.balanceUpdate(json, p);
                     yield () -> listener.onTransfer(transfer);
+                }
+                case ACCOUNT_CONFIG_UPDATE -> {
+                    final String symbol = json.find("ac.s"); // missing if the asset mode has changed
+                    yield symbol == null ? () -> {} : () -> listener.onMarginChanged(symbol);
                 }
                 case OUTBOUND_ACCOUNT_POSITION -> {
                     final List<VenueBalance> balances = BinanceHoldings.streamBalances(json, p);

@@ -58,7 +58,7 @@ enum BinanceFields implements KnownFields {
     CONDITIONAL_ORDER_TRIGGER_REJECT(
             "e", new Ignored("the venue's conditional orders are none of ours", "E T or.s or.i or.r")),
     ACCOUNT_CONFIG_UPDATE(
-            "e", new Ignored("leverage is set by hand, and risk does not count on it", "E T ac.s ac.l ai.j st")),
+            "e ac.s", new Ignored("the symbol's margin terms are queried anew", "E T ac.l ai.j st")),
     MARGIN_CALL(
             "e",
             new Ignored(
@@ -146,6 +146,12 @@ enum BinanceFields implements KnownFields {
                             + " openOrderInitialMargin adl bidNotional askNotional marginType isAutoAddMargin leverage"
                             + " maxNotionalValue")),
     POSITION_MODE("dualSidePosition"),
+    SYMBOL_CONFIG("symbol marginType leverage", new Ignored("the venue enforces them itself", "isAutoAddMargin maxNotionalValue")),
+    BRACKETS(
+            "symbol brackets brackets.#.notionalFloor brackets.#.maintMarginRatio brackets.#.cum",
+            new Ignored("a bracket ends where the next one starts", "brackets.#.bracket brackets.#.notionalCap"),
+            new Ignored("the venue enforces it itself", "brackets.#.initialLeverage"),
+            new Ignored("the brackets are taken as they are returned for the account", "notionalCoef")),
     COUNTDOWN("countdownTime", new Ignored("it was asked for by symbol", "symbol")),
     TIME("serverTime"),
 

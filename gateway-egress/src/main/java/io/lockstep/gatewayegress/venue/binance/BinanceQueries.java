@@ -5,6 +5,7 @@ import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
+import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueTrade;
@@ -164,6 +165,11 @@ final class BinanceQueries implements AccountQueries {
                 BinanceFields.POSITION_MODE,
                 then,
                 documents -> FlatJson.only(documents).flag("dualSidePosition"));
+    }
+
+    @Override
+    public void margin(long nowNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
+        BinanceMargin.query(this, session::nowNs, shard.symbol(), then);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
+import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -315,6 +316,16 @@ final class OkxQueries implements AccountQueries {
             Consumer<VenueAnswer<T>> then,
             OkxRequests.Reader<T> reader) {
         rest.get(nowNs, ACCOUNT + what, RARE, params, null, then, reader);
+    }
+
+    /** Public data that is rarely needed; its fields are not watched. */
+    <T> void publicData(long nowNs, String what, Map<String, String> params, Consumer<VenueAnswer<T>> then, OkxRequests.Reader<T> reader) {
+        rest.get(nowNs, "/api/v5/public/" + what, RARE, params, null, then, reader);
+    }
+
+    @Override
+    public void margin(long nowNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
+        OkxMargin.query(this, dialect, rest::nowNs, shard, then);
     }
 
     private static Map<String, String> params(String name, String value) {

@@ -8,6 +8,7 @@ import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
+import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -288,5 +289,11 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     @Override
     public final int tradesAtOnce() {
         return queries().tradesAtOnce();
+    }
+
+    @Override
+    public final void margin(long atNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
+        at(atNs);
+        queries().margin(atNs, shard, then);
     }
 }

@@ -8,6 +8,7 @@ import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
+import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueTrade;
@@ -210,6 +211,23 @@ final class OnPaperTest {
         try (PaperOkx paper =
                 new PaperOkx(directory, Venue.OKX_SPOT, "restrictions.okx-quote-currencies=[USDC,USDT]")) {
             assertThat(paper.place(Side.BUY, TimeInForce.GTC, false, 0, 20)).isInstanceOf(VenueAnswer.Ok.class);
+        }
+    }
+
+    @Test
+    void shouldReadLeverageAndPositionTiers() throws Exception {
+        try (PaperOkx paper = new PaperOkx(directory, Venue.OKX_SWAP)) {
+            paper.await(() -> paper.bestTicks("ask") > 0);
+            final VenueMargin margin = paper.get(then -> paper.session().margin(now(), paper.shard, then));
+
+            assertThat(margin.leverage()).isEqualTo(20);
+            assertThat(margin.isIsolated()).isFalse();
+            assertThat(margin.floorsInLots()).isTrue();
+            // 50,000 USDT are 50 contracts of 0.01 BTC at 100,000 USDT, and a lot is 0.1 contracts.
+            assertThat(margin.brackets())
+                    .hasSize(12)
+                    .startsWith(new VenueMargin.Bracket(0, 4_000, 0), new VenueMargin.Bracket(501, 5_000, 0));
+            assertThat(paper.anomalies).isEmpty();
         }
     }
 }

@@ -17,6 +17,8 @@ public final class MarginDesk {
     @FunctionalInterface
     public interface Listener {
         void onMarginCall(PaperAccount account, String asset);
+
+        default void onLeverage(PaperAccount account, Listing listing) {}
     }
 
     private final OrderTable table;
@@ -83,6 +85,7 @@ public final class MarginDesk {
             settings.setLeverage(listing, before);
             throw new Refusal(VenueError.USDM_LEVERAGE_TOO_SMALL);
         }
+        listener.onLeverage(account, listing);
     }
 
     /**

@@ -41,6 +41,7 @@ final class PublicApi {
             case "GET public/instruments" -> instruments(args);
             case "GET public/funding-rate" -> fundings(args);
             case "GET public/funding-rate-history" -> paidFundings(instruments.require(args), limit(args, TRADES));
+            case "GET public/position-tiers" -> PositionTiers.rows(venue, instruments, args);
             case "GET public/mark-price" -> marks(args);
             case "GET market/ticker" -> List.of(rows.ticker(instruments.require(args)));
             case "GET market/tickers" ->

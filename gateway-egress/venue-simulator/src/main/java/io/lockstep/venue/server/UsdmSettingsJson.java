@@ -38,4 +38,17 @@ final class UsdmSettingsJson {
             json.writeStringField("maxNotionalValue", Long.toString(Bracket.capUsdt(settings.leverage(listing))));
         });
     }
+
+    static Json.Body leverageEvent(PaperAccount account, Listing listing, long timeMs) {
+        final int leverage = account.settings().leverage(listing);
+        return Json.object(json -> {
+            json.writeStringField("e", "ACCOUNT_CONFIG_UPDATE");
+            json.writeNumberField("E", timeMs);
+            json.writeNumberField("T", timeMs);
+            json.writeObjectFieldStart("ac");
+            json.writeStringField("s", listing.symbol());
+            json.writeNumberField("l", leverage);
+            json.writeEndObject();
+        });
+    }
 }

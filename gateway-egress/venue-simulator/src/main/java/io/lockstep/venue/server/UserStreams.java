@@ -4,6 +4,7 @@ import io.lockstep.venue.exchange.AlgoOrder;
 import io.lockstep.venue.exchange.Execution;
 import io.lockstep.venue.exchange.FundingDesk;
 import io.lockstep.venue.exchange.Json;
+import io.lockstep.venue.exchange.Listing;
 import io.lockstep.venue.exchange.MarginDesk;
 import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.OrderList;
@@ -137,6 +138,12 @@ final class UserStreams
     public void onMarginCall(PaperAccount account, String asset) {
         final long nowMs = venue.time().epochMs();
         send(Market.USDM, account.name(), null, UsdmAccountJson.marginCall(account, asset, venue.funding(), nowMs));
+    }
+
+    @Override
+    public void onLeverage(PaperAccount account, Listing listing) {
+        final long nowMs = venue.time().epochMs();
+        send(Market.USDM, account.name(), null, UsdmSettingsJson.leverageEvent(account, listing, nowMs));
     }
 
     private boolean hasListener(Market market, String account) {

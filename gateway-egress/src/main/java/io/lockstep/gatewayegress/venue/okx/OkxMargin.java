@@ -1,0 +1,81 @@
+package io.lockstep.gatewayegress.venue.okx;
+
+import io.lockstep.codecs.outbox.PositionSide;
+import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.VenueAnswer;
+import io.lockstep.gatewayegress.venue.VenueMargin;
+import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import java.io.IOException;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Reads leverage and position tiers of an OKX derivative. The margin mode is a field of each order there, and the gateway always sends
+ * cross. A tier is chosen by the number of contracts, and its rate applies to the whole position.
+ */
+final class OkxMargin {
+    private record Tier(long maxLots, long maintenancePpm) {}
+
+    private OkxMargin() {}
+
+    static void query(
+            OkxQueries queries,
+            OkxDialect dialect,
+            LongSupplier clockNs,
+            VenueShard shard,
+            Consumer<VenueAnswer<VenueMargin>> then) {
+        final Consumer<Integer> queryTiers = leverage -> queries.publicData(
+                clockNs.getAsLong(),
+                "position-tiers",
+                new TreeMap<>(Map.of("instType", dialect.name(), "tdMode", "cross", "instFamily", family(shard))),
+                then,
+                body -> new VenueMargin(false, leverage, true, brackets(body, shard)));
+        queries.review(
+                clockNs.getAsLong(),
+                "leverage-info",
+                new TreeMap<>(Map.of("instId", shard.symbol(), "mgnMode", "cross")),
+                VenueAnswer.onOk(queryTiers, then),
+                body -> leverage(body, shard));
+    }
+
+    /** An instrument's id is its family followed by SWAP or the delivery date. */
+    private static String family(VenueShard shard) {
+        return shard.symbol().replaceFirst("-[^-]*$", "");
+    }
+
+    /** In hedge mode there is a row for each side. */
+    static int leverage(FlatJson body, VenueShard shard) throws IOException {
+        final String side = shard.positionSide().name().toLowerCase(Locale.ROOT);
+        for (int i = 0; i < body.size("data"); i++) {
+            final String posSide = body.text("data." + i + ".posSide");
+            if (shard.positionSide() == PositionSide.NET || posSide.equals(side) || posSide.equals("net")) {
+                return VenueMargin.leverage(body.text("data." + i + ".lever"));
+            }
+        }
+        throw new IOException("no leverage of " + shard.symbol());
+    }
+
+    static List<VenueMargin.Bracket> brackets(FlatJson body, VenueShard shard) throws IOException {
+        final List<Tier> tiers = OkxLists.read(
+                body,
+                "data",
+                (json, prefix) -> new Tier(
+                        VenueMargin.number(json.text(prefix + "maxSz"), shard.quantityExponent(), RoundingMode.DOWN),
+                        VenueMargin.ratePpm(json.text(prefix + "mmr"))));
+        tiers.sort(Comparator.comparingLong(Tier::maxLots));
+        final List<VenueMargin.Bracket> brackets = new ArrayList<>();
+        long floorLots = 0;
+        for (Tier tier : tiers) {
+            brackets.add(new VenueMargin.Bracket(floorLots, tier.maintenancePpm, 0));
+            floorLots = tier.maxLots + 1;
+        }
+        return VenueMargin.checked(brackets);
+    }
+}
