@@ -128,8 +128,6 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         return reports.poll() + repeated;
     }
 
-    
-
     /** Whether everything that was open is reconciled and orders are sent. */
     public boolean isTrading() {
         return state == State.TRADING;
@@ -243,8 +241,6 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     private void send(PlaceRequest request) {
         sender.send(nowNs, request, shards.get(request.id().shardId()));
     }
-
-    
 
     @Override
     public void onReady() {

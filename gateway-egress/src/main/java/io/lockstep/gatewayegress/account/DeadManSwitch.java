@@ -77,8 +77,6 @@ final class DeadManSwitch {
         }
     }
 
-    
-
     /** Tells the venue what it must be told; to be called while the lease is held. */
     void poll(long nowNs, Set<AttemptId> onBook) {
         if (countdownNs == 0 || nowNs < dueNs || !session.isReady()) {

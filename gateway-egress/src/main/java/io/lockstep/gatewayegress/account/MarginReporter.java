@@ -105,7 +105,10 @@ final class MarginReporter {
             return;
         }
         if (entry.retryAfterNs == FIRST_RETRY_NS) {
-            LOG.warn("{}: cannot read the margin terms, which margin limits need; retrying: {}", entry.shard.symbol(), answer);
+            LOG.warn(
+                    "{}: cannot read the margin terms, which margin limits need; retrying: {}",
+                    entry.shard.symbol(),
+                    answer);
         }
         entry.queryAtNs = nowNs + entry.retryAfterNs;
         entry.retryAfterNs = Math.min(2 * entry.retryAfterNs, REFRESH_NS);

@@ -140,9 +140,13 @@ final class ReportWriter {
                     .marginMode(margin.isIsolated() ? MarginMode.ISOLATED : MarginMode.CROSS)
                     .leverage(margin.leverage())
                     .floorsInLots((short) (margin.floorsInLots() ? 1 : 0));
-            final MarginReportEncoder.BracketsEncoder brackets = report.bracketsCount(margin.brackets().size());
+            final MarginReportEncoder.BracketsEncoder brackets =
+                    report.bracketsCount(margin.brackets().size());
             for (VenueMargin.Bracket bracket : margin.brackets()) {
-                brackets.next().floor(bracket.floor()).maintenancePpm(bracket.maintenancePpm()).deductionUnits(bracket.deductionUnits());
+                brackets.next()
+                        .floor(bracket.floor())
+                        .maintenancePpm(bracket.maintenancePpm())
+                        .deductionUnits(bracket.deductionUnits());
             }
             writer.commit(report);
         });

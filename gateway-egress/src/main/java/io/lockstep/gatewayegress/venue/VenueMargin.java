@@ -63,7 +63,10 @@ public record VenueMargin(boolean isIsolated, int leverage, boolean floorsInLots
             if (number.signum() < 0 || number.scale() > MAX_SCALE || number.scale() < -MAX_SCALE) {
                 throw new IOException("out of range: " + text);
             }
-            return number.scaleByPowerOfTen(-exponent).min(BigDecimal.valueOf(Long.MAX_VALUE - 1)).setScale(0, rounding).longValue();
+            return number.scaleByPowerOfTen(-exponent)
+                    .min(BigDecimal.valueOf(Long.MAX_VALUE - 1))
+                    .setScale(0, rounding)
+                    .longValue();
         } catch (NumberFormatException e) {
             throw new IOException("not a number: " + text, e);
         }

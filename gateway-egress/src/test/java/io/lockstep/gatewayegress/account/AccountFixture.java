@@ -319,7 +319,8 @@ abstract class AccountFixture {
     }
 
     private void onMargin(MarginReportDecoder report) {
-        final StringBuilder line = new StringBuilder(report.shardId() + " " + report.epoch() + " " + report.marginMode() + " " + report.leverage());
+        final StringBuilder line = new StringBuilder(
+                report.shardId() + " " + report.epoch() + " " + report.marginMode() + " " + report.leverage());
         for (MarginReportDecoder.BracketsDecoder each : report.brackets()) {
             line.append(" " + each.floor() + ":" + each.maintenancePpm() + ":" + each.deductionUnits());
         }

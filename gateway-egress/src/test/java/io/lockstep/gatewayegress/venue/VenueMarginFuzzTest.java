@@ -47,8 +47,10 @@ final class VenueMarginFuzzTest {
         for (int i = 0; i < 1_000; i++) {
             final long units = random.nextLong(Long.MAX_VALUE - 1) >> random.nextInt(63);
             final BigDecimal number = BigDecimal.valueOf(units, 8).stripTrailingZeros();
-            assertThat(VenueMargin.number(number.toString(), -8, RoundingMode.DOWN)).isEqualTo(units);
-            assertThat(VenueMargin.number(number.toPlainString(), -8, RoundingMode.UP)).isEqualTo(units);
+            assertThat(VenueMargin.number(number.toString(), -8, RoundingMode.DOWN))
+                    .isEqualTo(units);
+            assertThat(VenueMargin.number(number.toPlainString(), -8, RoundingMode.UP))
+                    .isEqualTo(units);
         }
         assertThat(VenueMargin.leverage("7.5")).isEqualTo(7);
         assertThat(VenueMargin.ratePpm("0.0000001")).isOne();

@@ -27,7 +27,6 @@ final class AccountEvents {
             Map.entry("TRADE_LITE", BinanceFields.TRADE_LITE),
             Map.entry("ALGO_UPDATE", BinanceFields.ALGO_UPDATE),
             Map.entry("CONDITIONAL_ORDER_TRIGGER_REJECT", BinanceFields.CONDITIONAL_ORDER_TRIGGER_REJECT),
-            
             Map.entry("MARGIN_CALL", BinanceFields.MARGIN_CALL),
             Map.entry("STRATEGY_UPDATE", BinanceFields.STRATEGY_UPDATE),
             Map.entry("GRID_UPDATE", BinanceFields.GRID_UPDATE),

@@ -57,8 +57,7 @@ enum BinanceFields implements KnownFields {
                             + " o.cp o.pP o.R o.tt o.gtd o.rm o.ia st")),
     CONDITIONAL_ORDER_TRIGGER_REJECT(
             "e", new Ignored("the venue's conditional orders are none of ours", "E T or.s or.i or.r")),
-    ACCOUNT_CONFIG_UPDATE(
-            "e ac.s", new Ignored("the symbol's margin terms are queried anew", "E T ac.l ai.j st")),
+    ACCOUNT_CONFIG_UPDATE("e ac.s", new Ignored("the symbol's margin terms are queried anew", "E T ac.l ai.j st")),
     MARGIN_CALL(
             "e",
             new Ignored(
@@ -146,7 +145,9 @@ enum BinanceFields implements KnownFields {
                             + " openOrderInitialMargin adl bidNotional askNotional marginType isAutoAddMargin leverage"
                             + " maxNotionalValue")),
     POSITION_MODE("dualSidePosition"),
-    SYMBOL_CONFIG("symbol marginType leverage", new Ignored("the venue enforces them itself", "isAutoAddMargin maxNotionalValue")),
+    SYMBOL_CONFIG(
+            "symbol marginType leverage",
+            new Ignored("the venue enforces them itself", "isAutoAddMargin maxNotionalValue")),
     BRACKETS(
             "symbol brackets brackets.#.notionalFloor brackets.#.maintMarginRatio brackets.#.cum",
             new Ignored("a bracket ends where the next one starts", "brackets.#.bracket brackets.#.notionalCap"),

@@ -29,7 +29,8 @@ final class BinanceMargin {
                 new LinkedHashMap<>(Map.of("symbol", symbol)),
                 BinanceFields.BRACKETS,
                 then,
-                documents -> new VenueMargin(settings.isIsolated, settings.leverage, false, brackets(documents, symbol)));
+                documents ->
+                        new VenueMargin(settings.isIsolated, settings.leverage, false, brackets(documents, symbol)));
         queries.rest(
                 clockNs.getAsLong(),
                 "/fapi/v1/symbolConfig",

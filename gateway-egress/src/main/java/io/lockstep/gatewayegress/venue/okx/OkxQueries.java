@@ -319,7 +319,12 @@ final class OkxQueries implements AccountQueries {
     }
 
     /** Public data that is rarely needed; its fields are not watched. */
-    <T> void publicData(long nowNs, String what, Map<String, String> params, Consumer<VenueAnswer<T>> then, OkxRequests.Reader<T> reader) {
+    <T> void publicData(
+            long nowNs,
+            String what,
+            Map<String, String> params,
+            Consumer<VenueAnswer<T>> then,
+            OkxRequests.Reader<T> reader) {
         rest.get(nowNs, "/api/v5/public/" + what, RARE, params, null, then, reader);
     }
 

@@ -28,7 +28,8 @@ final class PositionTiers {
             throw new Refusal(OkxErrors.wrong("tdMode"));
         }
         final List<Row> rows = new ArrayList<>();
-        for (String family : args.require(args.find("uly") == null ? "instFamily" : "uly").split(",")) {
+        for (String family :
+                args.require(args.find("uly") == null ? "instFamily" : "uly").split(",")) {
             final List<Instrument> wanted = instruments.wanted(args.with("instFamily", family));
             if (wanted.isEmpty()) {
                 throw new Refusal(OkxErrors.NO_INSTRUMENT);
@@ -36,7 +37,9 @@ final class PositionTiers {
             addTiers(rows, wanted.getFirst(), venue.book(wanted.getFirst().listing()));
         }
         final String tier = args.text("tier");
-        return rows.stream().filter(row -> tier.isEmpty() || tier.equals(row.text("tier"))).toList();
+        return rows.stream()
+                .filter(row -> tier.isEmpty() || tier.equals(row.text("tier")))
+                .toList();
     }
 
     private static void addTiers(List<Row> rows, Instrument instrument, PaperBook book) {
@@ -51,7 +54,8 @@ final class PositionTiers {
                     .divideToIntegralValue(step)
                     .multiply(step)
                     .max(minSize);
-            final BigDecimal initialRate = BigDecimal.ONE.divide(BigDecimal.valueOf(bracket.leverageMax()), 4, RoundingMode.UP);
+            final BigDecimal initialRate =
+                    BigDecimal.ONE.divide(BigDecimal.valueOf(bracket.leverageMax()), 4, RoundingMode.UP);
             rows.add(new Row()
                     .put("uly", instrument.family())
                     .put("instFamily", instrument.family())
