@@ -32,12 +32,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A market for unit tests of a strategy: the test sets the prices and checks the fills. It runs the real engine, order gateway and
  * paper venue in virtual time, without fees. Each account starts with 100,000 of the first instrument's quote asset. The tick size
- * is 0.01, and the ask is one tick above the price. The clock starts at midnight UTC.
+ * is 0.01, and the ask is one tick above the price.
  *
  * <p>A method that advances the clock throws an IllegalStateException if the strategy throws.
  */
 public final class PaperMarket {
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
     private static final long BOOK_LOTS = 10_000_000_000L;
     private static final long TRADE_LOTS = 100_000;
 
@@ -153,6 +154,8 @@ public final class PaperMarket {
      * Plays simultaneous bars. Each price jumps from the open to the low, the high and the close; a falling bar visits its high
      * first. Orders that the strategy sends in {@code onBar} meet the closing price before this method returns.
      *
+     * <p>The bars start at the next multiple of their length, or at midnight UTC if they are the first prices of the test.
+     *
      * @param time the length of the bars, at least 1 s
      */
     public void bars(String time, Bar... bars) {
@@ -161,6 +164,8 @@ public final class PaperMarket {
             throw new IllegalArgumentException("a bar must last at least 1 s, but lasts " + time);
         }
         final List<long[]> paths = List.of(bars).stream().map(this::path).toList();
+        final long alignmentNs = nowNs == TrialCell.START_NS ? Math.max(lengthNs, DAY_NS) : lengthNs;
+        nowNs = Math.ceilDiv(nowNs, alignmentNs) * alignmentNs;
         final long[] offsetsNs = {STEP_NS, lengthNs / 3, 2 * lengthNs / 3, lengthNs - SETTLE_NS};
         for (int point = 0; point < offsetsNs.length; point++) {
             for (int i = 0; i < bars.length; i++) {

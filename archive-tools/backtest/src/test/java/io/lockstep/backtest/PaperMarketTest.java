@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.backtest.PaperMarket.Bar;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.strategy.Bars;
+import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.statemachine.engine.strategy.Variable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -60,6 +65,15 @@ final class PaperMarketTest {
     }
 
     @Test
+    void shouldAlignABarThatFollowsPrices() {
+        final PaperMarket market = new PaperMarket(context -> watch(context, "1 h", _ -> {}));
+        market.price("100", "7 s");
+        market.bar("90", "92", "80", "85", "1 h");
+
+        assertThat(seen).containsExactly("BTCUSDT 90 92 80 85");
+    }
+
+    @Test
     void shouldTriggerAStopAtTheLowOfABar() {
         final PaperMarket market = new PaperMarket(context -> watch(context, "1 h", bars -> {
             if (seen.size() == 1) {
@@ -70,6 +84,88 @@ final class PaperMarketTest {
         market.bar("100", "105", "97", "104", "1 h");
 
         assertThat(market.events()).containsExactly("BUY 1 at 100.01", "SELL 1 at 97");
+    }
+
+    /** The recipe in strategy.md. */
+    @Test
+    void shouldLeaveABracketOnASignal() {
+        final PaperMarket market = new PaperMarket(LeavesBracket::new);
+        market.bar("100", "100", "100", "100", "1 h");
+        market.bar("100", "101", "100", "101", "1 h");
+
+        assertThat(market.events()).containsExactly("BUY 1 at 100.01", "SELL 1 at 101");
+    }
+
+    private static final class LeavesBracket implements Strategy {
+        private final StrategyContext context;
+        private final Variable takeId;
+        private final Variable stopId;
+        private final Variable isLeaving;
+
+        LeavesBracket(StrategyContext context) {
+            this.context = context;
+            context.bars("1 h");
+            takeId = context.variable(0);
+            stopId = context.variable(0);
+            isLeaving = context.variable(0);
+        }
+
+        @Override
+        public void onBar(Bars bars) {
+            if (context.holding().lots() != 0) {
+                isLeaving.set(1);
+                cancel(takeId.get());
+                cancel(stopId.get());
+                return;
+            }
+            final Proposal entry = context.buy(COIN)
+                    .market()
+                    .stopAt(context.belowBp(bars.closeTicks(), 500))
+                    .takeAt(context.aboveBp(bars.closeTicks(), 500));
+            takeId.set(entry.takeId());
+            stopId.set(entry.stopId());
+        }
+
+        private void cancel(long orderId) {
+            final SyntheticOrder order = context.openOrder(orderId);
+            if (order != null) {
+                context.cancel(order);
+            }
+        }
+
+        @Override
+        public void onOrder(SyntheticOrder order) {
+            if (isLeaving.get() == 1
+                    && context.openOrder(takeId.get()) == null
+                    && context.openOrder(stopId.get()) == null) {
+                isLeaving.set(0);
+                if (context.holding().lots() > 0) {
+                    context.sell(context.holding().lots()).market().reduceOnly(true);
+                }
+            }
+        }
+    }
+
+    /** The recipe in strategy.md. */
+    @Test
+    void shouldTrailAStop() {
+        final PaperMarket market = new PaperMarket(context -> watch(context, "1 h", _ -> {
+            if (seen.size() == 1) {
+                context.buy(COIN).market();
+            } else if (seen.size() == 2) {
+                context.sell(COIN)
+                        .reduceOnly(true)
+                        .terms()
+                        .type(OrderType.TRAILING_STOP, 0)
+                        .trigger(TriggerBy.QUOTE, 0, 20_000);
+            }
+        }));
+        market.bar("100", "100", "100", "100", "1 h");
+        market.bar("100", "100", "100", "100", "1 h");
+        market.bar("100", "120", "99", "118", "1 h");
+        market.bar("118", "118", "117", "117", "1 h");
+
+        assertThat(market.events()).containsExactly("BUY 1 at 100.01", "SELL 1 at 117");
     }
 
     @Test

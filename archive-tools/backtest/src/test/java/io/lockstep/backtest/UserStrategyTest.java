@@ -199,6 +199,19 @@ final class UserStrategyTest {
                 .doesNotContain("not ready");
     }
 
+    /** The candle that ends at --to belongs to the test, so its close of 2120 is the last price. */
+    @Test
+    void shouldValuePositionsAtTheCloseThatEndsTheTest() {
+        assertThat(backtest("--strategy DIR/own.jar:slow --symbol BTCUSDT --to 2024-01-06"))
+                .isZero();
+        assertThat(output)
+                .contains("\"to\":\"2024-01-06T00:00:00Z\"", "\"exitPrice\":2120")
+                .doesNotContain("{\"from\":\"2024-01-06\"");
+        assertThat(backtest("--strategy DIR/own.jar:slow --to 2024-01-03"))
+                .as("no order on that close")
+                .isEqualTo(1);
+    }
+
     @Test
     void shouldWarmUpOnTheBeginningOfTheDataWithoutFrom() {
         assertThat(backtest("--strategy DIR/own.jar:slow --warm-up 5d")).isZero();

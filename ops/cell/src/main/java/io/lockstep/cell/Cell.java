@@ -5,7 +5,8 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.gatewayingress.command.PrincipalsMain;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
-import io.lockstep.strategies.StrategyJars;
+import io.lockstep.strategies.KeptStrategies;
+import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -194,9 +195,15 @@ public final class Cell implements AutoCloseable {
         return addresses.statusPages();
     }
 
-    /** All that may trade in it. */
+    /** All strategies that its members can run: without a jar of its own, they use the default folder of node.conf. */
     public StrategyFactory strategies() {
-        return own == null ? StrategyJars.NONE : own.kinds();
+        return own != null
+                ? own.kinds()
+                : new StrategyFolder(
+                        "strategies",
+                        KeptStrategies.besideArchive(
+                                directory.resolve("observer").resolve("archive")),
+                        _ -> {}); // the members log jars that they cannot use
     }
 
     public Path directory() {

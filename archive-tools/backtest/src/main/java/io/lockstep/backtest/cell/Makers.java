@@ -6,7 +6,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Makes strategies, and remembers what a constructor threw: the engine's answer is only that there is no such strategy. */
+/** Creates strategies, and keeps what a constructor threw: the engine reports only an unknown strategy. */
 final class Makers implements StrategyFactory {
     private final StrategyFactory strategies;
     private @Nullable RuntimeException thrown;

@@ -12,17 +12,22 @@ import io.lockstep.backtest.result.Equity;
 import io.lockstep.backtest.result.Funnel;
 import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.result.Result;
+import io.lockstep.backtest.result.Series;
 import io.lockstep.backtest.result.TradeStats;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Writes a result as one self-contained HTML page. */
 final class Page {
     private static final double UNITS = 1e-8;
     private static final int LARGE = 260;
     private static final int SMALL = 130;
+
+    /** A benchmark that moves more would flatten the strategy's curve, so it gets its own chart. */
+    private static final int MAX_BENCHMARK_RATIO = 5;
 
     private final Html page = new Html();
     private final Result result;
@@ -54,7 +59,7 @@ final class Page {
 
     private void begin() {
         final List<String> names = result.parameters().stream()
-                .map(Result.Setting::strategy)
+                .map(each -> each.strategy().replaceFirst("-\\d+$", "")) // copies on several instruments are numbered
                 .distinct()
                 .toList();
         final String strategies = names.size() > 2 ? names.size() + " strategies" : String.join(" and ", names);
@@ -62,7 +67,7 @@ final class Page {
                 .map(each -> each.instrument().symbol())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        final String title = strategies + " on " + symbols;
+        final String title = (names.isEmpty() ? "Backtest" : strategies) + " on " + symbols;
         PageHead.write(page, title, Words.span(result.fromNs(), result.toNs()));
     }
 
@@ -120,19 +125,37 @@ final class Page {
         if (equity.line().size() < 2) {
             return;
         }
-        page.raw("<h2>Profit, ")
-                .text(result.asset())
-                .raw("<span class=\"key profit\">strategy</span><span class=\"key\">buy and hold</span></h2>");
-        new Chart(page, List.of(equity.line(), result.buyAndHold()), UNITS, LARGE)
-                .begin("Profit over time")
-                .line(result.buyAndHold(), "benchmark", false)
-                .line(equity.line(), "profit", true)
-                .end();
+        final boolean isComparable = range(result.buyAndHold()) <= MAX_BENCHMARK_RATIO * range(equity.line());
+        page.raw("<h2>Profit, ").text(result.asset());
+        if (isComparable) {
+            page.raw("<span class=\"key profit\">strategy</span><span class=\"key\">buy and hold</span>");
+        }
+        page.raw("</h2>");
+        final List<Series> lines = isComparable ? List.of(equity.line(), result.buyAndHold()) : List.of(equity.line());
+        final Chart profit = new Chart(page, lines, UNITS, LARGE).begin("Profit over time");
+        if (isComparable) {
+            profit.line(result.buyAndHold(), "benchmark", false);
+        }
+        profit.line(equity.line(), "profit", true).end();
         heading("Drawdown, %");
         new Chart(page, List.of(equity.drawdowns()), 100, SMALL)
                 .begin("Drawdown over time")
                 .line(equity.drawdowns(), "fall", true)
                 .end();
+        if (!isComparable) {
+            heading("Profit of buy and hold, " + result.asset());
+            new Chart(page, List.of(result.buyAndHold()), UNITS, SMALL)
+                    .begin("Profit of buy and hold over time")
+                    .line(result.buyAndHold(), "benchmark", false)
+                    .end();
+        }
+    }
+
+    private static double range(Series line) {
+        return IntStream.range(0, line.size())
+                .mapToDouble(i -> Math.max(line.high(i), -line.low(i)))
+                .max()
+                .orElse(0);
     }
 
     private void heading(String text) {

@@ -5,6 +5,7 @@ import io.lockstep.backtest.cell.Faults;
 import io.lockstep.backtest.result.Funnel;
 import io.lockstep.backtest.result.Reason;
 import io.lockstep.backtest.result.Result;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,8 +35,8 @@ public final class WhyNot {
                                 + each.getKey().meaning()));
         lines.addAll(idleStrategies(result));
         funnel.refusals()
-                .forEach((reason, count) ->
-                        lines.add("rejected by risk checks " + times(count) + ": " + reason.meaning()));
+                .forEach((reason, count) -> lines.add(
+                        "rejected by risk checks " + times(count) + ": " + reason.meaning() + remedy(reason)));
         funnel.venueRefusals()
                 .forEach((code, count) ->
                         lines.add("rejected by the venue " + times(count) + ": " + VenueCodes.explain(code)));
@@ -62,6 +63,16 @@ public final class WhyNot {
                     + " to see its signals here");
         }
         return lines;
+    }
+
+    /** What the options of a backtest can do about a rejection. */
+    private static String remedy(RejectReason reason) {
+        return switch (reason) {
+            case BALANCE -> ". A purchase may need more --capital; a short sale needs a perpetual (--market usdm)";
+            case MARGIN -> ". Reduce the order size, or raise --capital";
+            case STALE_BOOK -> ". In a cell file, stale-after must cover the interval of the data";
+            default -> "";
+        };
     }
 
     private static String times(Funnel.Count count) {

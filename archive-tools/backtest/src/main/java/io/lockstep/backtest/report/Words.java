@@ -43,7 +43,7 @@ public final class Words {
         if (!Double.isFinite(part)) {
             return "–";
         }
-        return String.format(Locale.ROOT, Math.abs(part) < HUGE ? "%.2f %%" : "%.2e %%", part * 100)
+        return String.format(Locale.ROOT, Math.abs(part) < HUGE ? "%,.2f %%" : "%.2e %%", part * 100)
                 .replace('-', '−');
     }
 

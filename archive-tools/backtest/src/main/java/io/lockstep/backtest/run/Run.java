@@ -44,6 +44,7 @@ final class Run {
     private final List<Parameters.Of> toStart = new ArrayList<>();
     private final Supplier<List<String>> warnings;
     private boolean isWarmingUp;
+    private boolean isStopped;
 
     /** When the first strategy was started; 0 before that. */
     private long startedNs;
@@ -135,13 +136,16 @@ final class Run {
     /**
      * Plays candles, after {@link #advance} to the time of their step.
      *
-     * @param toNs strategies do not see a close at or after this time
+     * @param toNs a close at this time values the open positions, but strategies do not see it
      */
     void play(CandleStep step, long toNs) throws IOException {
         cell.trade(step);
         if (step.isOpening()) {
             advance(nowNs);
-        } else if (step.closeNs() < toNs) {
+        } else {
+            if (step.closeNs() >= toNs) {
+                stop();
+            }
             moveTo(Math.max(nowNs, step.closeNs()));
             cell.publish(step);
             if (nowNs >= dataFromNs && !toStart.isEmpty()) {
@@ -200,14 +204,23 @@ final class Run {
         readiness.sample(nowNs);
     }
 
-    /** The data has ended: stops the strategies, and lets orders in flight arrive. */
-    Result finish() throws IOException {
+    private void stop() throws IOException {
+        if (isStopped) {
+            return;
+        }
+        isStopped = true;
         readiness.sample(nowNs);
         for (final Parameters.Of strategy : parameters.all()) {
             if (!toStart.contains(strategy)) {
                 cell.commands().tell(strategy.name(), StrategyAction.STOP);
             }
         }
+        toStart.clear();
+    }
+
+    /** The data has ended: stops the strategies, and lets orders in flight arrive. */
+    Result finish() throws IOException {
+        stop();
         cell.advance(nowNs + SETTLED_NS);
         notes.addAll(warnings.get());
         notes.addAll(parameters.notes());

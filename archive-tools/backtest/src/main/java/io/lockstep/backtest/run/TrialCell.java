@@ -19,8 +19,7 @@ import java.util.regex.Pattern;
 
 /** A cell without market data or fees, for unit tests of strategies and for trying their constructors. */
 public final class TrialCell {
-    /** Midnight UTC, so that bars of up to a day start with the cell. */
-    public static final long START_NS = 1_700_006_400_000_000_000L;
+    public static final long START_NS = 1_700_000_000_000_000_000L;
 
     public static final String STRATEGY = "tested";
     public static final long MAX_LOTS = 1_000_000_000_000L;

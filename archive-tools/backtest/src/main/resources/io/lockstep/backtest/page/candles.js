@@ -121,7 +121,7 @@ function describe(trade) {
 /** @param {number} [index] of the candle under the pointer */
 function drawLegend(index) {
   const candle = index === undefined ? undefined : market.candles[index];
-  let lines = ['Arrows are entries. Circles are exits: purple with a profit, orange with a loss.'];
+  let lines = ['Arrows are entries and circles are exits, at their average prices: purple is a profit, orange a loss.'];
   if (candle && index !== undefined) {
     const [open, high, low, close] = candle.slice(1).map((ticks) => priceText(price(ticks)));
     const trades = market.trades.filter((trade) => indexAt(trade.entry) <= index && index <= exitIndex(trade));

@@ -7,7 +7,6 @@ import io.lockstep.backtest.data.Sources;
 import io.lockstep.backtest.result.QuoteBacktest;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.run.BacktestTest;
-import io.lockstep.backtest.run.TrialCell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,14 +64,14 @@ final class ReportFolderTest {
         final StringBuilder rows = new StringBuilder("date,open,high,low,close,volume\n");
         for (int minute = 0; minute < 25_000; minute++) {
             final int open = 1000 + minute;
-            rows.append(Instant.ofEpochSecond(0, TrialCell.START_NS + minute * MINUTE_NS))
+            rows.append(Instant.ofEpochSecond(0, QuoteBacktest.MIDNIGHT_NS + minute * MINUTE_NS))
                     .append(",%d.01,%d.01,%d.01,%d.01,5\n".formatted(open, open + 3, open - 2, open + 1));
         }
         final PastMarket market = Sources.open(
                 List.of(Files.writeString(folder.resolve("ETHUSDT-1m.csv"), rows)
                         .toString()),
                 List.of());
-        final long startNs = TrialCell.START_NS;
+        final long startNs = QuoteBacktest.MIDNIGHT_NS;
 
         assertThat(PriceHistory.read(market, startNs + MINUTE_NS, startNs + 2 * MINUTE_NS)
                         .of(0)

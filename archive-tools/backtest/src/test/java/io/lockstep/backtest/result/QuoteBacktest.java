@@ -25,6 +25,7 @@ import java.util.function.Function;
 public final class QuoteBacktest implements PastMarket {
     public static final long UNIT = 100_000_000;
     public static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
+    public static final long MIDNIGHT_NS = 19_676 * DAY_NS;
 
     /** One unit of the base asset. */
     public static final long COIN = 100_000;
@@ -52,7 +53,7 @@ public final class QuoteBacktest implements PastMarket {
     }
 
     public static long noon(int day) {
-        return TrialCell.START_NS + day * DAY_NS + DAY_NS / 2;
+        return MIDNIGHT_NS + day * DAY_NS + DAY_NS / 2;
     }
 
     /** A whole price in the engine's ticks. */

@@ -1,9 +1,6 @@
 package io.lockstep.statemachine.engine.strategy;
 
-/**
- * Wilder's average true range: how far the price moves in a bar, its jump from the last one's close included. Smoothed as
- * Wilder does it, beginning with the plain average of the first n bars. Part of the state.
- */
+/** Wilder's average true range, seeded with the simple average of the first n bars. */
 public final class Atr {
     private final Smoothed average;
     private final Variable lastClose;
@@ -14,12 +11,12 @@ public final class Atr {
         memory.register(this::isFull);
     }
 
-    /** The bar that was completed last. */
+    /** Adds the latest closed bar. */
     public void add(Bars bars) {
         add(bars.highTicks(), bars.lowTicks(), bars.closeTicks());
     }
 
-    /** Prices are greater than zero. */
+    /** All prices must be positive. */
     public void add(long highTicks, long lowTicks, long closeTicks) {
         final long before = lastClose.get();
         final long high = before == 0 ? highTicks : Math.max(highTicks, before);
@@ -33,7 +30,7 @@ public final class Atr {
         return average.get();
     }
 
-    /** Whether it has seen n bars. */
+    /** Whether it has received n bars. */
     public boolean isFull() {
         return average.isFull();
     }

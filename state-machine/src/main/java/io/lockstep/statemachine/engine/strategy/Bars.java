@@ -3,16 +3,15 @@ package io.lockstep.statemachine.engine.strategy;
 import io.lockstep.statemachine.engine.Shard;
 
 /**
- * Bars of a fixed time, made of the trades of an instrument or of its best quotes; they begin at whole multiples of it since
- * 1970, by the log's time. {@link Strategy#onBar} is told when one is complete, also where nobody trades. The values here are
- * of that one.
+ * OHLCV bars of a fixed duration, built from trades or mid prices and aligned to the Unix epoch in log time. The
+ * accessors return the latest closed bar, which {@link Strategy#onBar} announces.
  *
- * <p>The first bar is the first whole one after the strategy was started or resumed. A time without a trade has a bar like
- * those of exchanges: all four prices are the last close, and its volume is 0. Before the first trade there are none, and
- * after a silence of more than {@link #MOST_SILENT} bars they begin again. Part of the state.
+ * <p>The first bar is the first complete one after the strategy was started or resumed. A period without trades gives a
+ * bar with the previous close as all four prices, and a volume of 0. There are no bars before the first trade, and after
+ * a gap of more than {@link #MOST_SILENT} bars they start afresh.
  */
 public final class Bars {
-    /** So many are told one after the other when the log's time jumps. */
+    /** The maximum number of empty bars that are delivered when the log time jumps. */
     public static final int MOST_SILENT = 10_000;
 
     private static final long DAY_NS = 86_400_000_000_000L;
@@ -157,22 +156,22 @@ public final class Bars {
         return memory.values[at + CLOSE];
     }
 
-    /** 0 for bars of quotes. */
+    /** 0 for quote bars. */
     public long volumeLots() {
         return memory.values[at + VOLUME];
     }
 
-    /** How many trades, quotes or candles it was made of; 0 where there were none. */
+    /** The number of trades, quotes or candles in the bar. */
     public long count() {
         return memory.values[at + COUNT];
     }
 
-    /** When it ended, and the next one began. */
+    /** The closing time of the bar. */
     public long endNs() {
         return memory.values[at + START_NS];
     }
 
-    /** Whose market they are of. */
+    /** The leg whose prices the bars show. */
     public Shard shard() {
         return shard;
     }

@@ -3,8 +3,8 @@ package io.lockstep.statemachine.engine.strategy;
 import io.lockstep.statemachine.engine.RejectReason;
 
 /**
- * A number that is calculated for a strategy outside the engine, by a model in another language say, and enters through
- * the log; its name ends with its unit. It is as old as the newest of what it was calculated from.
+ * A value that is calculated outside the engine, for example by a model, and enters through the log. Its name ends with
+ * its unit.
  */
 public final class Calculation {
     private final String name;
@@ -28,12 +28,12 @@ public final class Calculation {
         return value;
     }
 
-    /** When the newest of what it was calculated from was received; 0 until there is a result. */
+    /** The receive time of the newest input to the calculation; 0 until there is a result. */
     public long timeNs() {
         return timeNs;
     }
 
-    /** Whether there is a result that is not older than this. */
+    /** Whether there is a result of at most this age. */
     public boolean isFresh(long nowNs, long maxAgeNs) {
         return timeNs != 0 && nowNs - timeNs <= maxAgeNs;
     }

@@ -1,8 +1,8 @@
 package io.lockstep.statemachine.engine.strategy;
 
 /**
- * The exponential moving average of a series: each new number moves it by 2 / (n + 1) of the distance. It begins with the
- * plain average of the first n. Part of the state.
+ * An exponential moving average with a smoothing factor of 2 / (n + 1), seeded with the simple average of the first n
+ * values.
  */
 public final class Ema {
     private final Smoothed average;
@@ -16,12 +16,12 @@ public final class Ema {
         average.add(value);
     }
 
-    /** In the unit of what was added, rounded to the nearest. */
+    /** In the unit of the values, rounded to the nearest. */
     public long get() {
         return average.get();
     }
 
-    /** Whether it has seen n numbers. */
+    /** Whether it has received n values. */
     public boolean isFull() {
         return average.isFull();
     }

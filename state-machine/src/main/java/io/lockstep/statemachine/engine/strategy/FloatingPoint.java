@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares that a class or method calculates with {@code double} or {@code float}. Every Java of today comes to the same result
- * there, bit by bit; but money is no {@code double}: what is kept in a variable or proposed is a whole number.
+ * Allows a class or method to use {@code double} and {@code float}. Java's floating-point arithmetic and StrictMath are
+ * deterministic. Persistent state, prices and quantities remain integers.
  */
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.CONSTRUCTOR})

@@ -5,10 +5,10 @@ import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.market.Book;
 
 /**
- * What is held on a shard, and what was made there, as the ledger has it: so it is exact, and the same after a restart.
+ * The position and PnL of a shard, taken from the ledger. Amounts are in 10^-8 of the settlement asset.
  *
- * <p>A shard has one position, whoever trades on it. Where strategies or operators share a shard, these numbers are what they
- * have together; a strategy that wants its own needs an account of its own. Amounts are units of 10^-8 of the settlement asset.
+ * <p>A shard has one position, which all strategies and operators on that shard share. A strategy that needs its own
+ * position needs its own account.
  */
 public final class Holding {
     private final Shard shard;
@@ -17,12 +17,12 @@ public final class Holding {
         this.shard = shard;
     }
 
-    /** Negative is short. */
+    /** Negative for a short position. */
     public long lots() {
         return shard.position().lots();
     }
 
-    /** What the open position was bought or sold at on average, without fees and rounded down; 0 where nothing is held. */
+    /** The average entry price, without fees and rounded down; 0 if the position is flat. */
     public long averageTicks() {
         final Position position = shard.position();
         final long costUnits = Math.abs(position.costUnits());
@@ -30,13 +30,13 @@ public final class Holding {
         return costUnits == 0 || units == 0 ? 0 : shard.instrument().ticksOf(costUnits, units);
     }
 
-    /** Profit of what was closed, with funding, less all fees; but for fees in a third asset, BNB say. */
+    /** Realised PnL after funding and fees. Fees in a third asset, such as BNB, are not included. */
     public long realisedUnits() {
         final Position position = shard.position();
         return position.realisedUnits() + position.fundingUnits() - position.feesUnits();
     }
 
-    /** What closing the position at the best quote would add to that, before its fee; 0 where there is no quote. */
+    /** Unrealised PnL at the best bid or ask, before the closing fee; 0 if there is no quote. */
     public long unrealisedUnits() {
         final Position position = shard.position();
         final Book book = shard.book();
@@ -44,7 +44,7 @@ public final class Holding {
         return position.units() == 0 || priceTicks == 0 ? 0 : position.unrealisedUnits(shard.instrument(), priceTicks);
     }
 
-    /** Both together. */
+    /** Realised plus unrealised PnL. */
     public long profitUnits() {
         return realisedUnits() + unrealisedUnits();
     }

@@ -2,7 +2,7 @@ package io.lockstep.statemachine.engine.strategy;
 
 import io.lockstep.statemachine.engine.Slots;
 
-/** All numbers that a strategy remembers, in the order in which it declared them: what a snapshot has of it. */
+/** All persistent state of a strategy, in the order of declaration, as it is stored in a snapshot. */
 public final class Memory {
     /** Of one strategy: a snapshot must not take long. */
     public static final int MOST = 1 << 20;

@@ -2,7 +2,7 @@ package io.lockstep.statemachine.engine.strategy;
 
 import io.lockstep.statemachine.engine.RejectReason;
 
-/** A number that an operator sets through the log; its name ends with its unit. */
+/** A number that operators can change while the strategy runs. Its name ends with its unit, if it has one. */
 public final class Parameter {
     private final String name;
     private final long standard;
@@ -26,7 +26,7 @@ public final class Parameter {
         return value;
     }
 
-    /** What it is until somebody sets it. */
+    /** The default value. */
     public long standard() {
         return standard;
     }

@@ -12,11 +12,11 @@ import io.lockstep.statemachine.engine.order.TriggerBy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a strategy, or an operator, wants done. It is a wish: only risk turns it into an order. By default a limit order,
- * good till cancelled, with one attempt. A row of {@link Proposals}, used again after the input.
+ * A request for an order, which the engine carries out only if it passes the risk checks. The default is a
+ * good-till-cancelled limit order with one attempt. The engine reuses the object, so do not keep it beyond the callback.
  */
 public final class Proposal {
-    /** What is wanted. */
+    /** The type of request. */
     public enum Kind {
         SUBMIT,
         REPLACE,
@@ -65,39 +65,39 @@ public final class Proposal {
         return this;
     }
 
-    /** The first of orders that hang together: those proposed right behind it are the others. */
+    /** Makes this the first order of a list, such as an OCO; the proposals that directly follow it are the others. */
     public Proposal leads(ListKind newListKind) {
         listKind = newListKind;
         return this;
     }
 
-    /** At this price or better. */
+    /** A limit order. */
     public Proposal limit(long priceTicks) {
         terms.type(OrderType.LIMIT, priceTicks);
         return this;
     }
 
-    /** At any price. */
+    /** A market order. */
     public Proposal market() {
         terms.type(OrderType.MARKET, 0);
         return this;
     }
 
-    /** At market, once the last trade has come to this price, against us. */
+    /** A stop-market order, triggered by the last trade price. */
     public Proposal stop(long triggerTicks) {
         terms.type(OrderType.STOP_MARKET, 0).trigger(TriggerBy.LAST, triggerTicks, 0);
         return this;
     }
 
-    /** At market, once the last trade has come to this price, in our favour. */
+    /** A take-profit market order, triggered by the last trade price. */
     public Proposal takeProfit(long triggerTicks) {
         terms.type(OrderType.TAKE_PROFIT_MARKET, 0).trigger(TriggerBy.LAST, triggerTicks, 0);
         return this;
     }
 
     /**
-     * What this order fills is closed at market, once the best quote has come to this price against us: the bid for what was
-     * bought, the ask for what was sold. With {@link #takeAt}, whichever comes first cancels the other.
+     * Attaches a stop-loss, which closes the filled quantity at market when the bid (for a long) or the ask (for a
+     * short) reaches this price. With {@link #takeAt} it forms a bracket, in which one exit cancels the other.
      */
     public Proposal stopAt(long triggerTicks) {
         stop = exit(stop);
@@ -109,7 +109,7 @@ public final class Proposal {
         return this;
     }
 
-    /** What this order fills is offered at this price at once. */
+    /** Attaches a profit target: a limit order at this price for the filled quantity. */
     public Proposal takeAt(long priceTicks) {
         take = exit(take).limit(priceTicks);
         hasTake = true;
@@ -128,19 +128,19 @@ public final class Proposal {
         return this;
     }
 
-    /** To be rejected by the venue if it would take. */
+    /** The venue rejects the order if it would cross the spread. */
     public Proposal postOnly(boolean postOnly) {
         terms.flags(postOnly, terms.isReduceOnly());
         return this;
     }
 
-    /** To make the position smaller, never through zero. */
+    /** The order may reduce the position, but never increase or reverse it. */
     public Proposal reduceOnly(boolean reduceOnly) {
         terms.flags(terms.isPostOnly(), reduceOnly);
         return this;
     }
 
-    /** Further attempts for what an attempt leaves unfilled. */
+    /** The number of further attempts for a quantity that an attempt leaves unfilled. */
     public Proposal retries(int retries) {
         terms.retries(retries);
         return this;
@@ -159,7 +159,7 @@ public final class Proposal {
         return kind;
     }
 
-    /** {@link SyntheticOrder#NO_STRATEGY} for an operator's. */
+    /** {@link SyntheticOrder#NO_STRATEGY} for an operator's proposal. */
     public int strategyId() {
         return strategyId;
     }
@@ -171,25 +171,25 @@ public final class Proposal {
         return shard;
     }
 
-    /** The order to be replaced or cancelled; or the number that the new order will have, if it is let through. */
+    /** The id of the order to replace or cancel, or the id that a new order will have if it is accepted. */
     public long orderId() {
         return orderId;
     }
 
-    /** The number that the order of {@link #stopAt} will have; {@link SyntheticOrder#NONE} where there is none. */
+    /** The id that the {@link #stopAt} order will have; {@link SyntheticOrder#NONE} if there is none. */
     public long stopId() {
         return hasStop && stop != null ? stop.orderId : SyntheticOrder.NONE;
     }
 
-    /** The number that the order of {@link #takeAt} will have; {@link SyntheticOrder#NONE} where there is none. */
+    /** The id that the {@link #takeAt} order will have; {@link SyntheticOrder#NONE} if there is none. */
     public long takeId() {
         return hasTake && take != null ? take.orderId : SyntheticOrder.NONE;
     }
 
     /**
-     * Puts what closes it again behind it, in the order of {@link ListKind#BRACKET}.
+     * Stores the attached exits after the entry, in the order of {@link ListKind#BRACKET}.
      *
-     * @return how many orders it comes to, itself included
+     * @return the number of orders, including the entry
      */
     public int putExits(Proposal[] legs) {
         int count = 1;
@@ -202,7 +202,7 @@ public final class Proposal {
         return count;
     }
 
-    /** All that is wanted; what the methods above do not say can be said here. */
+    /** All terms of the order, including those without a method here, such as trailing stops. */
     public OrderTerms terms() {
         return terms;
     }

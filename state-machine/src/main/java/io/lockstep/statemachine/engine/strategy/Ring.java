@@ -1,6 +1,6 @@
 package io.lockstep.statemachine.engine.strategy;
 
-/** The latest numbers of a series, as many as it was made for; part of the state. */
+/** A persistent ring buffer of the latest values of a series. */
 public final class Ring {
     private static final int SIZE = 0;
     private static final int NEXT = 1;
@@ -19,7 +19,7 @@ public final class Ring {
         at = memory.declare(Math.addExact(capacity, NUMBERS), 0);
     }
 
-    /** The oldest makes room for it once there are as many as it was made for. */
+    /** Overwrites the oldest value if the ring is full. */
     public void add(long value) {
         final long[] values = memory.values;
         final int next = (int) values[at + NEXT];
@@ -28,7 +28,7 @@ public final class Ring {
         values[at + SIZE] = Math.min(capacity, values[at + SIZE] + 1);
     }
 
-    /** @param age 0 is the newest, 1 the one before it */
+    /** @param age 0 is the newest value, 1 the one before it */
     public long get(int age) {
         if (age < 0 || age >= size()) {
             throw new IndexOutOfBoundsException("number " + age + " of " + size());
@@ -37,7 +37,7 @@ public final class Ring {
         return memory.values[at + NUMBERS + (place < 0 ? place + capacity : place)];
     }
 
-    /** How many numbers it has. */
+    /** The number of values it holds. */
     public int size() {
         return (int) memory.values[at + SIZE];
     }

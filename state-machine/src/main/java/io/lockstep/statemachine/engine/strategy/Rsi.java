@@ -2,10 +2,7 @@ package io.lockstep.statemachine.engine.strategy;
 
 import io.lockstep.statemachine.engine.Money;
 
-/**
- * Wilder's relative strength index of a series, the closing prices of bars mostly: which part the rises have in all changes.
- * Both are smoothed as Wilder does it, beginning with the plain average of the first n changes. Part of the state.
- */
+/** Wilder's relative strength index, usually of closing prices, seeded with the simple average of the first n changes. */
 public final class Rsi {
     private static final long WHOLE_BP = 10_000;
 
@@ -32,13 +29,13 @@ public final class Rsi {
         last.set(value);
     }
 
-    /** In basis points, rounded to the nearest: 3000 is an RSI of 30. 5000 where nothing has changed. */
+    /** The RSI in basis points, rounded to the nearest: 3000 is an RSI of 30. It is 5000 if the values never changed. */
     public long bp() {
         final long all = rises.exact() + falls.exact();
         return all == 0 ? WHOLE_BP / 2 : (Money.multiplyDivide(rises.exact(), 2 * WHOLE_BP, all) + 1) / 2;
     }
 
-    /** Whether it has seen n changes. */
+    /** Whether it has received n changes, which takes n + 1 values. */
     public boolean isFull() {
         return rises.isFull();
     }

@@ -5,52 +5,57 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 
 /**
- * A trading strategy: told of its market and its orders, answers with proposals through its {@link StrategyContext}.
+ * A trading strategy. The engine calls it with market and order events, and it proposes orders through its {@link
+ * StrategyContext}. It needs a public constructor that takes the context.
  *
- * <p>Replicas run it independently and must come to the same answers. So it keeps what it must remember in variables of
- * the context, which are part of the state and of every snapshot; fields may hold only what the constructor put there.
- * It has no clock but the context's, no randomness and no I/O. One that throws is stopped, its orders are cancelled, and
- * nothing else happens.
+ * <p>Every member of a cell runs the strategy independently, so it must be deterministic. It keeps all state in the
+ * variables, indicators and tables of the context, which are part of each snapshot; only the constructor may assign
+ * fields. It uses no system clock, randomness or I/O. If a callback throws, the strategy is stopped and its orders are
+ * cancelled, except the stops and targets that protect its position.
  */
 public interface Strategy {
-    /** It was started, or resumes. */
+    /** Called when the strategy is started or resumed. */
     default void onStart() {}
 
-    /** The best bid or ask of one of its shards' instruments changed. */
+    /** Called when the best bid or ask of one of its instruments changes. */
     default void onQuote(Shard shard) {}
 
-    /** The depth of one of its shards' instruments changed. */
+    /** Called when the order book of one of its instruments changes. */
     default void onDepth(Shard shard) {}
 
-    /** Somebody traded on one of its shards' instruments. */
+    /** Called for each public trade in one of its instruments. */
     default void onTrade(Shard shard, Side aggressor, long priceTicks, long quantityLots) {}
 
-    /** A bar that it declared is complete: its time is over. It comes before whatever happened after that. */
+    /**
+     * Called when a declared bar closes, before any later event. Bars that close together are delivered in the order of
+     * their declaration, and each shows its new values only from its own call on.
+     */
     default void onBar(Bars bars) {}
 
-    /** The mark price or the funding rate of one of its shards' instruments changed. */
+    /** Called when the mark price or funding rate of one of its instruments changes. */
     default void onMark(Shard shard) {}
 
-    /** What it declared to be calculated outside has a new result. */
+    /** Called when an external calculation has a new result. */
     default void onCalculation(Calculation calculation) {}
 
-    /** One of its orders changed; an order that risk rejected is told by {@link #onRejected}. */
+    /** Called when one of its orders changes. An order that fails the risk checks goes to {@link #onRejected} instead. */
     default void onOrder(SyntheticOrder order) {}
 
-    /** One of its orders was filled, in part or whole; order and position have it already. */
+    /** Called for each full or partial fill of its orders. The order and the position already include the fill. */
     default void onFill(SyntheticOrder order, long priceTicks, long quantityLots) {}
 
-    /** A proposal of its was not carried out; the engine's outputs say why. */
+    /** Called when the engine rejects a proposal. The reason is in the engine's outputs. */
     default void onRejected(Proposal proposal) {}
 
-    /** A timer it asked for. */
+    /** Called when a timer set with {@link StrategyContext#schedule} expires. */
     default void onTimer(int tag) {}
 
     /**
-     * It is to bring its positions back to nothing, and to say {@link StrategyContext#exited} then.
+     * Called when an operator asks the strategy to close its positions. It calls {@link StrategyContext#exited} when
+     * done.
      *
-     * @param force at once, at market; otherwise in its own way
-     * @return false where it does not know how: it is stopped, and its positions stay
+     * @param force true to close at once at market; false to close in its own way
+     * @return false if it does not support this; it is then stopped, and its positions stay open
      */
     default boolean onExit(boolean force) {
         return false;

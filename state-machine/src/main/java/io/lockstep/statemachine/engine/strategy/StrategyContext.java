@@ -15,11 +15,13 @@ import io.lockstep.statemachine.engine.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A strategy's view of the world, and the only way it acts on it.
+ * A strategy's access to market data, positions, orders, time and persistent state.
  *
- * <p>What it declares (parameters, and all that it remembers) it declares in its constructor, always in the same order: a
- * snapshot knows these things by their place. Lengths may be parameters: {@code context.window(context.parameter("averageNs",
- * "60 s"))} can be tuned.
+ * <p>Declare parameters, variables, indicators and bars in the constructor, always in the same order: a snapshot
+ * identifies them by position. A length can be a parameter, which makes it tunable: {@code
+ * context.window(context.parameter("averageNs", "60 s"))}.
+ *
+ * <p>Prices are in ticks, quantities in lots, and amounts in units of 10^-8 of an asset.
  */
 public final class StrategyContext {
     private static final long BP = 10_000;
@@ -32,7 +34,9 @@ public final class StrategyContext {
     private final Shard shard;
     private final @Nullable Shard otherShard;
     private final Holding holding;
+    /** Position and PnL of its second leg; null if it has only one. */
     private final @Nullable Holding otherHolding;
+
     private final Levels levels;
     private final EngineClock clock;
     private final Timers timers;
@@ -71,11 +75,11 @@ public final class StrategyContext {
     }
 
     /**
-     * Declares a parameter, its usual value as people write it: {@code "60 s"}, {@code "10 bp"}, {@code "0.01 BTC"}. The end of
-     * its name says what it is counted in: Ns, Ppm, Bp, Lots, or Units of 10^-8 of the settlement asset. Lots are at least what
-     * the instrument allows.
+     * Declares a parameter with a default such as {@code "60 s"}, {@code "10 bp"}, {@code "0.01"} or {@code "500 USDT"}.
+     * The name must end with its unit: Ns, Ppm, Bp, Lots (the base asset) or Units (the settlement asset). A quantity is
+     * rounded up to the instrument's lot size and minimum.
      *
-     * @throws IllegalArgumentException where the text is no such value, with what may be written
+     * @throws IllegalArgumentException if the name has no unit, or the text is not a value of that unit
      */
     public Parameter parameter(String name, String standard) {
         final long mostParts = name.endsWith("Ppm") ? Money.PPM : name.endsWith("Bp") ? BP : Long.MAX_VALUE / 4;
@@ -83,48 +87,53 @@ public final class StrategyContext {
         return parameter(name, UnitText.parse(name, standard, shard.instrument()), least, mostParts);
     }
 
-    /** Declares a parameter. */
+    /** Declares a parameter with an integer default and an inclusive range, such as the length of an indicator. */
     public Parameter parameter(String name, long standard, long min, long max) {
         final Parameter parameter = new Parameter(name, standard, min, max);
         parameters.add(parameter);
         return parameter;
     }
 
-    /** Declares something that is calculated outside. */
+    /** Declares a value that is calculated outside the engine. */
     public Calculation calculation(String name, long min, long max) {
         final Calculation calculation = new Calculation(name, min, max);
         calculations.add(calculation);
         return calculation;
     }
 
-    /** Declares a variable. */
+    /** Declares a persistent number. */
     public Variable variable(long initial) {
         final Variable variable = new Variable(memory, initial);
         variables.add(variable);
         return variable;
     }
 
-    /** Declares a table of numbers. */
+    /** Declares a persistent table of numbers, initially 0. */
     public Table table(int rows, int columns) {
         return new Table(memory, rows, columns);
     }
 
-    /** Declares a ring, which keeps the latest numbers. */
+    /** Declares a ring buffer of the latest values. */
     public Ring ring(int capacity) {
         return new Ring(memory, capacity);
     }
 
-    /** Declares a window over a time, {@code "60 s"} say: average, VWAP, deviation, highest and lowest. */
+    /**
+     * Declares a rolling window over a duration such as {@code "60 s"}: average, VWAP, standard deviation, high and low.
+     */
     public Window window(String time) {
         return window(constant("lengthNs", UnitText.parse("lengthNs", time, shard.instrument())));
     }
 
-    /** Declares a window over the latest samples. */
+    /** Declares a rolling window over a number of samples. */
     public Window window(int samples) {
         return window(constant("samples", samples));
     }
 
-    /** Declares a window over a time where the parameter's name ends with Ns; otherwise over so many samples. */
+    /**
+     * Declares a rolling window over a duration if the parameter's name ends with Ns, otherwise over a number of
+     * samples.
+     */
     public Window window(Parameter length) {
         return new Window(memory, clock, length);
     }
@@ -156,17 +165,20 @@ public final class StrategyContext {
         return new Atr(memory, length);
     }
 
-    /** Declares bars of the trades where it trades: {@link Strategy#onBar} is told of each. */
+    /**
+     * Declares trade bars of its first instrument, such as {@code "1 h"}. Each closed bar goes to {@link
+     * Strategy#onBar}.
+     */
     public Bars bars(String time) {
         return bars(shard, constant("lengthNs", UnitText.parse("lengthNs", time, shard.instrument())));
     }
 
-    /** Declares bars of the trades on one of its shards' instruments. */
+    /** Declares trade bars of either leg. */
     public Bars bars(Shard of, Parameter lengthNs) {
         return bars.add(new Bars(memory, of, lengthNs, false));
     }
 
-    /** Declares bars of the best quotes: of the middle between them, rounded down. */
+    /** Declares bars of the mid price, rounded down, of either leg. */
     public Bars quoteBars(Shard of, Parameter lengthNs) {
         return bars.add(new Bars(memory, of, lengthNs, true));
     }
@@ -178,13 +190,13 @@ public final class StrategyContext {
         return new Parameter(name, value, value, value);
     }
 
-    /** The price that is so many basis points below another one: a whole price step, rounded away from it. */
+    /** A price that is some basis points lower, rounded down to the first instrument's price step. */
     public long belowBp(long priceTicks, long bp) {
         final long stepTicks = shard.instrument().priceStepTicks();
         return Math.floorDiv(priceTicks - roundedUp(priceTicks, bp), stepTicks) * stepTicks;
     }
 
-    /** The price that is so many basis points above another one: a whole price step, rounded away from it. */
+    /** A price that is some basis points higher, rounded up to the first instrument's price step. */
     public long aboveBp(long priceTicks, long bp) {
         final long stepTicks = shard.instrument().priceStepTicks();
         return Math.ceilDiv(priceTicks + roundedUp(priceTicks, bp), stepTicks) * stepTicks;
@@ -195,10 +207,10 @@ public final class StrategyContext {
     }
 
     /**
-     * How much of the instrument an amount buys at a price: whole quantity steps, rounded down.
+     * The quantity of the first instrument that an amount buys at a price, rounded down to its lot size.
      *
-     * @param units 10^-8 of the asset that prices are in
-     * @return 0 where it is less than the instrument allows
+     * @param units 10^-8 of the quote asset
+     * @return 0 if the quantity is below the instrument's minimum
      */
     public long lotsWorth(long units, long priceTicks) {
         final Instrument instrument = shard.instrument();
@@ -215,7 +227,7 @@ public final class StrategyContext {
         return lots < instrument.minQuantityLots() ? 0 : lots;
     }
 
-    /** What it holds and has made where it trades. */
+    /** Position and PnL of its first leg. */
     public Holding holding() {
         return holding;
     }
@@ -225,70 +237,71 @@ public final class StrategyContext {
         return otherHolding;
     }
 
-    /** Where it trades. */
+    /** Its first leg: one instrument on one account, with order book and position. */
     public Shard shard() {
         return shard;
     }
 
-    /** Its other leg; null where it has one leg only. */
+    /** Its second leg; null if it has only one. */
     public @Nullable Shard otherShard() {
         return otherShard;
     }
 
-    /** Whether this behaviour is in force: for strategies that come with the engine, which replay every old log. */
+    /** Whether a behaviour is active. Included strategies use this to replay old logs unchanged. */
     public boolean has(Behaviour behaviour) {
         return levels.has(behaviour);
     }
 
     /**
-     * Says why it trades, or why not: what it looked at, and what that had to reach. Replays and backtests show it; otherwise
-     * it costs nothing. It changes nothing, so it may be said at every quote.
+     * Records a signal value and the threshold it must reach. Backtests and replays show it as the reason for an order,
+     * or for the lack of one. It changes no state and is nearly free in production, so it can be called on every event.
      */
     public void because(String name, long value, long threshold) {
         traces.reason(strategyId, name, value, threshold);
     }
 
-    /** The log's time, in nanoseconds since the Unix epoch. */
+    /** The time of the current log entry, in nanoseconds since the Unix epoch. */
     public long nowNs() {
         return clock.nowNs();
     }
 
-    /** An order of its own that is open; null otherwise. */
+    /** One of its open orders; null if the order has ended, was rejected, or is not its own. */
     public @Nullable SyntheticOrder openOrder(long orderId) {
         final SyntheticOrder order = orders.findOpen(orderId);
         return order != null && order.strategyId() == strategyId ? order : null;
     }
 
     /**
-     * Proposes to buy where it trades, with all that is to become of it: {@code buy(lots).limit(price).stopAt(lower).takeAt(higher)},
-     * or {@code buy(lots).market()}.
+     * Proposes a buy order on its first leg: {@code buy(lots).market()}, or a bracket such as {@code
+     * buy(lots).limit(price).stopAt(lower).takeAt(higher)}. Proposals are risk-checked after the callback returns.
      */
     public Proposal buy(long quantityLots) {
         return submit(shard, Side.BUY, quantityLots);
     }
 
-    /** Proposes to sell where it trades, as {@link #buy}: a stop is above the price then, and what it takes below. */
+    /** Proposes a sell order, like {@link #buy}. Its stop is above the price, and its target below. */
     public Proposal sell(long quantityLots) {
         return submit(shard, Side.SELL, quantityLots);
     }
 
-    /** Proposes an order; what is not said otherwise is as in {@link Proposal}. */
+    /** Proposes an order on either leg; {@link Proposal} lists the defaults. */
     public Proposal submit(Shard on, Side side, long quantityLots) {
         return proposals
                 .submit(strategyId, orders.newOrderId(), on, side, quantityLots)
                 .retryUnsentFor(RETRY_UNSENT_NS);
     }
 
-    /** Proposes another price and quantity for an open order. */
+    /** Proposes a new price and quantity for an open order. */
     public void replace(SyntheticOrder order, long priceTicks, long quantityLots) {
         about(Proposal.Kind.REPLACE, order, quantityLots).limit(priceTicks);
     }
 
+    /** Proposes to cancel an open order. It stays open until the venue confirms: see {@link Strategy#onOrder}. */
     public void cancel(SyntheticOrder order) {
         about(Proposal.Kind.CANCEL, order, order.quantityLots());
     }
 
-    /** It is done: what it proposed before is carried out, then it is stopped. */
+    /** Stops the strategy after its earlier proposals have been carried out, and cancels its open orders. */
     public void exited() {
         proposals.next(Proposal.Kind.EXIT, strategyId, SyntheticOrder.NONE, shard, Side.BUY, 0);
     }
@@ -297,7 +310,7 @@ public final class StrategyContext {
         return proposals.next(kind, strategyId, order.orderId(), order.shard(), order.side(), quantityLots);
     }
 
-    /** Asks to be told by {@link Strategy#onTimer}, never in the same moment. */
+    /** Sets a timer. {@link Strategy#onTimer} receives the tag after the delay, and never in the same event. */
     public void schedule(long delayNs, int tag) {
         final long subject = StrategyTimer.subject(strategyId, generation, tag);
         if (timers.schedule(clock.nowNs() + Math.max(1, delayNs), TimerKind.STRATEGY, subject) == Timers.NONE) {
@@ -305,7 +318,7 @@ public final class StrategyContext {
         }
     }
 
-    /** How often its variables were forgotten: timers of an earlier time are void. */
+    /** Counts the resets of its state. Timers of an earlier generation are ignored. */
     public int generation() {
         return generation;
     }
@@ -342,12 +355,12 @@ public final class StrategyContext {
         return parameters;
     }
 
-    /** What it declared with {@link #variable}. */
+    /** The variables declared with {@link #variable}. */
     public Slots<Variable> variables() {
         return variables;
     }
 
-    /** All that it remembers. */
+    /** All its persistent state. */
     public Memory memory() {
         return memory;
     }

@@ -1,6 +1,6 @@
 package io.lockstep.statemachine.engine.strategy;
 
-/** Rows and columns of numbers that a strategy remembers, 0 at first; part of the state. */
+/** A persistent table of numbers, initially 0. */
 public final class Table {
     private final Memory memory;
     private final int at;
@@ -17,7 +17,7 @@ public final class Table {
         at = memory.declare(Math.multiplyExact(rows, columns), 0);
     }
 
-    /** Both count from 0. */
+    /** Rows and columns are numbered from 0. */
     public long get(int row, int column) {
         return memory.values[place(row, column)];
     }

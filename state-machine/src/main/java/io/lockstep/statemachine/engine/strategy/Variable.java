@@ -1,6 +1,6 @@
 package io.lockstep.statemachine.engine.strategy;
 
-/** A number that a strategy remembers; part of the state. */
+/** A persistent number: it survives restarts and failover, and is reset when the strategy is stopped. */
 public final class Variable {
     private final Memory memory;
     private final int at;
@@ -18,7 +18,7 @@ public final class Variable {
         memory.values[at] = newValue;
     }
 
-    /** For what is counted. */
+    /** Increments the value. */
     public void add(long more) {
         memory.values[at] += more;
     }

@@ -3,11 +3,11 @@ package io.lockstep.statemachine.engine.strategy;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /**
- * The latest numbers of a series, over a time or as many as it was made for: their average, deviation, highest and lowest.
- * Every result has the unit of what was added; who needs it finer adds hundredths of a tick, say. Part of the state.
+ * A rolling window over a duration or a number of samples: average, standard deviation, high and low. Results have the
+ * unit of the values; scale the values for more precision.
  *
- * <p>Over a number of samples it is exact. Over a time it goes on in steps of a sixtieth: it has the present step and the 59
- * before it, by the log's time. Where its length is a parameter and that is changed, it begins again.
+ * <p>A window over samples is exact. A window over a duration moves in steps of one sixtieth: it covers the current step
+ * and the 59 before it. Changing its length parameter empties it.
  */
 public final class Window {
     private static final int STEPS = 60;
@@ -64,10 +64,10 @@ public final class Window {
     }
 
     /**
-     * With the traded quantity as its weight a trade's price makes {@link #average} the VWAP.
+     * Adds a weighted value. With trade prices weighted by quantity, {@link #average} is the VWAP.
      *
-     * @param weight greater than zero
-     * @throws ArithmeticException where sums do not fit: the samples are too many times too far apart
+     * @param weight must be positive
+     * @throws ArithmeticException if the sums overflow
      */
     public void add(long value, long weight) {
         if (weight <= 0) {
@@ -149,14 +149,14 @@ public final class Window {
         }
     }
 
-    /** It is empty again. */
+    /** Empties the window. */
     public void clear() {
         forget(memory.values, at + TOTAL, SUMS * (1 + (int) memory.values[at + PARTS]));
         highest.clear();
         lowest.clear();
     }
 
-    /** Whether it has what is in it for its whole length; until then its results are of less. */
+    /** Whether it has received data for its whole length. Before that, results cover a shorter span. */
     public boolean isFull() {
         goOn(0);
         return wasFull();
@@ -168,13 +168,13 @@ public final class Window {
         return memory.values[at + TOTAL + WEIGHT] > 0 && parts >= memory.values[at + PARTS];
     }
 
-    /** How many samples it has, or the sum of their weights: a volume. */
+    /** The number of samples, or the sum of their weights. */
     public long total() {
         goOn(0);
         return memory.values[at + TOTAL + WEIGHT];
     }
 
-    /** The average, by weight, rounded to the nearest; 0 where it is empty. */
+    /** The weighted average, rounded to the nearest; 0 if the window is empty. */
     public long average() {
         final long total = total();
         if (total == 0) {
@@ -186,7 +186,7 @@ public final class Window {
         return memory.values[at + BASE] + average + (rest >= total - rest ? 1 : 0);
     }
 
-    /** The standard deviation of what is in it (of all, not of a sample of them), rounded down; 0 where it is empty. */
+    /** The population standard deviation, rounded down; 0 if the window is empty. */
     public long deviation() {
         final long total = total();
         if (total == 0) {
@@ -211,13 +211,13 @@ public final class Window {
         return Wide.squareRoot(Wide.divide(squaresHigh - Wide.carry(left, roundedUp), left - roundedUp, total));
     }
 
-    /** 0 where it is empty. */
+    /** 0 if the window is empty. */
     public long highest() {
         goOn(0);
         return highest.get();
     }
 
-    /** 0 where it is empty. */
+    /** 0 if the window is empty. */
     public long lowest() {
         goOn(0);
         return lowest.get();
