@@ -25,6 +25,7 @@ import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.process.log.LoopDriver;
 import io.lockstep.process.net.Mailbox;
+import io.lockstep.process.net.Route;
 import io.lockstep.process.wake.Bell;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -125,6 +126,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private Account open(GatewayConfig config, GatewayConfig.Account account, VenueSessions sessions)
             throws IOException {
         final VenueKey key = account.key();
+        final Route route = config.route().to(config.hosts(account));
         final AssetRiskGate gate =
                 new AssetRiskGate(new KillFiles(config.killFile(), account.id()), config.gateLimits(), disk);
         final AccountGateway gateway = new AccountGateway(
@@ -135,7 +137,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                 gate,
                 writer,
                 statistics,
-                listener -> sessions.open(account, key, recording.of(account.id()), listener));
+                listener -> sessions.open(account, key, recording.of(account.id()), route, listener));
         final Election election = elections.of(account.id());
         return new Account(
                 election,

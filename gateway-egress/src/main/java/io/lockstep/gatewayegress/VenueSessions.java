@@ -14,7 +14,7 @@ import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import io.lockstep.process.net.Mailbox;
-import io.lockstep.process.net.Trust;
+import io.lockstep.process.net.Route;
 import io.netty.channel.EventLoopGroup;
 import java.util.EnumMap;
 import java.util.Map;
@@ -33,7 +33,8 @@ final class VenueSessions {
         this.mailbox = mailbox;
     }
 
-    ProtocolSession open(Account account, VenueKey key, WireJournal journal, VenueSession.Listener listener) {
+    ProtocolSession open(
+            Account account, VenueKey key, WireJournal journal, Route route, VenueSession.Listener listener) {
         final SessionSettings settings = new SessionSettings(
                 account.venue(),
                 config.cell(),
@@ -43,7 +44,7 @@ final class VenueSessions {
                 config.environment() == Environment.TESTNET,
                 addresses.computeIfAbsent(account.venue(), _ -> new AddressLimits()));
         final VenueWire.Opener wires =
-                session -> new NettyVenueWire(group, config.hosts(account), Trust.ofThisMachine(), mailbox, session);
+                session -> new NettyVenueWire(group, config.hosts(account), route, mailbox, session);
         return account.isOkx()
                 ? new OkxSession(settings, key, wires, journal, listener)
                 : new BinanceSession(settings, key, wires, journal, listener);

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.AccountReview.Rights;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
@@ -9,15 +10,20 @@ import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
+import io.lockstep.gatewayegress.venue.binance.KeyPermissions;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
+import io.lockstep.gatewayegress.venue.protocol.Rejections;
+import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.net.RestLink;
+import io.lockstep.process.net.Route;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +41,10 @@ public final class VenueVisit implements AutoCloseable, VenueSession.Listener {
     }
 
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(15);
+
+    /** A key is sent to the spot host only if the account is at Binance itself, never from a replacement of this host. */
+    private static final String USDM_HOST = "fapi.binance.com";
+
     private static final int DRAIN = 100;
     private static final int OK = 200;
     private static final int ATTEMPTS = 3;
@@ -46,30 +56,60 @@ public final class VenueVisit implements AutoCloseable, VenueSession.Listener {
 
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Mailbox mailbox = new Mailbox(1_024);
+    private final GatewayConfig config;
+    private final GatewayConfig.Account account;
+    private final VenueKey key;
+    private final Route route;
     private final RestLink rest;
     private final ProtocolSession session;
 
     /** To an account of a gateway's settings. */
     public VenueVisit(GatewayConfig config, GatewayConfig.Account account) throws IOException {
-        rest = new RestLink(config.hosts(account).rest(), mailbox, group);
-        session = new VenueSessions(config, group, mailbox).open(account, account.key(), WireJournal.NONE, this);
+        this.config = config;
+        this.account = account;
+        key = account.key();
+        route = config.route().to(config.hosts(account));
+        rest = new RestLink(config.hosts(account).rest(), route, mailbox, group);
+        session = new VenueSessions(config, group, mailbox).open(account, key, WireJournal.NONE, route, this);
+    }
+
+    /** Reads the permissions of a Binance API key; the session must be connected. */
+    public Rights binanceKeyRights() throws IOException {
+        final URI own = config.hosts(account).rest();
+        final URI host = USDM_HOST.equals(own.getHost())
+                ? config.addresses().get("binance-spot", config.environment()).rest()
+                : own;
+        final long venueMs =
+                TimeUnit.NANOSECONDS.toMillis(ProcessClock.epochNs() + figures().clockOffsetNs());
+        try (RestLink wallet = new RestLink(host, route, mailbox, group)) {
+            return KeyPermissions.read(
+                    account.venue(), get(wallet, KeyPermissions.request(key, venueMs), KeyPermissions.headers(key)));
+        }
     }
 
     /** What anybody may ask; again where there was no answer, since nothing changes by it. */
     public String get(String pathAndQuery, Map<String, String> headers) throws IOException {
+        return get(rest, pathAndQuery, headers);
+    }
+
+    private String get(RestLink link, String pathAndQuery, Map<String, String> headers) throws IOException {
+        String cause = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             final List<Page> pages = new ArrayList<>();
-            rest.get(pathAndQuery, headers, (status, _, body) -> pages.add(new Page(status, body)));
+            link.get(pathAndQuery, headers, (status, _, body) -> pages.add(new Page(status, body)));
             await(() -> !pages.isEmpty());
             final Page page = pages.isEmpty() ? Page.NONE : pages.getFirst();
             if (page.status() == OK) {
                 return page.body();
             } else if (page.status() != 0) {
-                throw new IOException(
-                        "the venue answers " + pathAndQuery + " with " + page.status() + " " + page.body());
+                throw new IOException("the venue rejected " + pathAndQuery.replaceFirst("[?]timestamp=.*", "")
+                        + " with " + Rejections.explain(page.status(), "")
+                        + (page.body().startsWith("{") ? " " + page.body().replaceAll("\\s+", " ") : ""));
             }
+            cause = page.body();
         }
-        throw new IOException("the venue does not answer: is its address right, and can this machine reach it?");
+        throw new IOException("cannot reach the venue (" + Rejections.explain(0, cause)
+                + "): check its address, and the settings proxy and certificates");
     }
 
     /** @throws IOException where the session does not come up, with what the venue said */

@@ -28,7 +28,7 @@ import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.process.net.Mailbox;
-import io.lockstep.process.net.Trust;
+import io.lockstep.process.net.Route;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -104,7 +104,7 @@ final class GatewayBench implements AutoCloseable {
                 listener -> new BinanceSession(
                         new SessionSettings(Venue.BINANCE_USDM, 1, 2 * SECOND_NS, SECOND_NS, false, false),
                         key,
-                        session -> new NettyVenueWire(group, hosts, Trust.ofThisMachine(), mailbox, session),
+                        session -> new NettyVenueWire(group, hosts, Route.direct(), mailbox, session),
                         recording.of(0),
                         listener));
         outbox = new OutboxReader(0, 1, VenueEnvironment.PAPER, Election.ALWAYS, writer, gateway);

@@ -1,12 +1,18 @@
 package io.lockstep.gatewayegress.venue;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** What can be asked about how an account is set at a venue: by people who connect it, not by whoever trades. */
 public interface AccountReview {
-    /** What the account may do at the venue. */
-    record Rights(boolean mayTrade, boolean mayWithdraw) {}
+    /**
+     * Permissions at the venue.
+     *
+     * @param isOfKey whether they are the API key's; otherwise they are the account's, and the key may have fewer
+     * @param isIpRestricted whether the key works only from listed addresses; false if it is not known
+     */
+    record Rights(boolean isOfKey, boolean mayTrade, boolean mayWithdraw, boolean isIpRestricted) {}
 
     /**
      * What it costs to trade an instrument, and how positions are margined, in the venue's words.
@@ -14,10 +20,20 @@ public interface AccountReview {
      * @param makerFee of the value; 0.001 is a tenth of a percent, and below zero is a rebate
      * @param marginMode "" where there is no margin
      * @param leverage "" where there is none
+     * @param quoteCurrencies in which this account may pay for an OKX spot order; empty elsewhere
      */
-    record Terms(String makerFee, String takerFee, String marginMode, String leverage) {}
+    record Terms(String makerFee, String takerFee, String marginMode, String leverage, List<String> quoteCurrencies) {
+        public Terms(String makerFee, String takerFee, String marginMode, String leverage) {
+            this(makerFee, takerFee, marginMode, leverage, List.of());
+        }
+    }
 
     void rights(long nowNs, Consumer<VenueAnswer<Rights>> then);
+
+    /** Requests whether the account's mode allows the session's kind of instruments. */
+    default void allowsInstruments(long nowNs, Consumer<VenueAnswer<Boolean>> then) {
+        then.accept(new VenueAnswer.Ok<>(true));
+    }
 
     void terms(long nowNs, VenueShard shard, Consumer<VenueAnswer<Terms>> then);
 }

@@ -58,6 +58,7 @@ public record VenueConfig(
         String httpHost,
         int httpPort) {
     private static final int MONEY_EXPONENT = -8;
+    private static final long CREDITS_UNITS = 100_00000000L;
 
     /** @throws RuntimeException that says what is wrong */
     public static VenueConfig load(@Nullable Path file, List<String> settings) {
@@ -73,7 +74,7 @@ public record VenueConfig(
                 config.getLong("seed"),
                 latency(config.getConfig("latency")),
                 fees(config.getConfig("fees-ppm"), config.getBoolean("spot-buy-fee-in-base")),
-                balances(config.getConfig("balances")),
+                balances(config.getConfig("balances"), config.getBoolean("restrictions.usdm-credits-mode")),
                 config.getBoolean("check-spot-balances"),
                 startsAtOnce(config.getString("start")),
                 AccountKeyFiles.load(config.getConfigList("keys"), config.getBoolean("strangers")),
@@ -152,7 +153,7 @@ public record VenueConfig(
                 isSpotBuyFeeInBase);
     }
 
-    private static Map<String, Long> balances(Config config) {
+    private static Map<String, Long> balances(Config config, boolean isCreditsMode) {
         final Map<String, Long> units = new TreeMap<>(Comparator.naturalOrder());
         for (final String asset : config.root().keySet()) {
             final long amount = Decimals.parse(config.getString(asset), MONEY_EXPONENT);
@@ -160,6 +161,9 @@ public record VenueConfig(
                 throw new IllegalArgumentException("balances." + asset + ": an amount with at most eight decimals");
             }
             units.put(asset, amount);
+        }
+        if (isCreditsMode) {
+            units.put("BNFCR", CREDITS_UNITS);
         }
         return units;
     }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueType;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.ConfigFiles;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +24,27 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
 
     private static final Logger LOG = LoggerFactory.getLogger(CellConfig.class);
 
-    /** What is traded, and its number. */
-    public record Instrument(int id, Venue venue, String symbol) {}
+    /**
+     * What is traded, and its number.
+     *
+     * @param quote as {@link InstrumentKey#quoteAsset}
+     */
+    public record Instrument(int id, Venue venue, String symbol, String quote) {
+        public Instrument {
+            if (!quote.isEmpty() && venue != Venue.OKX_SPOT) {
+                throw new IllegalArgumentException("instruments: quote = " + quote
+                        + " applies only to OKX_SPOT, but instrument " + id + " is on " + venue + ". Remove it");
+            }
+        }
+
+        public Instrument(int id, Venue venue, String symbol) {
+            this(id, venue, symbol, "");
+        }
+
+        public InstrumentKey key() {
+            return new InstrumentKey(id, venue, symbol, quote);
+        }
+    }
 
     /** Which account may trade which instrument, and how much. */
     public record Shard(int id, int accountId, int instrumentId, Limits limits) {}
@@ -70,8 +90,11 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
         final Config config = ConfigFiles.load("cell", file, settings);
         return new CellConfig(
                 config.getConfigList("instruments").stream()
-                        .map(i ->
-                                new Instrument(i.getInt("id"), i.getEnum(Venue.class, "venue"), i.getString("symbol")))
+                        .map(i -> new Instrument(
+                                i.getInt("id"),
+                                i.getEnum(Venue.class, "venue"),
+                                i.getString("symbol"),
+                                i.hasPath("quote") ? i.getString("quote") : ""))
                         .toList(),
                 config.getConfigList("shards").stream().map(CellConfig::shard).toList(),
                 config.getConfigList("strategies").stream()

@@ -62,7 +62,7 @@ public final class FeedMain implements Callable<Integer> {
         return settings.run((file, all) -> {
             final FeedConfig config = FeedConfig.load(file, all);
             final List<InstrumentKey> keys = CellConfig.load(cell, List.of()).instruments().stream()
-                    .map(i -> new InstrumentKey(i.id(), i.venue(), i.symbol()))
+                    .map(CellConfig.Instrument::key)
                     .toList();
             return () -> WorkLoop.run("feed", () -> new FeedProcess(config, keys));
         });

@@ -9,8 +9,10 @@ import java.util.Map;
 
 /** Months as spreadsheets of several languages write them, long and short. */
 final class MonthNames {
-    private static final List<Locale> LANGUAGES =
+    /** The packaged runtime contains only the locales that ops/package/build lists. */
+    static final List<Locale> LANGUAGES =
             List.of(Locale.ENGLISH, Locale.GERMAN, Locale.FRENCH, Locale.ITALIAN, Locale.of("es"), Locale.of("pt"));
+
     private static final Map<String, Integer> NUMBERS = new HashMap<>();
 
     static {

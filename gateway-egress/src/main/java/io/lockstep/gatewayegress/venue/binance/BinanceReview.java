@@ -34,7 +34,7 @@ final class BinanceReview implements AccountReview {
                 then,
                 documents -> {
                     final FlatJson account = FlatJson.only(documents);
-                    return new Rights(account.flag("canTrade"), account.flag("canWithdraw"));
+                    return new Rights(false, account.flag("canTrade"), account.flag("canWithdraw"), false);
                 });
     }
 

@@ -1,13 +1,13 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
 import io.lockstep.process.ProcessClock;
+import io.lockstep.process.net.Failure;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.net.RestLink;
-import io.lockstep.process.net.Trust;
+import io.lockstep.process.net.Route;
 import io.lockstep.process.net.WebSocketLink;
 import io.netty.channel.EventLoopGroup;
 import java.net.URI;
-import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class NettyVenueWire implements VenueWire {
     private final EventLoopGroup group;
     private final VenueHosts hosts;
-    private final Trust trust;
+    private final Route route;
     private final Mailbox mailbox;
     private final RestLink rest;
     private final Listener session;
@@ -26,16 +26,16 @@ public final class NettyVenueWire implements VenueWire {
     /**
      * Opens nothing yet.
      *
-     * @param trust which certificates are good
+     * @param route the proxy, and the certificates to trust
      * @param session what is told
      */
-    public NettyVenueWire(EventLoopGroup group, VenueHosts hosts, Trust trust, Mailbox mailbox, Listener session) {
+    public NettyVenueWire(EventLoopGroup group, VenueHosts hosts, Route route, Mailbox mailbox, Listener session) {
         this.group = group;
         this.hosts = hosts;
-        this.trust = trust;
+        this.route = route;
         this.mailbox = mailbox;
         this.session = session;
-        rest = new RestLink(hosts.rest(), mailbox, group, trust);
+        rest = new RestLink(hosts.rest(), route, mailbox, group);
     }
 
     @Override
@@ -43,7 +43,7 @@ public final class NettyVenueWire implements VenueWire {
         close(channel);
         final URI base = channel == Channel.ORDERS ? hosts.orders() : hosts.user();
         final WebSocketLink[] self = new WebSocketLink[1];
-        self[0] = new WebSocketLink(group, base.resolve(path), trust, mailbox, new WebSocketLink.Listener() {
+        self[0] = new WebSocketLink(group, base.resolve(path), route, mailbox, new WebSocketLink.Listener() {
             @Override
             public void onOpened() {
                 session.onOpened(ProcessClock.epochNs(), channel);
@@ -57,6 +57,11 @@ public final class NettyVenueWire implements VenueWire {
             @Override
             public void onPinged() {
                 session.onPinged(ProcessClock.epochNs(), channel);
+            }
+
+            @Override
+            public void onFailed(Failure failure) {
+                session.onFailed(ProcessClock.epochNs(), channel, failure.status(), failure.reason());
             }
 
             @Override
@@ -108,11 +113,9 @@ public final class NettyVenueWire implements VenueWire {
     }
 
     /** @return -1 where there is no such header, or it is no number of a sensible length */
-    public static long number(HttpHeaders headers, String name) {
-        return headers.firstValue(name)
-                .filter(value -> value.matches("[0-9]{1,18}"))
-                .map(Long::parseLong)
-                .orElse(-1L);
+    public static long number(Map<String, String> headers, String name) {
+        final String value = headers.getOrDefault(name, "");
+        return value.matches("[0-9]{1,18}") ? Long.parseLong(value) : -1;
     }
 
     @Override

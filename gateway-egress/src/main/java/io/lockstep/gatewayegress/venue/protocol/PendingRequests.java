@@ -69,7 +69,11 @@ public final class PendingRequests {
             return; // given up before
         }
         if (status == 0) {
-            request.unknown("no answer");
+            request.unknown(body.isEmpty() ? "no answer" : body);
+            return;
+        }
+        if (Rejections.isBlocked(status) && !body.startsWith("{")) {
+            request.unknown(Rejections.explain(status, ""));
             return;
         }
         List<FlatJson> documents;

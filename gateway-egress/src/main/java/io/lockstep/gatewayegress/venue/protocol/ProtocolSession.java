@@ -218,6 +218,12 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     }
 
     @Override
+    public final void onFailed(long atNs, Channel channel, int status, String cause) {
+        at(atNs);
+        life.onFailed(atNs, status, cause);
+    }
+
+    @Override
     public final void onPinged(long atNs, Channel channel) {
         at(atNs);
         wire.received(WireKind.PINGED, channel, "");

@@ -7,6 +7,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The life of a connection to a venue, from the first look at its clock to the end: log on, subscribe, keep the account's
@@ -34,6 +36,7 @@ public final class SessionLife {
         UP
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger(SessionLife.class);
     private static final long CONNECT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long KEEP_STREAM_NS = TimeUnit.MINUTES.toNanos(30);
 
@@ -61,6 +64,7 @@ public final class SessionLife {
     private long streamRenewedNs = Long.MIN_VALUE / 2;
     private long leaveByNs = Long.MAX_VALUE;
     private boolean isLoggedOn;
+    private String loggedFailure = "";
     private long ends;
     private long renewals;
 
@@ -115,7 +119,7 @@ public final class SessionLife {
             return;
         }
         if (!clock.isMeasured(nowNs)) {
-            condition = "the venue has not told its time";
+            condition = clock.whyUnmeasured();
         } else if (!clock.isGood(nowNs)) {
             condition = clock.describe();
         } else {
@@ -131,7 +135,7 @@ public final class SessionLife {
     private void watch(long nowNs) {
         final long ageNs = nowNs - openedNs;
         if (!clock.isGood(nowNs)) {
-            end(nowNs, clock.isMeasured(nowNs) ? clock.describe() : "the venue no longer tells its time");
+            end(nowNs, clock.isMeasured(nowNs) ? clock.describe() : clock.whyUnmeasured());
         } else if (nowNs >= leaveByNs || (leaveByNs != Long.MAX_VALUE && owner.isIdle())) {
             leave(nowNs, "the venue said that it will close the connection");
         } else if (ageNs >= pace.tooOldNs() || (ageNs >= pace.oldNs() && owner.isIdle())) {
@@ -195,6 +199,21 @@ public final class SessionLife {
     /** Any frame, a ping too. */
     void onHeard(long nowNs, Channel channel) {
         heardNs.put(channel, nowNs);
+    }
+
+    /** A web socket failed. While the session is up, the close that follows handles it. */
+    void onFailed(long nowNs, int status, String cause) {
+        if (state == State.UP || state == State.DOWN) {
+            return;
+        }
+        end(nowNs, "cannot open the web socket: " + Rejections.explain(status, cause));
+        if (Rejections.isBlocked(status)) {
+            retryNs = Rejections.BLOCKED_PAUSE_NS;
+        }
+        if (!condition.equals(loggedFailure)) {
+            loggedFailure = condition;
+            LOG.warn("{}: {}", protocol.path(), condition);
+        }
     }
 
     void onClosed(long nowNs, Channel channel) {
@@ -271,6 +290,7 @@ public final class SessionLife {
 
     private void up(long nowNs) {
         enter(nowNs, State.UP, "up");
+        loggedFailure = "";
         owner.onUp();
     }
 

@@ -6,6 +6,8 @@ import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Asks the venue for its time, whether there is a session or not. Its requests are numbered below zero, apart from those of
@@ -21,6 +23,7 @@ public final class TimeQuestions {
      */
     public record Question(String path, String field, KnownFields known) {}
 
+    private static final Logger LOG = LoggerFactory.getLogger(TimeQuestions.class);
     private static final long LOST_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final Question question;
@@ -69,6 +72,8 @@ public final class TimeQuestions {
             isWaiting = false;
             if (answer.status() == 200) {
                 read(nowNs, answer.body());
+            } else if (clock.onFailure(answer.status(), answer.body())) {
+                LOG.warn("{}: {}", question.path, clock.whyUnmeasured());
             }
         }
         return true;

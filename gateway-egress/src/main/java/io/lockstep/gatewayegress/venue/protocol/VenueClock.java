@@ -19,6 +19,7 @@ public final class VenueClock {
     /** A measurement that old says nothing. */
     public static final long STALE_NS = TimeUnit.MINUTES.toNanos(5);
 
+    private static final long MAX_BACK_OFF_NS = TimeUnit.SECONDS.toNanos(8);
     private static final int COUNTED = 5;
     private static final long HALF_MS_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
@@ -28,6 +29,8 @@ public final class VenueClock {
     private final Deque<Measurement> last = new ArrayDeque<>();
     private Measurement median = new Measurement(0, 0);
     private long measuredNs;
+    private long backOffNs;
+    private String failure = "";
     private long askedNs = Long.MIN_VALUE / 2;
 
     /** @param limitNs a greater difference is refused: orders carry the log's time, and the venue would refuse them */
@@ -38,7 +41,7 @@ public final class VenueClock {
     /** Whether the time should be asked for now; if so it counts as asked. */
     public boolean ask(long nowNs) {
         final long pauseNs = last.size() < COUNTED ? MEASURE_FIRST_NS : MEASURE_AGAIN_NS;
-        if (nowNs - askedNs < pauseNs) {
+        if (nowNs - askedNs < Math.max(pauseNs, backOffNs)) {
             return false;
         }
         askedNs = nowNs;
@@ -51,6 +54,8 @@ public final class VenueClock {
      * @param venueMs since the epoch; cut off to milliseconds, so half of one is added
      */
     public void onTime(long sentNs, long receivedNs, long venueMs) {
+        backOffNs = 0;
+        failure = "";
         final long roundTripNs = receivedNs - sentNs;
         if (roundTripNs < 0 || roundTripNs > MAX_ROUND_TRIP_NS) {
             return;
@@ -66,6 +71,27 @@ public final class VenueClock {
                 .skip(last.size() / 2)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /**
+     * A request for the time failed. The pause before the next one doubles with each HTTP error.
+     *
+     * @return whether the cause differs from that of the previous request
+     */
+    boolean onFailure(int status, String cause) {
+        if (status != 0) {
+            backOffNs = Rejections.isBlocked(status)
+                    ? Rejections.BLOCKED_PAUSE_NS
+                    : Math.clamp(2 * backOffNs, MEASURE_FIRST_NS, MAX_BACK_OFF_NS);
+        }
+        final String previous = failure;
+        failure = Rejections.explain(status, cause);
+        return !failure.equals(previous);
+    }
+
+    /** Why there is no recent measurement. */
+    String whyUnmeasured() {
+        return "cannot read the venue's time: " + (failure.isEmpty() ? "no timely response yet" : failure);
     }
 
     public boolean isMeasured(long nowNs) {

@@ -45,6 +45,13 @@ public interface VenueWire extends AutoCloseable {
 
         void onClosed(long nowNs, Channel channel);
 
+        /**
+         * A web socket could not be opened, or broke.
+         *
+         * @param status the HTTP status of a rejected handshake, or 0
+         */
+        void onFailed(long nowNs, Channel channel, int status, String cause);
+
         /** The venue asked for a sign of life, and the shell gave it. */
         void onPinged(long nowNs, Channel channel);
 
@@ -57,7 +64,7 @@ public interface VenueWire extends AutoCloseable {
     /**
      * What came of a REST request.
      *
-     * @param status 0 where there was no answer
+     * @param status 0 if there was no response; the body is then the cause
      * @param usedWeight of this minute, as its headers say; negative where they do not
      * @param retryAfterS how long to keep quiet, as its headers say; negative where they do not
      */

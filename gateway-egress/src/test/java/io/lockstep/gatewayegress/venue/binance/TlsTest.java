@@ -17,6 +17,7 @@ import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.net.Mailbox;
+import io.lockstep.process.net.Route;
 import io.lockstep.process.net.Trust;
 import io.lockstep.process.net.WebSocketLink;
 import io.netty.bootstrap.ServerBootstrap;
@@ -175,7 +176,7 @@ final class TlsTest implements VenueSession.Listener {
         return new BinanceSession(
                 new SessionSettings(Venue.BINANCE_SPOT, 1, PATIENCE_NS, PATIENCE_NS, true, false),
                 VenueKey.unsigned("paper"),
-                session -> new NettyVenueWire(group, hosts, trust, mailbox, session),
+                session -> new NettyVenueWire(group, hosts, new Route(trust, null), mailbox, session),
                 WireJournal.NONE,
                 this);
     }
@@ -204,7 +205,7 @@ final class TlsTest implements VenueSession.Listener {
         final BinanceSession session = session("localhost", Trust.ofThisMachine());
         assertThat(comesTrue(session, session::isReady, TimeUnit.SECONDS.toNanos(2)))
                 .isFalse();
-        assertThat(session.figures(ProcessClock.epochNs()).condition()).isEqualTo("the venue has not told its time");
+        assertThat(session.figures(ProcessClock.epochNs()).condition()).startsWith("cannot read the venue's time: ");
     }
 
     @Test
@@ -223,7 +224,7 @@ final class TlsTest implements VenueSession.Listener {
             final WebSocketLink link = new WebSocketLink(
                     group,
                     URI.create("wss://" + host + ":" + port + "/ws-api/v3"),
-                    Trust.only(store),
+                    new Route(Trust.only(store), null),
                     mailbox,
                     new WebSocketLink.Listener() {
                         @Override

@@ -15,7 +15,7 @@ import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.net.Mailbox;
-import io.lockstep.process.net.Trust;
+import io.lockstep.process.net.Route;
 import io.lockstep.process.net.WebSocketLink;
 import io.lockstep.venue.VenueConfig;
 import io.lockstep.venue.VenueProcess;
@@ -67,7 +67,7 @@ final class VenueClient implements AutoCloseable, VenueSession.Listener {
         session = new BinanceSession(
                 new SessionSettings(venue, CELL, ANSWER_NS, ANSWER_NS, false, false),
                 VenueKey.unsigned("paper"),
-                told -> new NettyVenueWire(group, VenueHosts.at(url), Trust.ofThisMachine(), mailbox, told),
+                told -> new NettyVenueWire(group, VenueHosts.at(url), Route.direct(), mailbox, told),
                 WireJournal.NONE,
                 this);
         session.shards(List.of(shard()));

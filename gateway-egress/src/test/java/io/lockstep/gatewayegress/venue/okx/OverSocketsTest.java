@@ -33,7 +33,7 @@ import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.net.Mailbox;
-import io.lockstep.process.net.Trust;
+import io.lockstep.process.net.Route;
 import io.lockstep.process.wake.Bell;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -147,7 +147,7 @@ final class OverSocketsTest implements VenueSession.Listener {
         return new OkxSession(
                 new SessionSettings(Venue.OKX_SWAP, 1, 5 * SECOND, 5 * SECOND, true, false),
                 new VenueKey(OkxServer.KEY, signer, passphrase),
-                told -> new NettyVenueWire(group, VenueHosts.at(server.url()), Trust.ofThisMachine(), mailbox, told),
+                told -> new NettyVenueWire(group, VenueHosts.at(server.url()), Route.direct(), mailbox, told),
                 WireJournal.NONE,
                 this);
     }

@@ -27,7 +27,7 @@ import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.net.Mailbox;
-import io.lockstep.process.net.Trust;
+import io.lockstep.process.net.Route;
 import io.lockstep.venue.VenueConfig;
 import io.lockstep.venue.VenueProcess;
 import io.netty.channel.EventLoopGroup;
@@ -103,7 +103,7 @@ final class PaperOkx implements VenueSession.Listener, AutoCloseable {
                 listener -> new NettyVenueWire(
                         group,
                         VenueHosts.at(URI.create("http://127.0.0.1:" + venue.port())),
-                        Trust.ofThisMachine(),
+                        Route.direct(),
                         mailbox,
                         listener),
                 this::journal,

@@ -50,6 +50,8 @@ final class ScriptedVenue implements VenueWire, VenueSession.Listener {
 
     long nowNs = T0;
     boolean isTimeTold = true;
+    int timeStatus = 200;
+    int timesAsked;
 
     ScriptedVenue(VenueKey key, WireJournal journal) {
         this(Venue.OKX_SWAP, false, key, journal);
@@ -95,7 +97,8 @@ final class ScriptedVenue implements VenueWire, VenueSession.Listener {
         final List<Long> times = isTimeTold ? List.copyOf(timeRequests) : List.of();
         timeRequests.removeAll(times);
         final long ms = TimeUnit.NANOSECONDS.toMillis(nowNs);
-        times.forEach(id -> rest(id, "{\"code\":\"0\",\"msg\":\"\",\"data\":[{\"ts\":\"" + ms + "\"}]}"));
+        final String time = "{\"code\":\"0\",\"msg\":\"\",\"data\":[{\"ts\":\"" + ms + "\"}]}";
+        times.forEach(id -> session.onRest(nowNs, id, RestAnswer.of(timeStatus, time)));
         final List<Long> codes = List.copyOf(codeRequests);
         codeRequests.clear();
         codes.forEach(id -> rest(id, "{\"code\":\"0\",\"msg\":\"\",\"data\":[{\"instIdCode\":" + CODE + "}]}"));
@@ -168,6 +171,7 @@ final class ScriptedVenue implements VenueWire, VenueSession.Listener {
     @Override
     public void get(long requestId, String pathAndQuery, Map<String, String> headers) {
         if (requestId < 0) {
+            timesAsked++;
             timeRequests.add(requestId);
         } else if (pathAndQuery.startsWith("/api/v5/public/instruments")) {
             codeRequests.add(requestId);

@@ -130,6 +130,7 @@ final class SessionLifeTest {
         venue.isTimeTold = false;
         venue.pass(10 * SECOND);
         assertThat(venue.story).isEmpty();
-        assertThat(venue.session.figures(venue.nowNs).condition()).isEqualTo("the venue has not told its time");
+        assertThat(venue.session.figures(venue.nowNs).condition())
+                .isEqualTo("cannot read the venue's time: no timely response yet");
     }
 }

@@ -25,6 +25,7 @@ public final class OkxFace implements Face {
     private static final String REST = "/api/v5/";
     private static final String STREAMS = "/ws/v5/";
     private static final String TRADE = "trade/";
+    private static final List<String> COUNTED_OPS = List.of("login", "subscribe", "unsubscribe");
 
     /** What a text on a web socket says. */
     private record Request(String id, String op, List<Args> args, String expTime) {}
@@ -174,6 +175,11 @@ public final class OkxFace implements Face {
     }
 
     private void ask(Session session, Request request) {
+        final boolean isCounted = restrictions.hasOkxRateLimits() && COUNTED_OPS.contains(request.op);
+        if (isCounted && !session.admit(venue.time().monotonicNs())) {
+            session.refuse(request.id, new VenueError(60014, "Requests too frequent.", 0));
+            return;
+        }
         switch (request.op) {
             case "login" -> logOn(session, request);
             case "subscribe", "unsubscribe" -> request.args.forEach(arg -> subscribe(session, request, arg));

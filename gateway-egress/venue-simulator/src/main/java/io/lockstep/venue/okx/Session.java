@@ -3,9 +3,16 @@ package io.lockstep.venue.okx;
 import io.lockstep.venue.exchange.Proof;
 import io.lockstep.venue.exchange.VenueError;
 import io.lockstep.venue.server.Connection;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
 
 /** An open web socket: which it is, who is logged on, and when anything was said on it. */
 final class Session {
+    /** OKX's limit on the login, subscribe and unsubscribe requests of one connection. */
+    private static final int REQUESTS_PER_HOUR = 480;
+
+    private final Deque<Long> requestsNs = new ArrayDeque<>();
     private final Connection connection;
     private final String path;
     private final String id;
@@ -44,6 +51,12 @@ final class Session {
     /** Empty while nobody is logged on. */
     String account() {
         return apiKey;
+    }
+
+    /** Counts a login, subscribe or unsubscribe request. @return false if it exceeds the limit */
+    boolean admit(long nowNs) {
+        requestsNs.removeIf(timeNs -> nowNs - timeNs >= TimeUnit.HOURS.toNanos(1));
+        return requestsNs.size() < REQUESTS_PER_HOUR && requestsNs.add(nowNs);
     }
 
     Asker asker() {

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Which certificates of a venue are good. A certificate's name must always be the host's. */
 public final class Trust {
     private static final Trust OF_THIS_MACHINE = new Trust(null);
-    private static final TrustManager[] NOBODY = {};
 
     private final @Nullable KeyStore store;
     private @Nullable SSLContext context;
@@ -65,11 +64,6 @@ public final class Trust {
         } catch (GeneralSecurityException e) {
             throw new IOException(file + " is no file of certificates in PEM: " + e.getMessage(), e);
         }
-    }
-
-    /** For a client that uses no TLS, and wants this all the same. */
-    static SSLContext withoutTls() {
-        return context(NOBODY);
     }
 
     synchronized SSLContext context() {

@@ -60,11 +60,6 @@ public final class WebSocketLink implements AutoCloseable {
         this(group, uri, Route.direct(), mailbox, listener);
     }
 
-    /** Begins to connect to a venue whose certificate is to be good. */
-    public WebSocketLink(EventLoopGroup group, URI uri, Trust trust, Mailbox mailbox, Listener listener) {
-        this(group, uri, new Route(trust, null), mailbox, listener);
-    }
-
     /**
      * Begins to connect.
      *

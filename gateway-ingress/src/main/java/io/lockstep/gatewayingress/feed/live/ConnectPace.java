@@ -19,7 +19,7 @@ public final class ConnectPace {
     }
 
     /** Whether there may be an attempt now; if so it counts as made. */
-    boolean ask(long nowNs) {
+    public boolean ask(long nowNs) {
         final long oldestNs = latestNs[next];
         // a clock that was set back must not keep us out for long
         if (oldestNs != Long.MIN_VALUE && nowNs - oldestNs < intervalNs && nowNs >= oldestNs) {

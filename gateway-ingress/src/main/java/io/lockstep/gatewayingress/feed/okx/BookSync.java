@@ -23,6 +23,7 @@ final class BookSync implements DepthChain {
     private final FeedInstrument instrument;
     private final MarketData out;
     private final SnapshotRequests requests;
+    private final Resubscriptions budget;
     private final BookSide bids = new BookSide(true);
     private final BookSide asks = new BookSide(false);
     private final BookChecksum checksum = new BookChecksum();
@@ -33,6 +34,8 @@ final class BookSync implements DepthChain {
     /** Whether every quantity is what the venue wrote. */
     private boolean isExact;
 
+    private boolean isFirstTry = true;
+    private long requested;
     private long seqId;
     private long lastTime;
     private long gaps;
@@ -40,7 +43,8 @@ final class BookSync implements DepthChain {
     private long checkedChecksums;
     private long snapshotsUnused;
 
-    BookSync(FeedInstrument instrument, MarketData out, SnapshotRequests requests) {
+    BookSync(FeedInstrument instrument, MarketData out, SnapshotRequests requests, Resubscriptions budget) {
+        this.budget = budget;
         this.instrument = instrument;
         this.out = out;
         this.requests = requests;
@@ -49,12 +53,20 @@ final class BookSync implements DepthChain {
     @Override
     public void reset() {
         isSynced = false;
+        stopWanting();
+    }
+
+    private void stopWanting() {
         isWanting = false;
+        isFirstTry = true;
+        budget.withdraw(instrument.instrumentId());
     }
 
     @Override
     public void onTimer(long nowNs) {
-        if (isWanting && waits.ask(nowNs)) {
+        if (isWanting && waits.ask(nowNs) && budget.allow(instrument.instrumentId(), isFirstTry, nowNs)) {
+            isFirstTry = false;
+            requested++;
             requests.requestSnapshot(instrument.instrumentId());
         }
     }
@@ -78,7 +90,7 @@ final class BookSync implements DepthChain {
             return true;
         }
         isSynced = true;
-        isWanting = false;
+        stopWanting();
         waits.onBook();
         tell(event, nowNs, true);
         return true;
@@ -171,6 +183,6 @@ final class BookSync implements DepthChain {
     @Override
     public BookStatus status(FeedInstrument of, FeedState state) {
         final SyncPhase phase = isSynced ? SyncPhase.SYNCED : SyncPhase.AWAITING_UPDATES;
-        return new BookStatus(of, state, phase, lastTime, 0, gaps, 0, waits.asked(), 0, snapshotsUnused);
+        return new BookStatus(of, state, phase, lastTime, 0, gaps, 0, requested, 0, snapshotsUnused);
     }
 }

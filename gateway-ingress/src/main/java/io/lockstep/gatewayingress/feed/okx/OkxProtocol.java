@@ -42,10 +42,11 @@ public final class OkxProtocol extends FeedProtocol<BookSync> {
         this.out = out;
         for (final Venue venue : Dialect.VENUES) {
             final List<InstrumentFeed<BookSync>> feeds = new ArrayList<>();
+            final Resubscriptions budget = new Resubscriptions();
             for (final FeedInstrument instrument : instruments) {
                 Dialect.instType(instrument.venue());
                 if (instrument.venue() == venue) {
-                    final BookSync sync = new BookSync(instrument, out, requests);
+                    final BookSync sync = new BookSync(instrument, out, requests, budget);
                     books.add(sync);
                     feeds.add(new InstrumentFeed<>(instrument, out, sync));
                 }

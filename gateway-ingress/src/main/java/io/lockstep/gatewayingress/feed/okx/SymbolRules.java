@@ -35,6 +35,7 @@ final class SymbolRules {
             throw failure("is " + text("instType") + ", not of " + key.venue());
         }
         final InstrumentKind kind = kind(key);
+        final String quoteAsset = key.quoteAsset().isEmpty() ? asset(kind, false) : key.quoteAsset();
         final int priceExponent = exponent("tickSz");
         final int quantityExponent = exponent("lotSz");
         return new FeedInstrument(
@@ -43,7 +44,7 @@ final class SymbolRules {
                 kind,
                 key.symbol(),
                 asset(kind, true),
-                asset(kind, false),
+                quoteAsset,
                 priceExponent,
                 quantityExponent,
                 positive("tickSz", priceExponent),
@@ -51,7 +52,7 @@ final class SymbolRules {
                 positive("minSz", quantityExponent),
                 maxLots(quantityExponent),
                 0,
-                terms(kind));
+                terms(kind, quoteAsset));
     }
 
     private InstrumentKind kind(InstrumentKey key) throws RulesException {
@@ -82,12 +83,12 @@ final class SymbolRules {
         return assets[isBase ? 0 : 1];
     }
 
-    private FeedTerms terms(InstrumentKind kind) throws RulesException {
+    private FeedTerms terms(InstrumentKind kind, String quoteAsset) throws RulesException {
         final boolean isSpot = kind == InstrumentKind.SPOT;
         final boolean isFuture = kind == InstrumentKind.LINEAR_FUTURE || kind == InstrumentKind.INVERSE_FUTURE;
-        final String settled = isSpot ? asset(kind, false) : text("settleCcy");
+        final String settled = isSpot ? quoteAsset : text("settleCcy");
         final boolean isInverse = !isSpot && isInverse();
-        if (!settled.equals(asset(kind, isInverse))) {
+        if (!isSpot && !settled.equals(asset(kind, isInverse))) {
             throw failure("is settled in " + settled + ", which it is not worth anything in");
         }
         if (!isSpot && !text("ctValCcy").equals(asset(kind, !isInverse))) {

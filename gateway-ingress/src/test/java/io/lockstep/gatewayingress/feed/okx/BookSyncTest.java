@@ -98,4 +98,16 @@ final class BookSyncTest {
         assertThat(okx.book("update", 1100, 10, 11, BID, "", 0)).containsExactly("SYNCHRONISING 1");
         assertThat(okx.requests).containsExactly(1);
     }
+
+    /** A resubscription is two of the 480 requests that OKX allows a connection in an hour. */
+    @Test
+    void shouldStayWithinTheRequestLimitWhileABookStaysCrossed() {
+        final String crossing = "[\"100.5\",\"3\",\"0\",\"1\"]";
+        for (int second = 0; second < 3_600; second++) {
+            okx.nowNs += OkxFixture.SECOND_NS;
+            okx.book("snapshot", 1000 + second, -1, 10 + second, crossing, ASK, 0);
+        }
+        assertThat(okx.requests).hasSizeBetween(60, 200);
+        assertThat(okx.book("snapshot", 9000, -1, 9000, BID, ASK, 0)).contains("SYNCED 1");
+    }
 }

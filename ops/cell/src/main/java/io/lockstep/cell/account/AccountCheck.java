@@ -7,7 +7,6 @@ import io.lockstep.gatewayegress.GatewayConfig;
 import io.lockstep.gatewayegress.GatewayConfig.Environment;
 import io.lockstep.gatewayegress.VenueVisit;
 import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.AccountReview.Rights;
 import io.lockstep.gatewayegress.venue.AccountReview.Terms;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueBalance;
@@ -66,8 +65,12 @@ final class AccountCheck implements AutoCloseable {
         instruments.forEach(each -> venueShards.add(venueShard(each)));
         visit.connect(venueShards);
         lookAtSession();
-        lookAtSettings();
-        lookAtHoldings();
+        final SettingsCheck settings = new SettingsCheck(visit, account, config.environment(), report);
+        settings.checkPermissions();
+        if (!settings.checkModes()) {
+            return;
+        }
+        lookAtHoldings(settings);
         for (final CellConfig.Shard shard : shards) {
             lookAtShard(shard, instruments, placesOrder);
         }
@@ -76,7 +79,7 @@ final class AccountCheck implements AutoCloseable {
     private List<InstrumentKey> wanted(List<CellConfig.Shard> shards) {
         return cell.instruments().stream()
                 .filter(each -> shards.stream().anyMatch(shard -> shard.instrumentId() == each.id()))
-                .map(each -> new InstrumentKey(each.id(), each.venue(), each.symbol()))
+                .map(CellConfig.Instrument::key)
                 .toList();
     }
 
@@ -101,31 +104,10 @@ final class AccountCheck implements AutoCloseable {
         report.fact("used weight", figures.usedWeight() + " of " + figures.weightLimit());
     }
 
-    private void lookAtSettings() throws IOException {
-        final Rights rights =
-                visit.ask("rights", (session, nowNs, then) -> session.review().rights(nowNs, then));
-        report.fact("may trade", rights.mayTrade());
-        report.fact("may withdraw", rights.mayWithdraw());
-        if (!rights.mayTrade()) {
-            report.problem("the account or its key may not trade: permit it where the key was made");
-        }
-        if (rights.mayWithdraw()) {
-            report.warning(
-                    "the account may withdraw. If its key may do so too, whoever steals the key can take the money:"
-                            + " Lockstep needs no such permission");
-        }
-        final boolean isHedging = visit.ask("position mode", (session, nowNs, then) -> session.isHedging(nowNs, then));
-        report.fact("position mode", isHedging ? "hedge" : "one-way");
-        if (isHedging) {
-            report.problem(
-                    "the account is in hedge mode, with two positions of each instrument, and the cell's shards have"
-                            + " one: every order would be refused. Set the account to one-way mode");
-        }
-    }
-
-    private void lookAtHoldings() throws IOException {
+    private void lookAtHoldings(SettingsCheck settings) throws IOException {
         final List<VenueBalance> balances =
                 visit.ask("balances", (session, nowNs, then) -> session.balances(nowNs, then));
+        settings.checkCreditsMode(balances);
         for (final VenueBalance balance : balances) {
             if (balance.walletUnits() != 0) {
                 final Map<String, String> entry = new LinkedHashMap<>();
@@ -183,7 +165,12 @@ final class AccountCheck implements AutoCloseable {
                     + " are none of the cell's: it leaves them alone, and their fills count in its position");
         }
         CellFit.problems(shard, instrument, price).forEach(report::problem);
-        if (placesOrder) {
+        final List<String> currencies = terms.quoteCurrencies();
+        if (!currencies.isEmpty() && !currencies.contains(instrument.quoteAsset())) {
+            report.problem("this account cannot pay for " + instrument.symbol() + " in " + instrument.quoteAsset()
+                    + ", so every order would be rejected. In cell.conf, set the instrument's quote to one of "
+                    + currencies);
+        } else if (placesOrder) {
             report.fact("test order", new TestOrder(visit, at, instrument).run(price));
         }
     }

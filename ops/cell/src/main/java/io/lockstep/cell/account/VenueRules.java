@@ -65,7 +65,7 @@ final class VenueRules {
     String lastPrice(String symbol) throws IOException {
         final String path = switch (venue) {
             case BINANCE_SPOT -> "/api/v3/ticker/price?symbol=";
-            case BINANCE_USDM -> "/fapi/v1/ticker/price?symbol=";
+            case BINANCE_USDM -> "/fapi/v2/ticker/price?symbol=";
             default -> "/api/v5/market/ticker?instId=";
         };
         final String body = visit.get(path + symbol, headers);

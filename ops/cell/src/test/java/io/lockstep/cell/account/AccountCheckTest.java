@@ -1,6 +1,7 @@
 package io.lockstep.cell.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.gatewayegress.GatewayConfig;
 import io.lockstep.gatewayingress.command.CellConfig;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +45,19 @@ final class AccountCheckTest {
 
     @BeforeEach
     void start() throws IOException {
-        venue = new VenueProcess(VenueConfig.load(null, List.of("port=0", "http-port=0", "data-dir=" + directory)));
+        start(List.of());
+    }
+
+    private void restartWith(String... settings) throws IOException, InterruptedException {
+        stop();
+        isOver = false;
+        start(List.of(settings));
+    }
+
+    private void start(List<String> settings) throws IOException {
+        final List<String> all = new ArrayList<>(List.of("port=0", "http-port=0", "data-dir=" + directory));
+        all.addAll(settings);
+        venue = new VenueProcess(VenueConfig.load(null, all));
         thread = Thread.ofPlatform().start(() -> {
             while (!isOver) {
                 if (venue.poll() == 0) {
@@ -50,8 +65,10 @@ final class AccountCheckTest {
                 }
             }
         });
-        await("/api/v3/ticker/price");
-        await("/fapi/v1/ticker/price");
+        if (settings.stream().noneMatch(setting -> setting.contains("blocked-status"))) {
+            await("/api/v3/ticker/price");
+            await("/fapi/v2/ticker/price");
+        }
     }
 
     /** Until everything has been traded once, and so has a price. */
@@ -79,7 +96,29 @@ final class AccountCheckTest {
     }
 
     private AccountReport check(int account, boolean placesOrder, String... cellSettings) throws IOException {
-        final GatewayConfig config = GatewayConfig.load(null, List.of("venue-url=" + url()));
+        return check(GatewayConfig.load(null, List.of("venue-url=" + url())), account, placesOrder, cellSettings);
+    }
+
+    /** Checks an OKX account with this many shards, all on one instrument. */
+    private AccountReport checkOkx(String venueName, String instrument, int shards) throws IOException {
+        final GatewayConfig config = GatewayConfig.load(
+                null, List.of("venue-url=" + url(), "accounts=[{id=0,venue=" + venueName + ",api-key=paper}]"));
+        final String limits =
+                "limits={max-order=1,max-order-notional=100000,price-collar-ppm=50000,max-position=1,max-orders=5,"
+                        + "window=1s,stale-after=1s,place-within=1s}";
+        return check(
+                config,
+                0,
+                false,
+                "instruments=[{id=0,venue=" + venueName + "," + instrument + "}]",
+                IntStream.range(0, shards)
+                        .mapToObj(id -> "{id=" + id + ",account=0,instrument=0," + limits + "}")
+                        .collect(Collectors.joining(",", "shards=[", "]")),
+                "strategies=[]");
+    }
+
+    private AccountReport check(GatewayConfig config, int account, boolean placesOrder, String... cellSettings)
+            throws IOException {
         final GatewayConfig.Account at = config.accounts().get(account);
         final AccountReport report = new AccountReport(at.id(), at.venue(), config.environment());
         try (AccountCheck check = new AccountCheck(config, at, CellConfig.load(null, List.of(cellSettings)), report)) {
@@ -129,6 +168,70 @@ final class AccountCheckTest {
         }
         assertThat(check(USDM, false).problems()).singleElement().asString().contains("hedge mode", "one-way mode");
         assertThat(check(SPOT, false).problems()).isEmpty();
+    }
+
+    @Test
+    void shouldReportThePermissionsOfTheKeyNotOfTheAccount() throws Exception {
+        assertThat(check(SPOT, false).warnings()).isEmpty();
+        restartWith("restrictions={key-may-trade=false,key-may-withdraw=true,key-ip-restricted=false}");
+        for (final AccountReport report :
+                List.of(check(SPOT, false), check(USDM, false), checkOkx("OKX_SPOT", "symbol=BTC-USDT", 1))) {
+            assertThat(report.problems()).singleElement().asString().contains("the API key may not trade");
+            assertThat(report.warnings())
+                    .hasSize(2)
+                    .anyMatch(each -> each.contains("may withdraw"))
+                    .anyMatch(each -> each.contains("any IP address"));
+        }
+    }
+
+    @Test
+    void shouldFindCreditsTradingMode() throws Exception {
+        restartWith("restrictions.usdm-credits-mode=true");
+        assertThat(check(USDM, false).problems()).singleElement().asString().contains("Credits Trading Mode");
+    }
+
+    @Test
+    void shouldFindThatOkxSpotModeHasNoDerivatives() throws Exception {
+        assertThat(checkOkx("OKX_SWAP", "symbol=BTC-USDT-SWAP", 1).problems()).isEmpty();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            final HttpRequest request = HttpRequest.newBuilder(URI.create(url() + "/api/v5/account/set-account-level"))
+                    .header("OK-ACCESS-KEY", "paper")
+                    .POST(HttpRequest.BodyPublishers.ofString("{\"acctLv\":\"1\"}"))
+                    .build();
+            assertThat(client.send(request, HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .contains("\"code\":\"0\"");
+        }
+        assertThat(checkOkx("OKX_SWAP", "symbol=BTC-USDT-SWAP", 1).problems())
+                .singleElement()
+                .asString()
+                .contains("Spot mode", "51010");
+    }
+
+    @Test
+    void shouldFindAQuoteCurrencyThatTheRegionDoesNotAllow() throws Exception {
+        restartWith("restrictions.okx-quote-currencies=[USDC,USDG]");
+        assertThat(checkOkx("OKX_SPOT", "symbol=BTC-USDT", 1).problems())
+                .singleElement()
+                .asString()
+                .contains("in USDT", "[USDC, USDG]");
+        assertThat(checkOkx("OKX_SPOT", "symbol=BTC-USDT,quote=USDC", 1).problems())
+                .isEmpty();
+    }
+
+    /** OKX allows 5 requests for fees in 2 seconds. */
+    @Test
+    void shouldReadTheFeesOfManyOkxShards() throws IOException {
+        final AccountReport report = checkOkx("OKX_SWAP", "symbol=BTC-USDT-SWAP", 7);
+        assertThat(report.problems()).isEmpty();
+        assertThat(AccountReport.text(List.of(report))).contains("maker fee 0.0002  taker fee 0.0005");
+    }
+
+    @Test
+    void shouldExplainABlockedAddress() throws Exception {
+        restartWith("restrictions.blocked-status=451");
+        assertThatThrownBy(() -> check(SPOT, false))
+                .hasMessageContaining("HTTP 451: the venue does not serve the region");
     }
 
     @Test
