@@ -282,6 +282,28 @@
         <field name="asset" id="4" type="Asset"/>
     </sbe:message>
 
+    <sbe:message name="CorrectionRequested" id="55" sinceVersion="3" description="A correction of a wallet or a position. Always needs four-eyes approval.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="accountId" id="2" type="AccountId"/>
+        <field name="shardId" id="3" type="ShardId" description="Of a position; 65535 for a wallet."/>
+        <field name="amount" id="4" type="int64" description="Signed: units of a wallet, lots of a position."/>
+        <field name="priceTicks" id="5" type="Ticks" description="Of a position, which is corrected as if by a fill without a fee."/>
+        <field name="asset" id="6" type="Asset" description="Of a wallet."/>
+        <field name="reason" id="7" type="Reason"/>
+    </sbe:message>
+
+    <sbe:message name="LedgerQuery" id="56" sinceVersion="3" description="Answer: BalanceInfo for each wallet and derivative position, LedgerChangeProposed for each pending change, LedgerEnd.">
+        <field name="origin" id="1" type="origin"/>
+    </sbe:message>
+
+    <sbe:message name="ToleranceSet" id="80" sinceVersion="3" description="How much one wallet may differ from the venue. Raising it needs four-eyes approval.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="accountId" id="2" type="AccountId"/>
+        <field name="toleranceUnits" id="3" type="Units"/>
+        <field name="asset" id="4" type="Asset"/>
+        <field name="reason" id="5" type="Reason" description="Required for raising it."/>
+    </sbe:message>
+
     <sbe:message name="FundsMoved" id="29" description="Allocated funds go from one strategy or account to another of the same kind.">
         <field name="origin" id="1" type="origin"/>
         <field name="scopeKind" id="2" type="Scope"/>
@@ -454,6 +476,20 @@
         <field name="isSettled" id="5" type="uint8" description="1 where every fill and booking that is in it was reported before: only then a difference is one."/>
         <field name="venueTimeNs" id="6" type="TimeNs"/>
         <field name="asset" id="7" type="Asset"/>
+    </sbe:message>
+
+    <sbe:message name="HoldingsSampled" id="62" sinceVersion="3" description="Wallets or positions from one response of the venue, taken while the account may have been trading. Every booking in them was reported before.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="accountId" id="2" type="AccountId"/>
+        <field name="epoch" id="3" type="Epoch"/>
+        <field name="uncertainBookings" id="4" type="uint32" description="This many of the latest fills, funding payments and transfers may be missing from the sample."/>
+        <field name="venueTimeNs" id="5" type="TimeNs" description="Best estimate of when the sample was taken."/>
+        <group name="holdings" id="6" dimensionType="groupSizeEncoding">
+            <field name="shardId" id="1" type="ShardId" description="Of a position; 65535 for a wallet."/>
+            <field name="amount" id="2" type="int64" description="Units of a wallet, lots of a position."/>
+            <field name="wraps" id="3" type="Wraps"/>
+            <field name="asset" id="4" type="Asset" description="Of a wallet."/>
+        </group>
     </sbe:message>
 
     <sbe:message name="PositionReport" id="48" description="What the venue says the account's position is, to be compared with the ledger.">

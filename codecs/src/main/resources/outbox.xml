@@ -445,6 +445,41 @@
         <field name="venueUnits" id="5" type="Units"/>
     </sbe:message>
 
+    <sbe:message name="LedgerChangeProposed" id="60" description="Details of a pending correction or tolerance. An event after ChangeProposed, and an answer to LedgerQuery.">
+        <field name="changeId" id="1" type="ChangeId"/>
+        <field name="kind" id="2" type="ChangeKind" description="CORRECTION or TOLERANCE."/>
+        <field name="accountId" id="3" type="AccountId"/>
+        <field name="shardId" id="4" type="ShardId" description="Of a position; 65535 for a wallet."/>
+        <field name="amount" id="5" type="int64" description="Units of a wallet or tolerance, lots of a position."/>
+        <field name="priceTicks" id="6" type="Ticks" description="Of a position."/>
+        <field name="asset" id="7" type="Asset"/>
+        <field name="person" id="8" type="Name"/>
+        <field name="reason" id="9" type="Reason"/>
+    </sbe:message>
+
+    <sbe:message name="ToleranceChanged" id="61" description="How much one wallet may differ from the venue.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="oldUnits" id="2" type="Units"/>
+        <field name="newUnits" id="3" type="Units"/>
+        <field name="asset" id="4" type="Asset"/>
+    </sbe:message>
+
+    <sbe:message name="BalanceInfo" id="62" description="An answer to LedgerQuery: one wallet or derivative position.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="shardId" id="2" type="ShardId" description="Of a position; 65535 for a wallet."/>
+        <field name="amount" id="3" type="int64" description="In the ledger: units of a wallet, lots of a position."/>
+        <field name="wraps" id="4" type="Wraps"/>
+        <field name="difference" id="5" type="int64" description="Venue less ledger at the last comparison, less later corrections; in the unit of the amount."/>
+        <field name="toleranceUnits" id="6" type="Units"/>
+        <field name="isCompared" id="7" type="uint8" description="0 for a wallet without an opening balance."/>
+        <field name="isDifferenceExact" id="8" type="uint8" description="0 where the account was trading during the comparison."/>
+        <field name="asset" id="9" type="Asset"/>
+    </sbe:message>
+
+    <sbe:message name="LedgerEnd" id="63" description="The last answer to LedgerQuery. Answers may be lost, which the count reveals.">
+        <field name="count" id="1" type="Count"/>
+    </sbe:message>
+
     <sbe:message name="ChangeProposed" id="44" description="A change that waits for a second person.">
         <field name="changeId" id="1" type="ChangeId"/>
         <field name="kind" id="2" type="ChangeKind"/>

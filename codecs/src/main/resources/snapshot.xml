@@ -194,6 +194,37 @@
         <field name="balanceUnits" id="5" type="Units"/>
     </sbe:message>
 
+    <sbe:message name="ComparisonRow" id="34" sinceVersion="3" description="Reconciliation state of the latest LedgerRow, where it has any.">
+        <field name="wraps" id="1" type="Wraps"/>
+        <field name="toleranceUnits" id="2" type="Units" description="-1 where none is set."/>
+        <field name="recentAllowanceUnits" id="3" type="Units"/>
+        <field name="carriedAllowanceUnits" id="4" type="Units"/>
+        <field name="differenceUnits" id="5" type="Units"/>
+        <field name="isDifferenceExact" id="6" type="uint8"/>
+        <field name="failedSamples" id="7" type="uint8"/>
+    </sbe:message>
+
+    <sbe:message name="BookingRow" id="35" sinceVersion="3" description="A recent fill, funding payment or transfer of an account, oldest first.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="venueTimeNs" id="2" type="TimeNs"/>
+        <group name="legs" id="3" dimensionType="groupSizeEncoding">
+            <field name="ledgerIndex" id="1" type="uint32" description="Counts LedgerRows from 0."/>
+            <field name="amountUnits" id="2" type="Units"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="LedgerChangeRow" id="36" sinceVersion="3" description="A pending correction or tolerance, in its place among the ChangeRows.">
+        <field name="changeId" id="1" type="ChangeId"/>
+        <field name="kind" id="2" type="ChangeKind" description="CORRECTION or TOLERANCE."/>
+        <field name="accountId" id="3" type="AccountId"/>
+        <field name="shardId" id="4" type="ShardId" description="Of a position; 65535 for a wallet."/>
+        <field name="amount" id="5" type="int64" description="Units of a wallet or tolerance, lots of a position."/>
+        <field name="priceTicks" id="6" type="Ticks" description="Of a position."/>
+        <field name="assetId" id="7" type="AssetId"/>
+        <field name="person" id="8" type="Name"/>
+        <field name="reason" id="9" type="Reason"/>
+    </sbe:message>
+
     <sbe:message name="TransactionIdsRow" id="18" description="Bookings of the latest account that were applied, oldest first.">
         <group name="transactions" id="1" dimensionType="groupSizeEncoding">
             <field name="transactionId" id="1" type="TransactionId"/>

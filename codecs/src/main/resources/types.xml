@@ -48,6 +48,8 @@
 
     <type name="Symbol" primitiveType="char" length="24" characterEncoding="UTF-8" description="UTF-8, padded with zero bytes."/>
     <type name="Name" primitiveType="char" length="32" description="ASCII, padded with zero bytes."/>
+    <type name="Reason" primitiveType="char" length="160" characterEncoding="UTF-8" description="An operator's explanation: UTF-8, padded with zero bytes."/>
+    <type name="Wraps" primitiveType="int64" description="The upper part of a wallet balance, which is wraps x 2^64 + the signed units beside it; 0 up to 92 billion coins."/>
     <type name="Asset" primitiveType="char" length="12" characterEncoding="UTF-8" description="UTF-8, padded with zero bytes."/>
 
     <enum name="Side" encodingType="uint8" description="What the order does, or the taker of a trade did.">
@@ -141,6 +143,7 @@
         <validValue name="REALISED">7</validValue>
         <validValue name="FEES">8</validValue>
         <validValue name="FUNDING">9</validValue>
+        <validValue name="ROUNDING">10</validValue>
     </enum>
     <enum name="PostingReason" encodingType="uint8" description="Why a group of postings was made.">
         <validValue name="FILL" description="A trade and its fee. Reference: trade id.">1</validValue>
@@ -148,6 +151,7 @@
         <validValue name="TRANSFER" description="Into the venue account or out of it. Reference: the venue's transaction.">3</validValue>
         <validValue name="OPENING" description="What the venue account held when it was first told of.">4</validValue>
         <validValue name="ADJUSTMENT" description="By an operator, with a second person's consent. Reference: the pending change.">5</validValue>
+        <validValue name="ROUNDING" description="The venue rounded fills differently from the ledger.">6</validValue>
     </enum>
     <enum name="FeedState" encodingType="uint8" description="What a feed knows of an instrument.">
         <validValue name="SYNCED" description="The book is the venue's; also the heartbeat of a quiet market.">1</validValue>
@@ -246,6 +250,8 @@
         <validValue name="RISK_LIMIT" description="A limit is to be looser.">2</validValue>
         <validValue name="SHARD_LIMITS" description="A shard's limits are to be looser.">3</validValue>
         <validValue name="ADJUSTMENT" description="A correction of the ledger.">4</validValue>
+        <validValue name="CORRECTION" description="A correction of a wallet or position, with a reason.">5</validValue>
+        <validValue name="TOLERANCE" description="A wallet's tolerance is to be raised.">6</validValue>
     </enum>
     <enum name="TradingState" encodingType="uint8" description="What may be done within a scope.">
         <validValue name="ACTIVE">1</validValue>

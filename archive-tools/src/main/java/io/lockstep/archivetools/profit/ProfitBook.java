@@ -10,6 +10,7 @@ import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.Names;
+import io.lockstep.statemachine.wire.ThirdAssetFees;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
@@ -28,13 +29,18 @@ final class ProfitBook implements LogListener {
      *
      * @param day in UTC
      */
-    record Owner(LocalDate day, String strategy, String shard, int account, String asset) {}
+    record Owner(LocalDate day, String strategy, String shard, int account, String asset) {
+        Owner in(String otherAsset) {
+            return new Owner(day, strategy, shard, account, otherAsset);
+        }
+    }
 
     private static final String OPERATORS = "by hand";
 
     private final Map<Owner, Profit> profits = new HashMap<>();
     private final Map<Integer, Profit> booked = new TreeMap<>();
     private final Map<Integer, Integer> traders = new HashMap<>();
+    private final ThirdAssetFees thirdAssetFees = new ThirdAssetFees();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FillAppliedDecoder fill = new FillAppliedDecoder();
     private final PositionChangedDecoder position = new PositionChangedDecoder();
@@ -80,6 +86,9 @@ final class ProfitBook implements LogListener {
                 shard.account().accountId(),
                 shard.instrument().settleAsset());
         profits.merge(owner, earned, Profit::plus);
+        thirdAssetFees
+                .takeNew(replay.host().state(), shard)
+                .forEach((asset, units) -> profits.merge(owner.in(asset), new Profit(0, 0, units, 0), Profit::plus));
     }
 
     private static Profit profit(Shard shard) {

@@ -97,7 +97,7 @@ final class ProfitTables {
         return Decimals.text(units, UNITS).replaceAll("\\.?0+$", "");
     }
 
-    /** In hundredths where it is at least one, otherwise in all its places. */
+    /** With two decimals from 0.01 on, otherwise exact. */
     private static String money(long units) {
         return Math.abs(units) >= HUNDREDTH ? String.format(Locale.ROOT, "%,.2f", units / 1e8) : exact(units);
     }

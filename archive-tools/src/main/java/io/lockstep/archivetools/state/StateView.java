@@ -11,6 +11,7 @@ import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.wire.Names;
+import io.lockstep.statemachine.wire.ThirdAssetFees;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -115,7 +116,12 @@ public final class StateView {
                 .with("cost", units(position.costUnits()))
                 .with("open", isValued ? units(position.unrealisedUnits(shard.instrument(), twiceMidTicks / 2)) : null)
                 .with("realised", units(position.realisedUnits()))
-                .with("fees", units(position.feesUnits()))
+                .with("fees", units(ThirdAssetFees.allInSettlement(state, shard)))
+                .with(
+                        "unpricedFees",
+                        ThirdAssetFees.unpriced(state, shard).isEmpty()
+                                ? null
+                                : ThirdAssetFees.unpricedText(state, shard))
                 .with("funding", position.fundingUnits() == 0 ? null : units(position.fundingUnits()))
                 .with("asset", shard.instrument().settleAsset())
                 .with("inDoubt", shard.inDoubt() == 0 ? null : shard.inDoubt());
@@ -135,7 +141,7 @@ public final class StateView {
             };
             final String owner = isOfAccount ? "account " + account.ownerId() : names.shard(account.ownerId());
             ledger.with(Part.of(account.kind() + " " + owner + " " + names.asset(account.assetId()))
-                    .with("balance", units(account.balanceUnits())));
+                    .with("balance", Names.balance(account)));
         }
         return ledger;
     }

@@ -96,8 +96,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
                 session, shards.values(), tradeReader, orders, doubts, settings.openOrdersEveryNs(), this::onUnworked);
         margins = new MarginReporter(session, reports);
         takeover = new Takeover(session, tradeReader, shards.values(), new Reconciled());
-        holdingsCheck = new HoldingsCheck(
-                session, bookings::count, books, bookings::seen, holdings -> bookings.report(holdings, nowNs));
+        holdingsCheck = new HoldingsCheck(session, bookings::count, books, bookings::seen, bookings.holdings());
     }
 
     /**
@@ -352,7 +351,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
                     () -> holdingsCheck.open(nowNs, holdings -> {
                         if (state == State.RECONCILING && takeover.round() == round) {
                             if (hasNeverTraded()) {
-                                bookings.report(holdings, nowNs);
+                                bookings.holdings().onSettled(holdings, nowNs);
                             }
                             beginTrading();
                         }

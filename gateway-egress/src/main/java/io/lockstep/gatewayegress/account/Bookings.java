@@ -62,9 +62,9 @@ final class Bookings {
         return hasTrades;
     }
 
-    /** Every booking that is in them was reported before. */
-    void report(Holdings holdings, long timeNs) {
-        reports.holdings(shards, holdings, timeNs);
+    /** Takes holdings whose bookings have all been reported. */
+    HoldingsCheck.Sink holdings() {
+        return new HoldingsReporter(reports, shards);
     }
 
     void seen(Holdings holdings) {

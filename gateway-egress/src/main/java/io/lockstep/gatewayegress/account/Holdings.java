@@ -5,10 +5,14 @@ import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
+import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** What the venue says that an account has, at one moment. What it does not list the account has none of. */
+/** An account's wallets and positions as the venue reports them. What is not listed is zero. */
 record Holdings(List<VenueBalance> balances, List<VenuePosition> positions) {
 
     /** Whether wallets and positions are the same; what is available of them changes with every price. */
@@ -18,19 +22,19 @@ record Holdings(List<VenueBalance> balances, List<VenuePosition> positions) {
 
     private List<Object> amounts() {
         final List<Object> amounts = new ArrayList<>();
-        balances.forEach(each -> amounts.addAll(List.of(each.asset(), each.walletUnits())));
+        balances.forEach(each -> amounts.addAll(List.of(each.asset(), each.exactWalletUnits())));
         positions.forEach(each -> amounts.addAll(List.of(each.symbol(), each.side(), each.quantityUnits())));
         return amounts;
     }
 
     /** In 10^-8 of the asset. */
-    long walletUnits(String asset) {
+    BigInteger walletUnits(String asset) {
         for (final VenueBalance balance : balances) {
             if (balance.asset().equals(asset)) {
-                return balance.walletUnits();
+                return balance.exactWalletUnits();
             }
         }
-        return 0;
+        return BigInteger.ZERO;
     }
 
     /**
@@ -60,15 +64,32 @@ record Holdings(List<VenueBalance> balances, List<VenuePosition> positions) {
         };
     }
 
-    /**
-     * What a shard changes, and can be compared. The wallet behind derivatives can be where there is no position, and holds
-     * all that was won and lost: in between venues round, and not as we do.
-     */
-    List<String> assets(VenueShard shard) {
-        if (shard.isSpot()) {
-            return List.of(shard.baseAsset(), shard.quoteAsset());
+    /** The wallets that the shards' trades change, by name. */
+    static List<String> assets(Collection<VenueShard> shards) {
+        final Set<String> assets = new TreeSet<>();
+        for (final VenueShard shard : shards) {
+            assets.addAll(
+                    shard.isSpot() ? List.of(shard.baseAsset(), shard.quoteAsset()) : List.of(shard.settleAsset()));
         }
-        final boolean isFlat = positions.stream().allMatch(position -> position.quantityUnits() == 0);
-        return isFlat ? List.of(shard.settleAsset()) : List.of();
+        return List.copyOf(assets);
+    }
+
+    /**
+     * Whether every behaviour level can compare a wallet. Before level 6 the ledger is limited to 64 bits, and does not allow
+     * for the venue's rounding of realised PnL while a position is open.
+     */
+    boolean isComparableAtAnyLevel(String asset) {
+        return walletUnits(asset).bitLength() < Long.SIZE
+                && positions.stream().allMatch(position -> position.quantityUnits() == 0);
+    }
+
+    /** When a wallet last changed; 0 where the venue does not report that. */
+    long balancesTimeNs() {
+        return balances.stream().mapToLong(VenueBalance::venueTimeNs).max().orElse(0);
+    }
+
+    /** When a position last changed; 0 where the venue does not report that. */
+    long positionsTimeNs() {
+        return positions.stream().mapToLong(VenuePosition::venueTimeNs).max().orElse(0);
     }
 }

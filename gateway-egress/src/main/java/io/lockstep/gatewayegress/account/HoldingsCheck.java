@@ -11,17 +11,27 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the venue what the account holds, every few seconds, and hands it on where it can be compared with the ledger: where
- * all trades and bookings that are in it are in the log already. A venue's answers are each of another moment, so that is
- * so only where nothing happened for a while: holdings are asked for, some seconds later trades and bookings are read, and
- * holdings again. They count if both are the same and nothing was booked from the first to the last. An account that trades
- * all the time is compared when it pauses; where nothing happened since the last comparison, nothing is read.
+ * Requests the account's holdings from the venue every ten seconds, for the engine to compare with the ledger. Two seconds
+ * after each request it reads all trades and bookings, so that everything in the holdings is in the log first.
+ *
+ * <p>If nothing was booked meanwhile and a second request returns the same, the holdings are <em>settled</em>: they must equal
+ * the ledger now. Otherwise they are a <em>sample</em>, which must equal the ledger at some moment among the latest bookings.
+ * If nothing has changed since the last settled holdings, nothing is read.
  */
 final class HoldingsCheck {
     /** Reads all trades and bookings that there are, then calls back; where the venue does not answer it does not call. */
     @FunctionalInterface
     interface Books {
         void read(long nowNs, Runnable then);
+    }
+
+    /** Takes holdings whose trades and bookings are all in the log. */
+    interface Sink {
+        /** The account is at rest. */
+        void onSettled(Holdings holdings, long timeNs);
+
+        /** @param uncertainBookings this many of the latest bookings may be missing from the holdings */
+        void onSample(Holdings holdings, long uncertainBookings, long timeNs);
     }
 
     static final long EVERY_NS = TimeUnit.SECONDS.toNanos(10);
@@ -35,7 +45,7 @@ final class HoldingsCheck {
     private final LongSupplier booked;
     private final Books books;
     private final Consumer<Holdings> seen;
-    private final Consumer<Holdings> sink;
+    private final Sink sink;
     private @Nullable Holdings before;
     private @Nullable Holdings compared;
     private long bookedWhenCompared;
@@ -44,6 +54,11 @@ final class HoldingsCheck {
     private long bookedBefore;
     private boolean isReading;
 
+    /** The count of bookings that are certainly in the next holdings, and in the current ones. */
+    private long certainInNext;
+
+    private long certain;
+
     /**
      * Nothing was asked yet.
      *
@@ -51,8 +66,7 @@ final class HoldingsCheck {
      * @param seen takes every answer
      * @param sink takes those that can be compared
      */
-    HoldingsCheck(
-            VenueSession session, LongSupplier booked, Books books, Consumer<Holdings> seen, Consumer<Holdings> sink) {
+    HoldingsCheck(VenueSession session, LongSupplier booked, Books books, Consumer<Holdings> seen, Sink sink) {
         this.session = session;
         this.booked = booked;
         this.books = books;
@@ -67,6 +81,7 @@ final class HoldingsCheck {
         compared = null;
         isReading = false;
         startedNs = nowNs - EVERY_NS + SETTLES_WITHIN_NS;
+        certainInNext = booked.getAsLong();
     }
 
     /** Asks once, where nothing happens: before orders are sent. Where the venue does not answer it does not call back. */
@@ -79,15 +94,19 @@ final class HoldingsCheck {
         if (session.isHeldUp()) {
             return;
         }
-        final boolean hasPaused = before != null && nowNs - startedNs > SETTLES_WITHIN_NS;
-        if (nowNs - startedNs > EVERY_NS) {
+        final long elapsedNs = nowNs - startedNs;
+        if (elapsedNs > EVERY_NS) {
             begin(nowNs);
-        } else if (hasPaused && booked.getAsLong() != bookedBefore) {
-            before = null; // it goes on trading: the next look may find a pause
-        } else if (hasPaused && !isReading && nowNs - startedNs < GIVE_UP_NS) {
+            return;
+        }
+        if (elapsedNs <= EVERY_NS - SETTLES_WITHIN_NS) {
+            certainInNext = booked.getAsLong();
+        }
+        if (before != null && !isReading && elapsedNs > SETTLES_WITHIN_NS && elapsedNs < GIVE_UP_NS) {
             isReading = true;
             final int thisRound = round;
-            books.read(nowNs, () -> ask(nowNs, thisRound, this::compare));
+            final Holdings first = before;
+            books.read(nowNs, () -> onBooksRead(nowNs, thisRound, first));
         }
     }
 
@@ -97,6 +116,7 @@ final class HoldingsCheck {
         isReading = false;
         startedNs = nowNs;
         bookedBefore = booked.getAsLong();
+        certain = certainInNext;
         ask(nowNs, round, this::look);
     }
 
@@ -104,19 +124,35 @@ final class HoldingsCheck {
         final boolean isUnchanged =
                 compared != null && compared.isSame(holdings) && booked.getAsLong() == bookedWhenCompared;
         if (isUnchanged) {
-            sink.accept(holdings);
+            sink.onSettled(holdings, startedNs);
         } else {
             before = holdings;
         }
     }
 
-    private void compare(Holdings after) {
-        if (booked.getAsLong() == bookedBefore && before != null && after.isSame(before)) {
-            compared = after;
-            bookedWhenCompared = bookedBefore;
-            sink.accept(after);
+    private void onBooksRead(long nowNs, int ofRound, Holdings first) {
+        if (ofRound != round) {
+            return;
         }
-        before = null;
+        if (booked.getAsLong() != bookedBefore) {
+            sample(first);
+            return;
+        }
+        ask(nowNs, ofRound, second -> {
+            if (booked.getAsLong() == bookedBefore && second.isSame(first)) {
+                compared = second;
+                bookedWhenCompared = bookedBefore;
+                sink.onSettled(second, nowNs);
+            } else {
+                sample(first);
+            }
+        });
+    }
+
+    private void sample(Holdings holdings) {
+        if (session.reportsAllFills()) {
+            sink.onSample(holdings, booked.getAsLong() - certain, startedNs);
+        }
     }
 
     private void ask(long nowNs, int ofRound, Consumer<Holdings> then) {

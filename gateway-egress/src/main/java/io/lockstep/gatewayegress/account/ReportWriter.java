@@ -1,11 +1,12 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.WideUnits;
 import io.lockstep.codecs.log.BalanceReportEncoder;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
 import io.lockstep.codecs.log.FundingReportEncoder;
 import io.lockstep.codecs.log.GateClosedEncoder;
+import io.lockstep.codecs.log.HoldingsSampledEncoder;
 import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.MarginMode;
 import io.lockstep.codecs.log.MarginReportEncoder;
@@ -14,7 +15,6 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.TransferReportEncoder;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueFunding;
 import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueTrade;
@@ -22,9 +22,8 @@ import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.process.log.LogWriter;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.List;
 import java.util.Queue;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +47,7 @@ final class ReportWriter {
     private final GateClosedEncoder gateClosed = new GateClosedEncoder();
     private final BalanceReportEncoder balance = new BalanceReportEncoder();
     private final PositionReportEncoder position = new PositionReportEncoder();
+    private final HoldingsSampledEncoder sampled = new HoldingsSampledEncoder();
     private boolean hasLease;
     private long epoch;
 
@@ -110,26 +110,24 @@ final class ReportWriter {
                 .asset(booked.asset())));
     }
 
-    /** What the account holds, where every fill and booking that is in it was reported before. */
-    void holdings(Collection<VenueShard> shards, Holdings holdings, long timeNs) {
-        final Set<String> assets = new TreeSet<>();
-        for (final VenueShard shard : shards) {
-            assets.addAll(holdings.assets(shard));
-            final long lots = holdings.lots(shard);
-            if (lots == Decimals.INVALID) {
-                LOG.error("the position of {} at the venue is not a whole number of lots", shard.symbol());
-            } else if (!shard.isSpot()) {
-                position(shard.shardId(), lots, timeNs);
+    /** @param uncertainBookings this many of the latest bookings may be missing from the holdings */
+    void sample(List<HoldingsReporter.Held> holdings, long uncertainBookings, long venueTimeNs) {
+        add(under -> {
+            final HoldingsSampledEncoder.HoldingsEncoder group = writer.begin(sampled)
+                    .accountId(accountId)
+                    .epoch(under)
+                    .uncertainBookings(uncertainBookings)
+                    .venueTimeNs(venueTimeNs)
+                    .holdingsCount(holdings.size());
+            for (final HoldingsReporter.Held held : holdings) {
+                group.next()
+                        .shardId(held.shardId())
+                        .amount(WideUnits.low(held.amount()))
+                        .wraps(WideUnits.wraps(held.amount()))
+                        .asset(held.asset());
             }
-        }
-        for (final String asset : assets) {
-            final long walletUnits = holdings.walletUnits(asset);
-            if (walletUnits == VenueBalance.MOST_UNITS) {
-                LOG.error("the account has more {} than can be counted: it is not compared with the ledger", asset);
-            } else {
-                balance(asset, walletUnits, timeNs);
-            }
-        }
+            writer.commit(sampled);
+        });
     }
 
     void margin(int shardId, VenueMargin margin) {
@@ -157,7 +155,7 @@ final class ReportWriter {
         add(under -> writer.commit(writer.begin(gateClosed).accountId(accountId).epoch(under)));
     }
 
-    private void balance(String asset, long walletUnits, long venueTimeNs) {
+    void balance(String asset, long walletUnits, long venueTimeNs) {
         add(under -> writer.commit(writer.begin(balance)
                 .accountId(accountId)
                 .epoch(under)
@@ -167,7 +165,7 @@ final class ReportWriter {
                 .asset(asset)));
     }
 
-    private void position(int shardId, long positionLots, long venueTimeNs) {
+    void position(int shardId, long positionLots, long venueTimeNs) {
         add(under -> writer.commit(writer.begin(position)
                 .shardId(shardId)
                 .epoch(under)

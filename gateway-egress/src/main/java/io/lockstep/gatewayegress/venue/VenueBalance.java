@@ -7,38 +7,52 @@ import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
 /**
- * What the account has of an asset, also of one that nobody here trades.
+ * What the account holds of an asset, including one that the cell does not trade. Amounts are in 10^-8 of the asset.
  *
- * @param walletUnits in 10^-8 of the asset: without unrealised profit, what is locked in orders included
- * @param availableUnits in 10^-8 of the asset: what new orders could use
- * @param venueTimeNs when it last changed; 0 where the venue does not say
+ * @param exactWalletUnits without unrealised PnL, including what is locked in orders
+ * @param availableUnits what new orders could use; at most {@link #MOST_UNITS}
+ * @param venueTimeNs when it last changed; 0 where the venue does not report that
  */
-public record VenueBalance(String asset, long walletUnits, long availableUnits, long venueTimeNs) {
-    /** So much, or more than can be counted: some tokens are held by the hundred billion. */
+public record VenueBalance(String asset, BigInteger exactWalletUnits, long availableUnits, long venueTimeNs) {
+    /** This much or more: some tokens are held by the hundred billion. */
     public static final long MOST_UNITS = Long.MAX_VALUE;
 
     private static final Pattern AMOUNT = Pattern.compile("-?[0-9]{1,40}(\\.[0-9]{1,40})?");
     private static final int DECIMALS = 8;
 
-    /** @throws IOException where the text is no amount */
-    public static long units(String amount) throws IOException {
+    public VenueBalance(String asset, long walletUnits, long availableUnits, long venueTimeNs) {
+        this(asset, BigInteger.valueOf(walletUnits), availableUnits, venueTimeNs);
+    }
+
+    /** The wallet, at most {@link #MOST_UNITS}. */
+    public long walletUnits() {
+        return clamp(exactWalletUnits);
+    }
+
+    /** @throws IOException where the text is not an amount */
+    public static BigInteger exactUnits(String amount) throws IOException {
         if (!AMOUNT.matcher(amount).matches()) {
             throw new IOException("not an amount of an asset: " + amount);
         }
         final BigInteger units = new BigDecimal(amount)
-                .setScale(DECIMALS, RoundingMode.HALF_EVEN) // some venues count finer
+                .setScale(DECIMALS, RoundingMode.HALF_EVEN) // some venues have more decimals
                 .unscaledValue();
-        if (units.bitLength() < Long.SIZE) {
-            return units.longValue();
-        } else if (units.signum() < 0) {
-            throw new IOException("a debt of more than can be counted: " + amount);
+        if (units.signum() < 0 && units.bitLength() >= Long.SIZE) {
+            throw new IOException("a debt beyond 64 bits: " + amount);
         }
-        return MOST_UNITS;
+        return units;
     }
 
-    /** What is free and what is locked. */
-    public static long sum(long freeUnits, long lockedUnits) {
-        final long units = freeUnits + lockedUnits;
-        return freeUnits > 0 && lockedUnits > 0 && units < 0 ? MOST_UNITS : units;
+    /**
+     * An amount, at most {@link #MOST_UNITS}.
+     *
+     * @throws IOException where the text is not an amount
+     */
+    public static long units(String amount) throws IOException {
+        return clamp(exactUnits(amount));
+    }
+
+    private static long clamp(BigInteger units) {
+        return units.bitLength() < Long.SIZE ? units.longValue() : units.signum() * MOST_UNITS;
     }
 }

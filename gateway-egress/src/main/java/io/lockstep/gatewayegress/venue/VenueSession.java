@@ -79,6 +79,11 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
     /** Whether requests wait for the venue's limits: to ask again would only make the line longer. */
     boolean isHeldUp();
 
+    /** Whether every fill passes through the gateway, which reconciling a trading account relies on. */
+    default boolean reportsAllFills() {
+        return true;
+    }
+
     /** Time passes: connects, keeps alive, gives up on answers. */
     void onTimer(long nowNs);
 

@@ -30,11 +30,10 @@ class VenueBalanceTest {
     }
 
     @Test
-    void shouldAddWhatIsLocked() {
-        assertThat(VenueBalance.sum(5, 7)).isEqualTo(12);
-        assertThat(VenueBalance.sum(VenueBalance.MOST_UNITS, 1)).isEqualTo(VenueBalance.MOST_UNITS);
-        assertThat(VenueBalance.sum(VenueBalance.MOST_UNITS / 2, VenueBalance.MOST_UNITS))
-                .isEqualTo(VenueBalance.MOST_UNITS);
-        assertThat(VenueBalance.sum(-5, 3)).isEqualTo(-2);
+    void shouldKeepAWalletBeyond64BitsExact() throws IOException {
+        final VenueBalance balance = new VenueBalance("BTTC", VenueBalance.exactUnits("120000000000.00000001"), 0, 0);
+
+        assertThat(balance.exactWalletUnits()).hasToString("12000000000000000001");
+        assertThat(balance.walletUnits()).isEqualTo(VenueBalance.MOST_UNITS);
     }
 }

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,10 +24,12 @@ import java.util.function.Supplier;
 /**
  * What only the venue's owner asks, on the status address: {@code GET /admin/faults} tells them, {@code POST
  * /admin/faults?event-dropped=10000} sets some, {@code GET /admin/ledger} is the ledger, with what everybody has in the end.
+ * {@code POST /admin/deposit} and {@code POST /admin/withdraw} take the parameters of a {@link TransferRequest}.
  */
 final class AdminApi {
     private static final int OK = 200;
     private static final int BAD = 400;
+    private static final int WRONG_METHOD = 405;
     private static final int BUSY = 503;
     private static final long PATIENCE_SECONDS = 5;
     private static final String JSON = "application/json";
@@ -44,6 +47,27 @@ final class AdminApi {
     void addTo(StatusServer server) {
         server.route("/admin/faults", this::faults);
         server.route("/admin/ledger", this::ledger);
+        server.route("/admin/deposit", exchange -> transfer(exchange, false));
+        server.route("/admin/withdraw", exchange -> transfer(exchange, true));
+    }
+
+    private void transfer(HttpExchange exchange, boolean isWithdrawal) throws IOException {
+        try (exchange) {
+            if (!exchange.getRequestMethod().equals("POST")) {
+                exchange.getResponseHeaders().set("Allow", "POST");
+                answer(exchange, WRONG_METHOD, error("use POST"));
+                return;
+            }
+            try {
+                final TransferRequest request =
+                        TransferRequest.parse(exchange.getRequestURI().getRawQuery(), isWithdrawal);
+                answer(exchange, OK, atTheVenue(() -> Json.bytes(request.carryOut(venue))));
+            } catch (IllegalArgumentException e) {
+                answer(exchange, BAD, error(String.valueOf(e.getMessage())));
+            } catch (TimeoutException e) {
+                answer(exchange, BUSY, error("the venue did not respond in time, and may still book the transfer"));
+            }
+        }
     }
 
     private void faults(HttpExchange exchange) throws IOException {
@@ -113,7 +137,14 @@ final class AdminApi {
     /** Asks on the venue's own thread, and waits. */
     private <T> T atTheVenue(Supplier<T> question) throws TimeoutException, IOException {
         final CompletableFuture<T> answer = new CompletableFuture<>();
-        if (!mailbox.offer(() -> answer.complete(question.get()))) {
+        final Runnable task = () -> {
+            try {
+                answer.complete(question.get());
+            } catch (IllegalArgumentException e) {
+                answer.completeExceptionally(e);
+            }
+        };
+        if (!mailbox.offer(task)) {
             throw new TimeoutException();
         }
         try {
@@ -122,7 +153,8 @@ final class AdminApi {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } catch (ExecutionException e) {
-            throw new IOException(e);
+            throw new IllegalArgumentException(
+                    Objects.requireNonNull(e.getCause()).getMessage(), e);
         }
     }
 

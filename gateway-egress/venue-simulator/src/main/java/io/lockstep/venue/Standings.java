@@ -6,6 +6,7 @@ import io.lockstep.venue.exchange.Json;
 import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.PaperAccount;
 import io.lockstep.venue.exchange.PaperVenue;
+import java.math.BigInteger;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ final class Standings {
             json.setRootValueSeparator(null);
             for (final PaperAccount account : venue.orders().accounts()) {
                 for (final Market market : Market.values()) {
-                    for (final Map.Entry<String, Long> each : balances(account, market)) {
+                    for (final Map.Entry<String, BigInteger> each : balances(account, market)) {
                         balance(account, market, each.getKey(), each.getValue()).write(json);
                     }
                     for (final Holding each : account.holdings(market)) {
@@ -40,7 +41,7 @@ final class Standings {
     }
 
     /** Of a wallet that both markets share, only spot tells. */
-    private static Collection<Map.Entry<String, Long>> balances(PaperAccount account, Market market) {
+    private static Collection<Map.Entry<String, BigInteger>> balances(PaperAccount account, Market market) {
         return market == Market.USDM && account.isUnified() ? List.of() : account.balances(market);
     }
 
@@ -55,7 +56,7 @@ final class Standings {
         };
     }
 
-    private static Json.Body balance(PaperAccount account, Market market, String asset, long units) {
+    private static Json.Body balance(PaperAccount account, Market market, String asset, BigInteger units) {
         return json -> {
             json.writeStartObject();
             json.writeStringField("fact", "balance");

@@ -158,7 +158,9 @@ public record VenueConfig(
         for (final String asset : config.root().keySet()) {
             final long amount = Decimals.parse(config.getString(asset), MONEY_EXPONENT);
             if (amount == Decimals.INVALID) {
-                throw new IllegalArgumentException("balances." + asset + ": an amount with at most eight decimals");
+                throw new IllegalArgumentException("balances." + asset
+                        + " must be an amount of at most 92 billion with at most eight decimals, but is \""
+                        + config.getString(asset) + "\". Add more with: ./lockstep venue-simulator deposit");
             }
             units.put(asset, amount);
         }

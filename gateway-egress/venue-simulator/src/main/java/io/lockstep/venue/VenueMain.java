@@ -18,6 +18,7 @@ import picocli.CommandLine.Option;
         name = "lockstep venue-simulator",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
+        subcommands = {TransferCommand.Deposit.class, TransferCommand.Withdraw.class},
         description = {
             "Runs a paper venue that speaks Binance's spot and USD-M protocols and OKX's, until it is stopped"
                     + " (SIGTERM, Ctrl-C). Client libraries for these work with it when their addresses are changed to"

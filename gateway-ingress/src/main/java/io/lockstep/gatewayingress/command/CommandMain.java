@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
         version = Release.NAME,
         description = "Sends a command to a running cell and waits until it was carried out or rejected.",
         synopsisSubcommandLabel = "COMMAND",
+        subcommands = {LedgerCommand.class, CorrectCommand.class, ToleranceCommand.class},
         footer = {
             "",
             "Exit codes: 0 carried out, 1 rejected or no answer, 2 wrong settings.",
@@ -58,7 +59,7 @@ public final class CommandMain {
 
     /** Does something with the commands, and says what. */
     @FunctionalInterface
-    private interface Action {
+    interface Action {
         String run(OperatorDesk desk, Commands commands) throws IOException;
     }
 
@@ -73,7 +74,7 @@ public final class CommandMain {
         return command.applyAsInt(operatorConfig);
     }
 
-    private int run(Action action) {
+    int run(Action action) {
         return withConfig(operatorConfig -> run(operatorConfig, action));
     }
 

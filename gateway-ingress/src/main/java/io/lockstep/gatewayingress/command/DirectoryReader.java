@@ -38,6 +38,7 @@ public final class DirectoryReader {
     private final Map<Integer, Parameter> parameters = new TreeMap<>();
     private final Map<Long, Long> orders = new HashMap<>();
     private final RiskStatusReader risk = new RiskStatusReader();
+    private final LedgerReader ledger = new LedgerReader();
     private int parameterCount;
     private CancelConfirmation.@Nullable OpenAttempts openAttempts;
     private @Nullable Directory directory;
@@ -45,6 +46,7 @@ public final class DirectoryReader {
     /** One of the engine's answers. */
     public void onMessage(DirectBuffer buffer, int offset) {
         header.wrap(buffer, offset);
+        ledger.onMessage(header, buffer, offset);
         switch (header.templateId()) {
             case InstrumentInfoDecoder.TEMPLATE_ID ->
                 onInstrument(instrumentInfo.wrapAndApplyHeader(buffer, offset, header));
@@ -109,6 +111,7 @@ public final class DirectoryReader {
         shards.clear();
         strategies.clear();
         parameters.clear();
+        ledger.reset();
         risk.reset();
         parameterCount = -1;
         openAttempts = null;
@@ -143,5 +146,9 @@ public final class DirectoryReader {
 
     CancelConfirmation.@Nullable OpenAttempts openAttempts() {
         return openAttempts;
+    }
+
+    LedgerReader ledger() {
+        return ledger;
     }
 }

@@ -28,6 +28,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OutputText;
+import io.lockstep.statemachine.wire.ThirdAssetFees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -199,7 +200,7 @@ public final class CellObserver implements Observer.Listener, AutoCloseable {
             final Shard shard = state.shards().find(id);
             if (shard != null) {
                 inDoubt += shard.inDoubt();
-                shards.add(view(shard, new Names(state), openByShard.getOrDefault(id, 0)));
+                shards.add(view(shard, state, openByShard.getOrDefault(id, 0)));
             }
         }
         return new CellView(
@@ -225,11 +226,13 @@ public final class CellObserver implements Observer.Listener, AutoCloseable {
         return exiting;
     }
 
-    private static CellView.ShardView view(Shard shard, Names names, int open) {
+    private static CellView.ShardView view(Shard shard, EngineState state, int open) {
+        final Names names = new Names(state);
         final Instrument instrument = shard.instrument();
         final Position position = shard.position();
         final long mid = shard.book().twiceMidTicks() / 2;
         final long unrealised = position.unrealisedUnits(instrument, mid);
+        final String unpriced = ThirdAssetFees.unpricedText(state, shard);
         return new CellView.ShardView(
                 names.shard(shard.shardId()),
                 shard.book().feedState().name(),
@@ -239,7 +242,7 @@ public final class CellObserver implements Observer.Listener, AutoCloseable {
                 averagePrice(position, instrument),
                 money(position.realisedUnits()),
                 unrealised == Money.OVERFLOW ? "?" : money(unrealised),
-                money(position.feesUnits()),
+                money(ThirdAssetFees.allInSettlement(state, shard)) + (unpriced.isEmpty() ? "" : " + " + unpriced),
                 open);
     }
 

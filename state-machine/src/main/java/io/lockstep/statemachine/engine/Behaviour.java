@@ -114,6 +114,29 @@ public enum Behaviour {
             6,
             "An attempt expires when a gateway reports that the venue completed it with less than its quantity.",
             "Venues shrink reduce-only orders to the position. The rest stayed open and reserved forever."),
+    ASSET_TOLERANCES(
+            6,
+            "Each wallet has its own tolerance, and raising any tolerance needs four-eyes approval. `DIFFERENCE_UNITS`"
+                    + " applies to the account's settlement asset, and with at most 0.00001 to other assets. Operators can"
+                    + " correct wallets and positions, with a reason.",
+            "One person could set a tolerance of 501 for a USDT deposit, after which 10 missing BTC went unnoticed."),
+    BUSY_RECONCILIATION(
+            6,
+            "Wallets and positions are compared with the venue while the account trades or has open positions.",
+            "An account that never paused was never reconciled."),
+    VENUE_ROUNDING(
+            6,
+            "A wallet difference that the venue's rounding of recent fills explains is booked as ROUNDING.",
+            "Binance's realised PnL can be off by 0.00000001, which halted the account after an ordinary round trip."),
+    THIRD_ASSET_FEES(
+            6,
+            "Without a reporting asset, loss limits value a fee in a third asset at that asset's last price in the shard's"
+                    + " settlement asset. A fee that no instrument prices is left out.",
+            "A fee of 1 BNB counted as a loss of 1 USDT."),
+    LARGE_BALANCES(
+            6,
+            "A wallet can hold more than 92 billion coins.",
+            "Such a wallet was not compared with the venue, and a fill or deposit that crossed the limit was rejected."),
     RECORDED_HALT_CAUSES(
             6,
             "The engine records why a scope is halted or reducing, and reports the cause to `command show`.",

@@ -2,9 +2,12 @@ package io.lockstep.statemachine.engine;
 
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
+import io.lockstep.statemachine.engine.ledger.Corrections;
 import io.lockstep.statemachine.engine.ledger.Ledger;
+import io.lockstep.statemachine.engine.ledger.LedgerDesk;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.ledger.Reconciliation;
+import io.lockstep.statemachine.engine.ledger.Tolerances;
 import io.lockstep.statemachine.engine.market.Books;
 import io.lockstep.statemachine.engine.order.Executions;
 import io.lockstep.statemachine.engine.order.OrderDesk;
@@ -55,7 +58,7 @@ public final class Engine implements Inputs {
     private final Assets assets = new Assets(limits);
     private final Ledger ledger = new Ledger(limits);
     private final Books books = new Books(limits, levels, assets);
-    private final Valuation valuation = new Valuation(clock, books, assets, ledger);
+    private final Valuation valuation = new Valuation(clock, books, assets, ledger, levels);
     private final Slots<Account> accounts = new Slots<>();
     private final Slots<Shard> shards = new Slots<>();
     private final RiskScopes scopes = new RiskScopes();
@@ -75,6 +78,7 @@ public final class Engine implements Inputs {
     private final GatewayHandler gateways;
     private final ConfigurationHandler configuration;
     private final CommandHandler commands;
+    private final LedgerDesk ledgerDesk;
 
     public Engine(Outputs out, StrategyFactory strategyFactory) {
         strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
@@ -85,22 +89,19 @@ public final class Engine implements Inputs {
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
         final Supervision supervision = new Supervision(clock, scopes, shards, desk, levels, out);
-        final Bookkeeper bookkeeper = new Bookkeeper(ledger, out);
+        final Bookkeeper bookkeeper = new Bookkeeper(ledger, levels, out);
+        final Tolerances tolerances = new Tolerances(levels, scopes, shards);
+        final Corrections corrections = new Corrections(assets, ledger, shards, bookkeeper, tolerances, out);
+        final Reconciliation reconciliation =
+                new Reconciliation(limits, assets, ledger, bookkeeper, levels, shards, tolerances, supervision, out);
         final Executions executions =
                 new Executions(limits, assets, orders, desk, bookkeeper, supervision, out, strategies, levels);
         leases = new Leases(clock, timers, accounts, shards, orders, outbox, levels, out, executions);
         lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, levels);
-        changes = new ChangeDesk(limits, levels, sessions, scopes, supervision, lossReview, bookkeeper, out);
+        changes = new ChangeDesk(limits, levels, sessions, scopes, supervision, lossReview, corrections, out);
 
         market = new MarketHandler(limits, clock, books, outbox, desk, strategies, levels, out);
-        gateways = new GatewayHandler(
-                levels,
-                accounts,
-                shards,
-                leases,
-                executions,
-                new Reconciliation(limits, assets, ledger, bookkeeper, scopes, supervision, out),
-                supervision);
+        gateways = new GatewayHandler(levels, accounts, shards, leases, executions, reconciliation, supervision);
         final LimitValidator validator = new LimitValidator(levels, shards, scopes, portfolio, valuation, margins);
         configuration = new ConfigurationHandler(
                 limits,
@@ -117,6 +118,7 @@ public final class Engine implements Inputs {
                 leases);
         commands = new CommandHandler(
                 books, shards, assets, scopes, orders, proposals, strategies, desk, changes, levels, out);
+        ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
     }
 
     /** What a snapshot holds. */
@@ -231,6 +233,11 @@ public final class Engine implements Inputs {
     @Override
     public ConfigurationInputs configuration() {
         return configuration;
+    }
+
+    @Override
+    public LedgerDesk ledger() {
+        return ledgerDesk;
     }
 
     @Override

@@ -77,21 +77,22 @@ final class GatewayHandler implements GatewayInputs {
     }
 
     @Override
-    public RejectReason onFunding(int shardId, long transactionId, long amountUnits) {
+    public RejectReason onFunding(int shardId, long transactionId, long amountUnits, long venueTimeNs) {
         final Shard shard = shards.find(shardId);
         if (shard == null) {
             return RejectReason.UNKNOWN_SHARD;
         }
-        return reconciliation.onFunding(shard, transactionId, amountUnits);
+        return reconciliation.onFunding(shard, transactionId, amountUnits, venueTimeNs);
     }
 
     @Override
-    public RejectReason onTransfer(int accountId, long transactionId, long amountUnits, long assetHead, int assetTail) {
+    public RejectReason onTransfer(
+            int accountId, long transactionId, long amountUnits, long assetHead, int assetTail, long venueTimeNs) {
         final Account account = accounts.find(accountId);
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
-        return reconciliation.onTransfer(account, transactionId, amountUnits, assetHead, assetTail);
+        return reconciliation.onTransfer(account, transactionId, amountUnits, assetHead, assetTail, venueTimeNs);
     }
 
     @Override

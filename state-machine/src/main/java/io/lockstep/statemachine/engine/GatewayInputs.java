@@ -19,10 +19,11 @@ public interface GatewayInputs {
     RejectReason onExecutionReport(long sessionId, ExecutionReport report);
 
     /** Funding of a position, in its settlement asset. */
-    RejectReason onFunding(int shardId, long transactionId, long amountUnits);
+    RejectReason onFunding(int shardId, long transactionId, long amountUnits, long venueTimeNs);
 
     /** A deposit, a withdrawal, or a transfer between accounts. An asset's name comes as its first eight bytes and the rest. */
-    RejectReason onTransfer(int accountId, long transactionId, long amountUnits, long assetHead, int assetTail);
+    RejectReason onTransfer(
+            int accountId, long transactionId, long amountUnits, long assetHead, int assetTail, long venueTimeNs);
 
     /**
      * What the venue says the account holds.

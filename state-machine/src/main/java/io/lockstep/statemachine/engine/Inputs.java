@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.ledger.LedgerDesk;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.session.Role;
 
@@ -54,4 +55,7 @@ public interface Inputs {
 
     /** What operators order. */
     CommandInputs commands();
+
+    /** Comparisons, queries and corrections of the ledger. */
+    LedgerDesk ledger();
 }

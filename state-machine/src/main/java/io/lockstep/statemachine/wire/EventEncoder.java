@@ -229,6 +229,7 @@ abstract class EventEncoder implements Events {
                             case PendingChange.NewLimit to -> to.value();
                             case PendingChange.NewShardLimits _ -> 0;
                             case PendingChange.Adjustment by -> by.amountUnits();
+                            case PendingChange.LedgerChange toLedger -> toLedger.amount();
                         })
                 .person(change.person());
         say(OutputSink.EVENT, changeProposed.encodedLength());

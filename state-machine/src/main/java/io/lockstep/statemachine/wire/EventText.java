@@ -79,7 +79,10 @@ final class EventText {
                         m.shardId(),
                         LogLine.NO_ORDER,
                         "difference in " + what + ": ledger " + units(m.ledgerUnits()) + ", venue "
-                                + units(m.venueUnits()) + " " + names.asset(m.assetId()));
+                                + units(m.venueUnits()) + " " + names.asset(m.assetId())
+                                + (Math.max(m.ledgerUnits(), m.venueUnits()) == Long.MAX_VALUE
+                                        ? " or more; `command ledger` has the exact amounts"
+                                        : ""));
             }
             default -> risk(buffer, offset);
         };

@@ -29,6 +29,7 @@ final class ExecutionReportView implements ExecutionReport {
     private long priceTicks;
     private long quantityLots;
     private long feeUnits;
+    private long venueTimeNs;
     private int venueCode;
     private long feeAssetHead;
     private int feeAssetTail;
@@ -59,6 +60,7 @@ final class ExecutionReportView implements ExecutionReport {
         priceTicks = message.priceTicks();
         quantityLots = message.quantityLots();
         feeUnits = message.feeUnits();
+        venueTimeNs = message.venueTimeNs();
         venueCode = message.venueCode();
         final int asset = offset + ExecutionReportDecoder.feeAssetEncodingOffset();
         feeAssetHead = AssetBytes.head(buffer, asset);
@@ -124,6 +126,11 @@ final class ExecutionReportView implements ExecutionReport {
     @Override
     public long feeUnits() {
         return feeUnits;
+    }
+
+    @Override
+    public long venueTimeNs() {
+        return venueTimeNs;
     }
 
     @Override

@@ -121,7 +121,8 @@ final class GatewayDispatcher {
     }
 
     private RejectReason onFunding(FundingReportDecoder message) {
-        return inputs.onFunding(message.shardId(), message.transactionId(), message.amountUnits());
+        return inputs.onFunding(
+                message.shardId(), message.transactionId(), message.amountUnits(), message.venueTimeNs());
     }
 
     private RejectReason onTransfer(TransferReportDecoder message, DirectBuffer buffer, int body) {
@@ -131,7 +132,8 @@ final class GatewayDispatcher {
                 message.transactionId(),
                 message.amountUnits(),
                 AssetBytes.head(buffer, asset),
-                AssetBytes.tail(buffer, asset));
+                AssetBytes.tail(buffer, asset),
+                message.venueTimeNs());
     }
 
     private RejectReason onBalance(long sessionId, BalanceReportDecoder message, DirectBuffer buffer, int body) {

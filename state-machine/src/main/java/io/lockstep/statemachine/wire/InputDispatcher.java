@@ -62,6 +62,7 @@ public final class InputDispatcher {
     private final GatewayDispatcher gateways;
     private final ConfigurationDispatcher configuration;
     private final CommandDispatcher commands;
+    private final LedgerDispatcher ledger;
 
     private final MessageBuffer message = new MessageBuffer(LONG_MESSAGE);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -83,6 +84,7 @@ public final class InputDispatcher {
         market = new MarketDispatcher(inputs.market());
         gateways = new GatewayDispatcher(inputs.gateways());
         configuration = new ConfigurationDispatcher(inputs.configuration(), targets);
+        ledger = new LedgerDispatcher(inputs.ledger());
         commands = new CommandDispatcher(inputs.commands(), targets);
     }
 
@@ -238,6 +240,9 @@ public final class InputDispatcher {
         final int version = header.version();
         if (isUnknownToAMember(templateId)) {
             return RejectReason.MALFORMED;
+        }
+        if (LedgerDispatcher.handles(templateId)) {
+            return ledger.dispatch(sessionId, templateId, buffer, body, length, blockLength, version);
         }
         return switch (InputFamily.of(templateId)) {
             case MARKET -> market.dispatch(sourceId, templateId, buffer, body, length, blockLength, version);

@@ -24,12 +24,14 @@ public final class InputText {
     private final Family gateways;
     private final Family configuration;
     private final Family commands;
+    private final LedgerText ledger;
 
     public InputText(Names names) {
         market = new MarketText(names);
         gateways = new GatewayText(names);
         configuration = new ConfigurationText(names);
         commands = new CommandText(names);
+        ledger = new LedgerText(names);
     }
 
     /** One input. */
@@ -74,6 +76,9 @@ public final class InputText {
     }
 
     private LogLine ofFamily(DirectBuffer buffer, int offset) {
+        if (LedgerDispatcher.handles(header.templateId())) {
+            return ledger.input(buffer, offset, header);
+        }
         return switch (InputFamily.of(header.templateId())) {
             case MARKET -> market.of(buffer, offset, header);
             case GATEWAYS -> gateways.of(buffer, offset, header);

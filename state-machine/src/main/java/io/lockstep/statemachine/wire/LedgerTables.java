@@ -46,8 +46,10 @@ final class LedgerTables {
                     .opened(SnapshotRows.flag(account.isOpened()))
                     .assetId(account.assetId())
                     .ownerId(account.ownerId())
-                    .balanceUnits(account.balanceUnits()));
+                    .balanceUnits(account.lowUnits()));
+            ReconciliationTables.writeComparison(account, rows);
         }
+        ReconciliationTables.writeBookings(state, rows);
     }
 
     static int readAccount(LedgerRowDecoder row, EngineState state) {

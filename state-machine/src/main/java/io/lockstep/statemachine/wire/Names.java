@@ -2,8 +2,10 @@ package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.WideUnits;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.ledger.LedgerAccount;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
@@ -102,6 +104,11 @@ public final class Names {
         return assetId < state.assets().end()
                 ? new String(state.assets().name(assetId).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)
                 : "asset-" + assetId;
+    }
+
+    /** The exact balance with eight decimals, also beyond 64 bits. */
+    public static String balance(LedgerAccount account) {
+        return WideUnits.text(account.wraps(), account.lowUnits());
     }
 
     /** What a trading state or a limit is about. */

@@ -12,11 +12,13 @@ public final class OutputText {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AnswerText answers;
     private final EventText events;
+    private final LedgerText ledger;
     private final RiskStatusText riskStatus;
 
     public OutputText(Names names) {
         answers = new AnswerText(names);
         events = new EventText(names);
+        ledger = new LedgerText(names);
         riskStatus = new RiskStatusText(names);
     }
 
@@ -27,6 +29,11 @@ public final class OutputText {
             return status;
         }
         header.wrap(buffer, offset);
+        final LogLine ofLedger =
+                ledger.output(buffer, offset, header.templateId(), header.blockLength(), header.version());
+        if (ofLedger != null) {
+            return ofLedger;
+        }
         final boolean isAnswer =
                 header.templateId() < FIRST_EVENT || header.templateId() == OpenAttemptsInfoDecoder.TEMPLATE_ID;
         return isAnswer ? answers.of(buffer, offset) : events.of(buffer, offset);

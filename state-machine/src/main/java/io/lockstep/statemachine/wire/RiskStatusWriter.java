@@ -105,6 +105,7 @@ final class RiskStatusWriter {
                     limits.next().limitKind(onWire(LIMITS[i])).value(to.values()[i]);
                 }
             }
+            case PendingChange.LedgerChange to -> amount(to.amountUnits(), assets.name(to.assetId()));
             case PendingChange.Adjustment by -> amount(by.amountUnits(), assets.name(by.assetId()));
         }
         out.say(sessionId, changeInfo.encodedLength());

@@ -89,6 +89,10 @@ final class ScopeTables {
 
         private void change(PendingChange change) {
             final PendingChange.Wanted wanted = change.wanted();
+            if (wanted instanceof PendingChange.LedgerChange toLedger) {
+                ReconciliationTables.writeChange(change, toLedger, rows);
+                return;
+            }
             final ChangeRowEncoder row = rows.begin(new ChangeRowEncoder())
                     .changeId(change.changeId())
                     .kind(io.lockstep.codecs.snapshot.ChangeKind.get(code(wanted.kind())))
@@ -102,6 +106,7 @@ final class ScopeTables {
                 case PendingChange.NewLimit to -> new long[] {to.value()};
                 case PendingChange.NewShardLimits to -> to.values();
                 case PendingChange.Adjustment by -> new long[] {by.amountUnits(), by.assetId()};
+                case PendingChange.LedgerChange _ -> throw new IllegalStateException("has a row of its own");
             };
             final ChangeRowEncoder.ValuesEncoder values = row.valuesCount(numbers.length);
             for (long number : numbers) {
@@ -169,6 +174,8 @@ final class ScopeTables {
                 case RISK_LIMIT -> new PendingChange.NewLimit(scopeKind, scopeId, limit, values[0]);
                 case SHARD_LIMITS -> new PendingChange.NewShardLimits(scopeId, values);
                 case ADJUSTMENT -> new PendingChange.Adjustment(scopeId, (int) values[1], values[0]);
+                case CORRECTION, TOLERANCE ->
+                    throw new CorruptSnapshotException("corrupt snapshot: " + kind + " in a ChangeRow");
             };
             state.changes().pending().add(new PendingChange(changeId, person, wanted));
             return row.encodedLength();

@@ -4,13 +4,16 @@ import static io.lockstep.statemachine.wire.WireEnums.require;
 
 import io.lockstep.codecs.snapshot.AccountRowDecoder;
 import io.lockstep.codecs.snapshot.AssetRowDecoder;
+import io.lockstep.codecs.snapshot.BookingRowDecoder;
 import io.lockstep.codecs.snapshot.BracketsRowDecoder;
 import io.lockstep.codecs.snapshot.ChangeRowDecoder;
+import io.lockstep.codecs.snapshot.ComparisonRowDecoder;
 import io.lockstep.codecs.snapshot.DepthRowDecoder;
 import io.lockstep.codecs.snapshot.DiskRowDecoder;
 import io.lockstep.codecs.snapshot.EnvironmentRowDecoder;
 import io.lockstep.codecs.snapshot.FeedsRowDecoder;
 import io.lockstep.codecs.snapshot.InstrumentRowDecoder;
+import io.lockstep.codecs.snapshot.LedgerChangeRowDecoder;
 import io.lockstep.codecs.snapshot.LedgerRowDecoder;
 import io.lockstep.codecs.snapshot.LimitRowDecoder;
 import io.lockstep.codecs.snapshot.MarketOriginRowDecoder;
@@ -182,6 +185,12 @@ public final class SnapshotReader {
             case AssetRowDecoder.TEMPLATE_ID -> LedgerTables.readAsset(wrap(new AssetRowDecoder(), buffer, at), state);
             case LedgerRowDecoder.TEMPLATE_ID ->
                 LedgerTables.readAccount(wrap(new LedgerRowDecoder(), buffer, at), state);
+            case ComparisonRowDecoder.TEMPLATE_ID ->
+                ReconciliationTables.readComparison(wrap(new ComparisonRowDecoder(), buffer, at), state);
+            case BookingRowDecoder.TEMPLATE_ID ->
+                ReconciliationTables.readBooking(wrap(new BookingRowDecoder(), buffer, at), state);
+            case LedgerChangeRowDecoder.TEMPLATE_ID ->
+                ReconciliationTables.readChange(wrap(new LedgerChangeRowDecoder(), buffer, at), state);
             case ScopeRowDecoder.TEMPLATE_ID -> scopes.scope(wrap(new ScopeRowDecoder(), buffer, at));
             case StrategyRowDecoder.TEMPLATE_ID -> strategies.row(wrap(new StrategyRowDecoder(), buffer, at));
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));

@@ -56,7 +56,7 @@ final class StoryBooks {
                                 .epoch(option(w, "epoch", 1)));
             case "funding", "transfer", "balance", "position" -> booking(w);
             default -> {
-                return false;
+                return new StoryLedger(world).execute(w);
             }
         }
         return true;

@@ -54,6 +54,12 @@ record DirectReport(
         return FillOrigin.ORDER;
     }
 
+    /** Only samples of holdings need it, and a backtest takes none. */
+    @Override
+    public long venueTimeNs() {
+        return 0;
+    }
+
     @Override
     public int venueCode() {
         return 0;

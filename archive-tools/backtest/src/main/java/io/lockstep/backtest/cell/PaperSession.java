@@ -144,8 +144,7 @@ final class PaperSession implements VenueSession {
 
     void onFunding(PaperAccount payer, PaperIncome income) {
         if (market == Market.USDM && payer.name().equals(account)) {
-            fundings.add(new VenueFunding(
-                    income.listing().symbol(), income.transactionId(), income.units(), income.timeNs()));
+            fundings.add(new VenueFunding(income.symbol(), income.transactionId(), income.units(), income.timeNs()));
             deliver(listener::onBooked);
             venue.later(BOOKING_READ_NS, () -> inbox.add(() -> {})); // makes the gateway work then
         }
@@ -194,6 +193,12 @@ final class PaperSession implements VenueSession {
 
     @Override
     public boolean isHeldUp() {
+        return false;
+    }
+
+    /** {@link DirectOrders} passes its fills straight to the engine. */
+    @Override
+    public boolean reportsAllFills() {
         return false;
     }
 

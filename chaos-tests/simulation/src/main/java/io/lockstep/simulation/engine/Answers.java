@@ -4,10 +4,14 @@ import io.lockstep.codecs.outbox.AnomalyDecoder;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.InputRejectedDecoder;
+import io.lockstep.codecs.outbox.LedgerChangeProposedDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
+import io.lockstep.codecs.outbox.PostedDecoder;
+import io.lockstep.codecs.outbox.PostingReason;
 import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
 import io.lockstep.codecs.outbox.Side;
+import io.lockstep.simulation.model.Input;
 import io.lockstep.simulation.model.ModelStrategies;
 import io.lockstep.simulation.model.ModelWorld;
 import io.lockstep.statemachine.engine.RejectReason;
@@ -33,6 +37,8 @@ final class Answers implements OutputSink {
     private final Map<Long, OrderState> attempts = new HashMap<>();
     private final Map<Long, OrderState> orders = new HashMap<>();
     private final Map<Integer, Map<Integer, BigInteger>> feesByShard = new TreeMap<>();
+    private final PostedDecoder posted = new PostedDecoder();
+    private final Map<Long, Fill> corrections = new TreeMap<>();
     private final Map<Integer, BigInteger> lotsByShard = new TreeMap<>();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -116,6 +122,13 @@ final class Answers implements OutputSink {
                 coverage.count(RejectReason.values()[orderChanged.reasonRaw() - wireOf(RejectReason.NONE)]);
             }
             case FillAppliedDecoder.TEMPLATE_ID -> onFill(fillApplied.wrapAndApplyHeader(buffer, offset, header));
+            case LedgerChangeProposedDecoder.TEMPLATE_ID -> {
+                final var m = new LedgerChangeProposedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                if (m.shardId() != Input.Held.WALLET) {
+                    corrections.put(m.changeId(), new Fill(m.shardId(), 0, m.amount(), 0));
+                }
+            }
+            case PostedDecoder.TEMPLATE_ID -> onPosted(posted.wrapAndApplyHeader(buffer, offset, header));
             case ProposalRejectedDecoder.TEMPLATE_ID ->
                 onRefused(proposalRejected.wrapAndApplyHeader(buffer, offset, header));
             case AnomalyDecoder.TEMPLATE_ID ->
@@ -138,6 +151,15 @@ final class Answers implements OutputSink {
             final RejectReason why = RejectReason.values()[message.reasonRaw() - wireOf(RejectReason.NONE)];
             refusals.add(new ModelStrategies.Refusal(message.strategyId(), message.orderId(), why));
             coverage.count(why);
+        }
+    }
+
+    /** A correction of a position counts as a trade. */
+    private void onPosted(PostedDecoder message) {
+        final Fill correction =
+                message.reason() == PostingReason.ADJUSTMENT ? corrections.remove(message.reference()) : null;
+        if (correction != null) {
+            lotsByShard.merge(correction.shard, BigInteger.valueOf(correction.signedLots), BigInteger::add);
         }
     }
 

@@ -29,6 +29,7 @@ final class Generator {
     private final OrderMaker orders;
     private final ReportMaker reports;
     private final ChangeMaker changes;
+    private final LedgerMaker ledger;
     private final Deque<Object> next = new ArrayDeque<>();
     private final long[] middles = SmallWorld.MIDDLES.clone();
 
@@ -46,6 +47,7 @@ final class Generator {
         this.model = model;
         orders = new OrderMaker(chance, model);
         reports = new ReportMaker(chance, model);
+        ledger = new LedgerMaker(chance, model);
         changes = new ChangeMaker(chance, model, orders);
         next.addAll(SmallWorld.setup(chance));
         setupLeft = next.size();
@@ -99,7 +101,7 @@ final class Generator {
             case 6 -> orders.cancel();
             case 7 -> chance.oneIn(3) ? orders.cancelAll() : changes.state();
             case 8 -> lease();
-            case 9 -> reports.booking();
+            case 9 -> chance.oneIn(3) ? ledger.next() : reports.booking();
             case 10 -> chance.oneIn(6) ? changes.limit() : changes.heal();
             default -> chance.oneIn(40) ? new Input.RiskStatus() : chance.oneIn(2) ? changes.rare() : changes.define();
         };

@@ -8,6 +8,7 @@ import io.lockstep.codecs.log.CancelOrderEncoder;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
 import io.lockstep.codecs.log.FundsMovedEncoder;
 import io.lockstep.codecs.log.InstrumentQueryEncoder;
+import io.lockstep.codecs.log.LedgerQueryEncoder;
 import io.lockstep.codecs.log.LevelRaisedEncoder;
 import io.lockstep.codecs.log.ListKind;
 import io.lockstep.codecs.log.MarginBracketsSetEncoder;
@@ -52,6 +53,9 @@ final class InputEncoder {
         final MessageEncoderFlyweight message = switch (input) {
             case Input.OfFeed said -> reports.encode(said);
             case Input.OfGateway said -> reports.encode(said);
+            case Input.Correct m -> LedgerMessages.encode(this, m);
+            case Input.SetTolerance m -> LedgerMessages.encode(this, m);
+            case Input.QueryLedger _ -> begin(new LedgerQueryEncoder());
             default -> command(input);
         };
         return HEADER + message.encodedLength();

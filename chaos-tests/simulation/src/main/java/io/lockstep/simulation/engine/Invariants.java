@@ -1,5 +1,6 @@
 package io.lockstep.simulation.engine;
 
+import io.lockstep.codecs.WideUnits;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.LedgerAccount;
 import io.lockstep.statemachine.engine.order.Attempt;
@@ -110,7 +111,7 @@ final class Invariants {
         for (int i = 0; i < engine.state().ledger().size(); i++) {
             final LedgerAccount account = engine.state().ledger().get(i);
             final BigInteger sum = sums[account.assetId()];
-            final BigInteger balance = BigInteger.valueOf(account.balanceUnits());
+            final BigInteger balance = WideUnits.of(account.wraps(), account.lowUnits());
             sums[account.assetId()] = sum == null ? balance : sum.add(balance);
         }
         for (int asset = 0; asset < sums.length; asset++) {

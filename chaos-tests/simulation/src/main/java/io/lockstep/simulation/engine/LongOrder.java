@@ -66,7 +66,8 @@ final class LongOrder {
                 0,
                 0,
                 "",
-                FillOrigin.ORDER);
+                FillOrigin.ORDER,
+                0);
     }
 
     private static Input.Leg leg() {

@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.BestQuoteDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FeedStatusDecoder;
 import io.lockstep.codecs.log.FundingReportDecoder;
+import io.lockstep.codecs.log.HoldingsSampledDecoder;
 import io.lockstep.codecs.log.InstrumentDefinedDecoder;
 import io.lockstep.codecs.log.LeaseReleaseDecoder;
 import io.lockstep.codecs.log.LeaseRenewDecoder;
@@ -140,16 +141,18 @@ final class ReportDecoder {
         return switch (templateId) {
             case FundingReportDecoder.TEMPLATE_ID -> {
                 final FundingReportDecoder m = decoder.of(funding, buffer);
-                yield new Input.Funding(m.shardId(), m.transactionId(), m.amountUnits());
+                yield new Input.Funding(m.shardId(), m.transactionId(), m.amountUnits(), m.venueTimeNs());
             }
             case TransferReportDecoder.TEMPLATE_ID -> {
                 final TransferReportDecoder m = decoder.of(transfer, buffer);
-                yield new Input.Transfer(m.accountId(), m.transactionId(), m.asset(), m.amountUnits());
+                yield new Input.Transfer(m.accountId(), m.transactionId(), m.asset(), m.amountUnits(), m.venueTimeNs());
             }
             case BalanceReportDecoder.TEMPLATE_ID -> {
                 final BalanceReportDecoder m = decoder.of(balance, buffer);
                 yield new Input.Balance(m.accountId(), m.epoch(), m.asset(), m.walletUnits(), m.isSettled() == 1);
             }
+            case HoldingsSampledDecoder.TEMPLATE_ID ->
+                LedgerMessages.decode(decoder.of(new HoldingsSampledDecoder(), buffer));
             case PositionReportDecoder.TEMPLATE_ID -> {
                 final PositionReportDecoder m = decoder.of(position, buffer);
                 yield new Input.PositionTold(m.shardId(), m.epoch(), m.positionLots(), m.isSettled() == 1);
@@ -173,7 +176,8 @@ final class ReportDecoder {
                 m.quantityLots(),
                 m.feeUnits(),
                 m.feeAsset(),
-                constant(FillOrigin.values(), m.fillOriginRaw()));
+                constant(FillOrigin.values(), m.fillOriginRaw()),
+                m.venueTimeNs());
     }
 
     private static <E> E orUnknown(E[] values, int code) {

@@ -131,6 +131,7 @@ final class ReportEncoder {
 
     MessageEncoderFlyweight encode(Input.OfGateway input) {
         return switch (input) {
+            case Input.Sample m -> LedgerMessages.encode(encoder, m);
             case Input.Report m -> report(m);
             case Input.Lease m ->
                 encoder.begin(new LeaseRequestEncoder())
@@ -157,14 +158,14 @@ final class ReportEncoder {
                         .epoch(0)
                         .transactionId(m.transaction())
                         .amountUnits(m.amount())
-                        .venueTimeNs(0);
+                        .venueTimeNs(m.venueNs());
             case Input.Transfer m ->
                 encoder.begin(new TransferReportEncoder())
                         .accountId(m.account())
                         .epoch(0)
                         .transactionId(m.transaction())
                         .amountUnits(m.amount())
-                        .venueTimeNs(0)
+                        .venueTimeNs(m.venueNs())
                         .asset(m.asset());
             case Input.Balance m ->
                 encoder.begin(new BalanceReportEncoder())
@@ -198,7 +199,7 @@ final class ReportEncoder {
                 .priceTicks(m.price())
                 .quantityLots(m.lots())
                 .feeUnits(m.fee())
-                .venueTimeNs(0)
+                .venueTimeNs(m.venueNs())
                 .venueCode(m.venueCode())
                 .fillOrigin(FillOrigin.get(code(m.origin())))
                 .feeAsset(m.feeAsset());

@@ -141,7 +141,8 @@ final class ReportMaker {
                 isFill ? chance.careful(lots, SmallWorld.MAX_ORDER_LOTS) : finalQuantity(),
                 isFill ? fee() : 0,
                 isFill ? chance.of(new String[] {"", "", "USDT", "BTC", "ETH", "BNB"}) : "",
-                isFill ? origin : FillOrigin.ORDER);
+                isFill ? origin : FillOrigin.ORDER,
+                LedgerMaker.venueNs(chance, model));
     }
 
     /** Only an ACCEPTED gives it a meaning. */
@@ -172,7 +173,14 @@ final class ReportMaker {
         final String asset = chance.of(SmallWorld.ASSETS);
         return switch (chance.below(7)) {
             case 6 -> margin(shard);
-            case 0 -> new Input.Funding(shard, transaction(), chance.careful(chance.between(-5_000_000, 5_000_000), 1));
+            case 0 ->
+                new Input.Funding(
+                        shard,
+                        transaction(),
+                        chance.isWild() && chance.oneIn(12)
+                                ? Long.MAX_VALUE
+                                : chance.careful(chance.between(-5_000_000, 5_000_000), 1),
+                        LedgerMaker.venueNs(chance, model));
             case 1 ->
                 new Input.Transfer(
                         account,
@@ -180,7 +188,8 @@ final class ReportMaker {
                         asset,
                         chance.isWild() && chance.oneIn(12)
                                 ? Long.MAX_VALUE
-                                : chance.careful(chance.between(-1_000_000, 900_000_000), 1));
+                                : chance.careful(chance.between(-1_000_000, 900_000_000), 1),
+                        LedgerMaker.venueNs(chance, model));
             case 2, 3 -> balance(account, asset);
             default -> position(shard);
         };
@@ -209,7 +218,8 @@ final class ReportMaker {
                 .balance(LedgerKind.WALLET, accountId, asset)
                 .longValue();
         final long first = chance.oneIn(3) ? chance.of(new Long[] {100_000_000_000L, 2_000_000_000L}) : known;
-        final long told = chance.oneIn(8) ? chance.odd(first, known) : known;
+        final long told =
+                chance.oneIn(8) ? chance.odd(first, known) : known + (chance.oneIn(12) ? chance.between(-4, 4) : 0);
         final long epoch = account == null ? 1 : account.epoch;
         return new Input.Balance(accountId, chance.odd(epoch, epoch), asset, told, !chance.oneIn(4));
     }

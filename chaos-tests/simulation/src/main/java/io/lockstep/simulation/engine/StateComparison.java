@@ -1,5 +1,6 @@
 package io.lockstep.simulation.engine;
 
+import io.lockstep.codecs.WideUnits;
 import io.lockstep.simulation.model.ModelAccount;
 import io.lockstep.simulation.model.ModelInstrument;
 import io.lockstep.simulation.model.ModelLedger;
@@ -177,8 +178,11 @@ final class StateComparison {
             final LedgerAccount account = engine.state().ledger().get(i);
             final ModelLedger.LedgerKey key = new ModelLedger.LedgerKey(
                     account.kind(), account.ownerId(), engine.state().assets().name(account.assetId()));
-            differences.equal("balance", key, account.balanceUnits(), model.ledger.balance(key));
-            balances = balances.add(BigInteger.valueOf(account.balanceUnits()).abs());
+            final BigInteger balance = WideUnits.of(account.wraps(), account.lowUnits());
+            if (!balance.equals(model.ledger.balance(key))) {
+                differences.say("balance of " + key + ": engine " + balance + ", model " + model.ledger.balance(key));
+            }
+            balances = balances.add(balance.abs());
         }
         BigInteger expected = BigInteger.ZERO;
         for (BigInteger balance : model.ledger.balances().values()) {

@@ -193,16 +193,30 @@ public sealed interface Input {
             long lots,
             long fee,
             String feeAsset,
-            FillOrigin origin)
+            FillOrigin origin,
+            long venueNs)
             implements OfGateway {}
 
     record MarginReport(SetMargin margin, long epoch, boolean floorsInLots, List<Tier> tiers) implements OfGateway {}
 
-    record Funding(int shard, long transaction, long amount) implements OfGateway {}
+    record Funding(int shard, long transaction, long amount, long venueNs) implements OfGateway {}
 
-    record Transfer(int account, long transaction, String asset, long amount) implements OfGateway {}
+    record Transfer(int account, long transaction, String asset, long amount, long venueNs) implements OfGateway {}
 
     record Balance(int account, long epoch, String asset, long amount, boolean settled) implements OfGateway {}
 
     record PositionTold(int shard, long epoch, long lots, boolean settled) implements OfGateway {}
+
+    /** A wallet, or with a shard other than {@link #WALLET} a position in lots. */
+    record Held(int shard, String asset, long amount, long wraps) {
+        public static final int WALLET = 65_535;
+    }
+
+    record Sample(int account, long epoch, long uncertain, long venueNs, List<Held> holdings) implements OfGateway {}
+
+    record Correct(int account, int shard, String asset, long amount, long price, String reason) implements Input {}
+
+    record SetTolerance(int account, String asset, long amount, String reason) implements Input {}
+
+    record QueryLedger() implements Input {}
 }

@@ -31,7 +31,9 @@ public final class Model {
     private final ModelChanges changes = new ModelChanges(world, orders);
     private final ModelStrategies strategies = new ModelStrategies(world, orders);
     private final ModelMarkets markets = new ModelMarkets(world, orders, strategies);
-    private final ModelReports reports = new ModelReports(world, worker, changes, strategies);
+    private final ModelReconciliation reconciliation = new ModelReconciliation(world, changes);
+    private final ModelReports reports = new ModelReports(world, worker, changes, strategies, reconciliation);
+    private final ModelCorrections corrections = new ModelCorrections(world, changes, reports, reconciliation);
     private final TreeMap<Integer, Session> sessions = new TreeMap<>();
     private final TreeMap<Integer, ModelSource> sources = new TreeMap<>();
     private long answeredChange;
@@ -245,8 +247,9 @@ public final class Model {
             case Input.MarginReport report -> ModelMarginInputs.report(world, session, report);
             case Input.Funding funding -> reports.funding(funding);
             case Input.Transfer transfer -> reports.transfer(transfer);
-            case Input.Balance balance -> reports.balance(session, balance);
-            case Input.PositionTold position -> reports.position(session, position);
+            case Input.Balance balance -> reconciliation.balance(session, balance);
+            case Input.PositionTold position -> reconciliation.position(session, position);
+            case Input.Sample sample -> reconciliation.sample(session, sample);
         };
     }
 
@@ -316,6 +319,9 @@ public final class Model {
             case Input.ShardLimits set -> changes.setShardLimits(person, set);
             case Input.Decide decide -> changes.decide(person, decide);
             case Input.Adjust adjust -> changes.adjust(person, adjust);
+            case Input.Correct correct -> corrections.correct(person, correct);
+            case Input.SetTolerance set -> corrections.setTolerance(person, set);
+            case Input.QueryLedger _ -> RejectReason.NONE;
             case Input.MoveFunds move -> changes.moveFunds(move);
             case Input.ReportIn report -> {
                 world.values.reportingAsset = report.asset().isEmpty() ? world.values.reportingAsset : report.asset();

@@ -34,7 +34,7 @@ final class ModelChanges {
         this.orders = orders;
     }
 
-    private RejectReason propose(String person, Supplier<RejectReason> deed) {
+    RejectReason propose(String person, Supplier<RejectReason> deed) {
         if (pending.size() >= MOST_PENDING) {
             return RejectReason.CAPACITY;
         }
@@ -138,6 +138,9 @@ final class ModelChanges {
 
     /** The first setting tightens; a window that nobody set is a second. */
     private static boolean isLooser(ModelScope scope, RiskLimit limit, long value) {
+        if (limit == RiskLimit.DIFFERENCE_UNITS) {
+            return value > Math.max(0, scope.limit(limit));
+        }
         if (!scope.has(limit)) {
             return limit == RiskLimit.WINDOW_NS
                     && scope.kind != Scope.SHARD

@@ -47,7 +47,7 @@ public final class ModelInstrument {
         return rules.instrumentId();
     }
 
-    boolean isSpot() {
+    public boolean isSpot() {
         return rules.kind() == InstrumentKind.SPOT;
     }
 

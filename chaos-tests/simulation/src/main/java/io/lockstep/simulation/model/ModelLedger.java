@@ -27,6 +27,7 @@ public final class ModelLedger {
     private final TreeMap<LedgerKey, BigInteger> foldedBefore = new TreeMap<>();
     private final TreeSet<LedgerKey> openedWallets = new TreeSet<>();
     private final List<Posting> group = new ArrayList<>();
+    private Map<LedgerKey, BigInteger> lastPosted = Map.of();
 
     /** Into one account and out of another. */
     ModelLedger move(LedgerKey from, LedgerKey to, BigInteger amount) {
@@ -43,17 +44,30 @@ public final class ModelLedger {
         }
         final boolean fits = net.entrySet().stream()
                 .allMatch(entry -> Amounts.fits(entry.getValue())
-                        && Amounts.fits(balance(entry.getKey()).add(entry.getValue())));
+                        && (entry.getKey().kind.owner() == LedgerKind.Owner.ACCOUNT
+                                || Amounts.fits(balance(entry.getKey()).add(entry.getValue()))));
         if (fits) {
             postings.addAll(group);
+            lastPosted = net;
             net.forEach((key, amount) -> balances.merge(key, amount, BigInteger::add));
         }
         group.clear();
         return fits;
     }
 
+    /** What the last successful {@link #post} added to each account. */
+    Map<LedgerKey, BigInteger> lastPosted() {
+        return lastPosted;
+    }
+
+    /** As risk checks see it: a wallet beyond 64 bits is clamped. */
     public BigInteger balance(LedgerKind kind, int owner, String asset) {
-        return balance(new LedgerKey(kind, owner, asset));
+        return clamp(balance(new LedgerKey(kind, owner, asset)));
+    }
+
+    static BigInteger clamp(BigInteger amount) {
+        final BigInteger max = BigInteger.valueOf(Long.MAX_VALUE);
+        return amount.min(max).max(max.negate());
     }
 
     public BigInteger balance(LedgerKey key) {

@@ -24,8 +24,15 @@ final class ModelReports {
     private final ModelWorker worker;
     private final ModelChanges changes;
     private final ModelStrategies strategies;
+    private final ModelReconciliation reconciliation;
 
-    ModelReports(ModelWorld world, ModelWorker worker, ModelChanges changes, ModelStrategies strategies) {
+    ModelReports(
+            ModelWorld world,
+            ModelWorker worker,
+            ModelChanges changes,
+            ModelStrategies strategies,
+            ModelReconciliation reconciliation) {
+        this.reconciliation = reconciliation;
         this.strategies = strategies;
         this.world = world;
         this.worker = worker;
@@ -93,6 +100,7 @@ final class ModelReports {
             return RejectReason.CAPACITY;
         }
         remember(shard.trades, fill.trade());
+        reconciliation.onFill(shard, fill);
         if (order != null) {
             countExecution(order);
             apply(order, fill);
@@ -157,6 +165,13 @@ final class ModelReports {
         return world.ledger.post();
     }
 
+    /** A trade that operators entered: it has no fee. */
+    boolean bookCorrection(ModelShard shard, long lots, long price) {
+        final Holding before = new Holding(world.position(shard), world.cost(shard));
+        exchange(shard, before, shard.instrument.units(whole(lots)), price, null);
+        return world.ledger.post();
+    }
+
     /** What is held, and what it cost. */
     private record Holding(BigInteger units, BigInteger cost) {}
 
@@ -215,6 +230,7 @@ final class ModelReports {
                 shard.account,
                 funding.transaction(),
                 funding.amount(),
+                funding.venueNs(),
                 new LedgerKey(LedgerKind.FUNDING, shard.id, settle),
                 settle);
     }
@@ -225,10 +241,11 @@ final class ModelReports {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         final LedgerKey capital = new LedgerKey(LedgerKind.CAPITAL, account.id, transfer.asset());
-        return book(account, transfer.transaction(), transfer.amount(), capital, transfer.asset());
+        return book(account, transfer.transaction(), transfer.amount(), transfer.venueNs(), capital, transfer.asset());
     }
 
-    private RejectReason book(ModelAccount account, long transaction, long amount, LedgerKey from, String asset) {
+    private RejectReason book(
+            ModelAccount account, long transaction, long amount, long venueNs, LedgerKey from, String asset) {
         if (transaction <= 0 || amount == 0 || amount == Long.MIN_VALUE) {
             return RejectReason.INVALID_VALUE;
         }
@@ -237,67 +254,11 @@ final class ModelReports {
         }
         final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, account.id, asset);
         if (!world.ledger.move(from, wallet, whole(amount)).post()) {
-            haltShards(account);
+            reconciliation.haltShards(account);
             return RejectReason.CAPACITY;
         }
         remember(account.transactions, transaction);
-        return RejectReason.NONE;
-    }
-
-    private void haltShards(ModelAccount account) {
-        for (ModelShard shard : world.shards.values()) {
-            if (shard.account == account) {
-                changes.halt(shard);
-            }
-        }
-    }
-
-    RejectReason balance(int session, Input.Balance told) {
-        final ModelAccount account = world.accounts.get(told.account());
-        if (account == null) {
-            return RejectReason.UNKNOWN_ACCOUNT;
-        }
-        if (!account.isHeldBy(session, told.epoch())) {
-            return RejectReason.NOT_LEASE_HOLDER;
-        }
-        if (told.amount() == Long.MIN_VALUE || told.asset().isEmpty()) {
-            return RejectReason.INVALID_VALUE;
-        }
-        if (!told.settled()) {
-            return RejectReason.NONE;
-        }
-        final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, account.id, told.asset());
-        final BigInteger difference = whole(told.amount()).subtract(world.ledger.balance(wallet));
-        if (!world.ledger.isOpened(account.id, told.asset())) {
-            final LedgerKey capital = new LedgerKey(LedgerKind.CAPITAL, account.id, told.asset());
-            if (!world.ledger.move(capital, wallet, difference).post()) {
-                return RejectReason.CAPACITY;
-            }
-            world.ledger.setOpened(account.id, told.asset());
-            return RejectReason.NONE;
-        }
-        final ModelScope scope = world.accountScopes.get(account.id);
-        final long tolerance = scope == null ? 0 : Math.max(0, scope.limit(RiskLimit.DIFFERENCE_UNITS));
-        if (difference.abs().compareTo(whole(tolerance)) > 0) {
-            haltShards(account);
-        }
-        return RejectReason.NONE;
-    }
-
-    RejectReason position(int session, Input.PositionTold told) {
-        final ModelShard shard = world.shards.get(told.shard());
-        if (shard == null) {
-            return RejectReason.UNKNOWN_SHARD;
-        }
-        if (!shard.account.isHeldBy(session, told.epoch())) {
-            return RejectReason.NOT_LEASE_HOLDER;
-        }
-        if (!Amounts.fits(shard.instrument.units(whole(told.lots())))) {
-            return RejectReason.INVALID_VALUE;
-        }
-        if (told.settled() && !world.positionLots(shard).equals(whole(told.lots()))) {
-            changes.halt(shard);
-        }
+        reconciliation.onBooking(account.id, venueNs);
         return RejectReason.NONE;
     }
 }

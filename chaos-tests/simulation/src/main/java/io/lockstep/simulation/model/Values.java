@@ -7,6 +7,7 @@ import static io.lockstep.simulation.model.Amounts.whole;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.order.Side;
 import java.math.BigInteger;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +41,23 @@ final class Values {
         if (amount == null || amount.signum() == 0 || reportingAsset == null || asset.equals(reportingAsset)) {
             return amount;
         }
+        return convert(asset, amount, reportingAsset, prices);
+    }
+
+    private @Nullable BigInteger fee(ModelShard shard, String asset, Prices prices) {
+        final BigInteger amount = world.ledger.balance(LedgerKind.FEES, shard.id, asset);
+        final String settle = shard.instrument.settleAsset();
+        if (reportingAsset != null || asset.equals(settle)) {
+            return inReporting(asset, amount, prices);
+        }
+        return Objects.requireNonNullElse(convert(asset, amount, settle, LAST), BigInteger.ZERO);
+    }
+
+    private @Nullable BigInteger convert(String asset, BigInteger amount, String to, Prices prices) {
         for (ModelInstrument instrument : world.instruments.values()) {
             if (!instrument.isInverse()
                     && instrument.quantityAsset().equals(asset)
-                    && instrument.settleAsset().equals(reportingAsset)) {
+                    && instrument.settleAsset().equals(to)) {
                 final long ticks = prices.of(instrument, world.nowNs);
                 return ticks == 0 ? null : known(instrument.value(ticks, amount));
             }
@@ -146,7 +160,7 @@ final class Values {
                 .negate();
         BigInteger profit = inReporting(settle, sum(known(settled), unrealised(shard, prices)), prices);
         for (String asset : assets) {
-            final BigInteger fees = inReporting(asset, world.ledger.balance(LedgerKind.FEES, shard.id, asset), prices);
+            final BigInteger fees = fee(shard, asset, prices);
             profit = fees == null ? null : sum(profit, fees.negate());
         }
         return profit;

@@ -7,6 +7,7 @@ import io.lockstep.venue.exchange.Holding;
 import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.PaperAccount;
 import io.lockstep.venue.exchange.PaperTrade;
+import io.lockstep.venue.exchange.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -41,12 +42,22 @@ public final class LedgerComparison {
             for (final String asset : assets) {
                 compare(
                         market + " wallet of " + asset,
-                        account.balance(market, asset),
-                        engine.ledger()
-                                .balanceUnits(
-                                        LedgerKind.WALLET, id, engine.assets().idOf(asset)));
+                        account.balance(market, asset) - roundingUnits(account, market),
+                        balanceUnits(LedgerKind.WALLET, id, asset) + balanceUnits(LedgerKind.ROUNDING, id, asset));
             }
         }
+    }
+
+    /** Wallets are compared before rounding on both sides, so the engine cannot hide an error by booking it as rounding. */
+    private static long roundingUnits(PaperAccount account, Market market) {
+        return account.holdings(market).stream()
+                .flatMap(holding -> holding.positions().stream())
+                .mapToLong(Position::roundingUnits)
+                .sum();
+    }
+
+    private long balanceUnits(LedgerKind kind, int accountId, String asset) {
+        return engine.ledger().balanceUnits(kind, accountId, engine.assets().idOf(asset));
     }
 
     private void compareShard(PaperAccount account, int id) {

@@ -59,6 +59,9 @@ public final class World implements AutoCloseable {
                 ModelledVenue.traded(time, seed, directory),
                 settings.weightPerMinute(),
                 settings.ordersPerTenSeconds());
+        if (settings.isUpgradable()) {
+            venue.exchange().orders().keepPnlExact();
+        }
         feed = ModelledClient.feed(time, FEED_SOURCE, cluster.newSession(Node.FEED, "FEED:feed"));
         desk = newDesk();
         secondDesk = ModelledClient.desk(time, SECOND_SOURCE, 1, cluster.newSession(Node.OPERATOR, "OPERATOR:second"));

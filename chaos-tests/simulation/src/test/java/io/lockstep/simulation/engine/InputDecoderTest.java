@@ -59,6 +59,7 @@ final class InputDecoderTest {
                         Input.MarginReport.class,
                         Input.Funding.class,
                         Input.Transfer.class,
+                        Input.Sample.class,
                         Input.Balance.class,
                         Input.PositionTold.class);
     }

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.wire.Names;
+import io.lockstep.statemachine.wire.ThirdAssetFees;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,7 +24,11 @@ public final class Earnings {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** To whom and when a profit belongs; the day is in UTC. */
-    public record Owner(LocalDate day, String strategy, String shard, int account, String asset) {}
+    public record Owner(LocalDate day, String strategy, String shard, int account, String asset) {
+        Owner in(String otherAsset) {
+            return new Owner(day, strategy, shard, account, otherAsset);
+        }
+    }
 
     /**
      * What was earned, in 10^-8 of an asset.
@@ -60,6 +65,7 @@ public final class Earnings {
     private final Map<Integer, Profit> bookedOfShard = new TreeMap<>();
     private final Map<Integer, Integer> traders = new HashMap<>();
     private final Map<String, Bars> totals = new ConcurrentHashMap<>();
+    private ThirdAssetFees thirdAssetFees = new ThirdAssetFees();
     private long day;
     private long secondNs;
     private long begunNs;
@@ -67,11 +73,13 @@ public final class Earnings {
     /** From a snapshot: all that was earned before counts for the day before. */
     void begin(EngineState state, Names names) {
         booked.clear();
+        thirdAssetFees = new ThirdAssetFees();
         bookedOfShard.clear();
         begunNs = state.clock().nowNs();
         day = TimeUnit.NANOSECONDS.toDays(state.clock().nowNs()) - 1;
         for (final Shard shard : Section.all(state.shards())) {
-            if (!profit(shard).equals(Profit.NOTHING)) {
+            if (!profit(shard).equals(Profit.NOTHING)
+                    || !ThirdAssetFees.of(state, shard).isEmpty()) {
                 onPosition(state, names, shard.shardId());
             }
         }
@@ -87,7 +95,11 @@ public final class Earnings {
         final Shard shard = state.shards().find(shardId);
         if (shard != null) {
             final Profit now = profit(shard);
-            booked.merge(owner(shard, names), now.minus(bookedOf(shardId)), Profit::plus);
+            final Owner owner = owner(shard, names);
+            booked.merge(owner, now.minus(bookedOf(shardId)), Profit::plus);
+            thirdAssetFees
+                    .takeNew(state, shard)
+                    .forEach((asset, units) -> booked.merge(owner.in(asset), new Profit(0, 0, units, 0), Profit::plus));
             bookedOfShard.put(shardId, now);
         }
     }

@@ -290,6 +290,9 @@ final class EntryReader {
     private void describePosition(int shardId) {
         final Shard shard = state.shards().get(shardId);
         history.event(
-                Channel.POSITIONS, position, nowNs, Json.object(json -> Positions.writeFields(json, shard, names)));
+                Channel.POSITIONS,
+                position,
+                nowNs,
+                Json.object(json -> Positions.writeFields(json, state, shard, names)));
     }
 }

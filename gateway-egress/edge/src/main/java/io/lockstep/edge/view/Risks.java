@@ -165,6 +165,7 @@ public final class Risks {
             case PendingChange.NewLimit to ->
                 scope + ": " + to.limit() + " → " + text(to.limit(), to.value(), shard, state);
             case PendingChange.NewShardLimits to -> scope + ": " + differences(to, shard, state);
+            case PendingChange.LedgerChange toLedger -> scope + ": " + Accounts.describe(toLedger, names);
             case PendingChange.Adjustment by ->
                 scope + ": the ledger is corrected by " + Amounts.money(by.amountUnits()) + " "
                         + names.asset(by.assetId());

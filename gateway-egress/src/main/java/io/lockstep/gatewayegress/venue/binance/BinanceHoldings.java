@@ -5,6 +5,7 @@ import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +26,8 @@ final class BinanceHoldings {
         do {
             final String p = "balances." + i + ".";
             final long freeUnits = VenueBalance.units(account.text(p + "free"));
-            final long walletUnits = VenueBalance.sum(freeUnits, VenueBalance.units(account.text(p + "locked")));
+            final BigInteger walletUnits = VenueBalance.exactUnits(account.text(p + "free"))
+                    .add(VenueBalance.exactUnits(account.text(p + "locked")));
             balances.add(new VenueBalance(account.text(p + "asset"), walletUnits, freeUnits, time(account)));
             i++;
         } while (account.has("balances." + i + ".asset"));
@@ -38,7 +40,7 @@ final class BinanceHoldings {
         for (final FlatJson balance : documents) {
             balances.add(new VenueBalance(
                     balance.text("asset"),
-                    VenueBalance.units(balance.text("balance")),
+                    VenueBalance.exactUnits(balance.text("balance")),
                     VenueBalance.units(balance.text("availableBalance")),
                     time(balance)));
         }
@@ -65,7 +67,8 @@ final class BinanceHoldings {
         for (int i = 0; json.has(p + "B." + i + ".a"); i++) {
             final String each = p + "B." + i + ".";
             final long freeUnits = VenueBalance.units(json.text(each + "f"));
-            final long walletUnits = VenueBalance.sum(freeUnits, VenueBalance.units(json.text(each + "l")));
+            final BigInteger walletUnits =
+                    VenueBalance.exactUnits(json.text(each + "f")).add(VenueBalance.exactUnits(json.text(each + "l")));
             balances.add(new VenueBalance(json.text(each + "a"), walletUnits, freeUnits, timeNs));
         }
         return balances;

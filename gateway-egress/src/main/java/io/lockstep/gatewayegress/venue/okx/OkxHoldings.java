@@ -20,7 +20,7 @@ final class OkxHoldings {
                 "data.0.details",
                 (json, p) -> new VenueBalance(
                         json.text(p + "ccy"),
-                        VenueBalance.units(json.text(p + "cashBal")),
+                        VenueBalance.exactUnits(json.text(p + "cashBal")),
                         VenueBalance.units(json.text(p + (isSpot ? "cashBal" : "availBal"))),
                         json.timeNs(p + "uTime")));
     }

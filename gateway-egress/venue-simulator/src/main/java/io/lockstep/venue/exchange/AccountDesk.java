@@ -9,13 +9,25 @@ public final class AccountDesk {
     private final FundingDesk funding;
     private final Fees fees;
     private final MarginDesk margins;
+    private final TransferDesk transfers;
 
-    AccountDesk(RequestPath path, Listings listings, FundingDesk funding, Fees fees, MarginDesk margins) {
+    AccountDesk(
+            RequestPath path,
+            Listings listings,
+            FundingDesk funding,
+            Fees fees,
+            MarginDesk margins,
+            TransferDesk transfers) {
+        this.transfers = transfers;
         this.path = path;
         this.listings = listings;
         this.funding = funding;
         this.fees = fees;
         this.margins = margins;
+    }
+
+    public TransferDesk transfers() {
+        return transfers;
     }
 
     /** What trades cost everybody. */

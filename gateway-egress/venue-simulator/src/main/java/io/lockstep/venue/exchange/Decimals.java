@@ -53,9 +53,11 @@ public final class Decimals {
         if (c > 0 && isProduct(a, b, low)) {
             return low / c;
         }
-        final BigInteger share =
-                BigInteger.valueOf(a).multiply(BigInteger.valueOf(b)).divide(BigInteger.valueOf(c));
-        return share.bitLength() < Long.SIZE ? share.longValue() : share.signum() * Long.MAX_VALUE;
+        return clamp(BigInteger.valueOf(a).multiply(BigInteger.valueOf(b)).divide(BigInteger.valueOf(c)));
+    }
+
+    static long clamp(BigInteger number) {
+        return number.bitLength() < Long.SIZE ? number.longValue() : number.signum() * Long.MAX_VALUE;
     }
 
     /** How many decimals of a text are not just trailing zeros. */
@@ -80,6 +82,11 @@ public final class Decimals {
         return text(units, MONEY_EXPONENT, -MONEY_EXPONENT);
     }
 
+    /** A balance with eight decimals, also beyond 64 bits. */
+    public static String money(BigInteger units) {
+        return new BigDecimal(units, -MONEY_EXPONENT).toPlainString();
+    }
+
     /** {@code a * b * 10^exponent} in whole numbers, rounded toward zero; beyond 2^63 it stays there. */
     static long product(long a, long b, int exponent) {
         final long low = a * b;
@@ -99,7 +106,7 @@ public final class Decimals {
         } else {
             product = product.divide(BigInteger.TEN.pow(-exponent));
         }
-        return product.bitLength() < Long.SIZE ? product.longValue() : product.signum() * Long.MAX_VALUE;
+        return clamp(product);
     }
 
     /** Whether the low half of a product is all of it. */

@@ -1,5 +1,7 @@
 package io.lockstep.venue.exchange;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 
@@ -95,7 +97,11 @@ public sealed interface Fact {
     /** It never came to life. */
     record Rejected(long timeNs, long orderId, int code, String message) implements Fact {}
 
-    /** It traded. */
+    /**
+     * It traded.
+     *
+     * @param truncatesPnl USD-M: whether its realised PnL is truncated as Binance does it; false in older ledgers
+     */
     record Filled(
             long timeNs,
             long orderId,
@@ -104,7 +110,8 @@ public sealed interface Fact {
             String quantity,
             String fee,
             String feeAsset,
-            boolean isMaker)
+            boolean isMaker,
+            boolean truncatesPnl)
             implements Fact {}
 
     /** It has another price, another size or another name from here on. */
@@ -168,6 +175,30 @@ public sealed interface Fact {
         @Override
         public long orderId() {
             return 0;
+        }
+    }
+
+    /**
+     * A deposit, or with a negative amount a withdrawal.
+     *
+     * @param isReported whether the account's owner gets an event and a history entry for it
+     */
+    record Transferred(
+            long timeNs,
+            long transactionId,
+            String account,
+            Market market,
+            String asset,
+            BigDecimal amount,
+            boolean isReported)
+            implements Fact {
+        @Override
+        public long orderId() {
+            return 0;
+        }
+
+        public BigInteger units() {
+            return amount.scaleByPowerOfTen(-Decimals.MONEY_EXPONENT).toBigIntegerExact();
         }
     }
 }

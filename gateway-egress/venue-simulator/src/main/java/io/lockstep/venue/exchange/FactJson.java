@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,6 +45,7 @@ final class FactJson {
             case Fact.Expired _ -> "expired";
             case Fact.Insured _ -> "insured";
             case Fact.Funded _ -> "funding";
+            case Fact.Transferred _ -> "transfer";
         };
     }
 
@@ -94,6 +96,7 @@ final class FactJson {
             case Fact.Expired expired -> json.writeStringField("reason", expired.reason());
             case Fact.Insured insured -> writeInsured(json, insured);
             case Fact.Funded funded -> writeFunding(json, funded);
+            case Fact.Transferred transfer -> writeTransfer(json, transfer);
         }
     }
 
@@ -116,6 +119,15 @@ final class FactJson {
         json.writeStringField("rate", funded.rate());
         json.writeStringField("amount", funded.amount());
         json.writeStringField("asset", funded.asset());
+    }
+
+    private static void writeTransfer(JsonGenerator json, Fact.Transferred transfer) throws IOException {
+        json.writeNumberField("transactionId", transfer.transactionId());
+        json.writeStringField("account", transfer.account());
+        json.writeStringField("market", transfer.market().name());
+        json.writeStringField("asset", transfer.asset());
+        json.writeStringField("amount", transfer.amount().toPlainString());
+        json.writeBooleanField("reported", transfer.isReported());
     }
 
     private static void writeOrder(JsonGenerator json, Fact.Received order) throws IOException {
@@ -154,6 +166,9 @@ final class FactJson {
         json.writeStringField("fee", fill.fee());
         json.writeStringField("feeAsset", fill.feeAsset());
         json.writeStringField("liquidity", fill.isMaker() ? "MAKER" : "TAKER");
+        if (fill.truncatesPnl()) {
+            json.writeStringField("pnl", "truncated");
+        }
     }
 
     /**
@@ -193,6 +208,7 @@ final class FactJson {
             case "expired" -> new Fact.Expired(timeNs, orderId, fields.text("reason"));
             case "insured" -> readInsured(timeNs, orderId, fields);
             case "funding" -> readFunding(timeNs, fields);
+            case "transfer" -> readTransfer(timeNs, fields);
             default -> throw new IOException("unknown fact " + fields.text("fact"));
         };
     }
@@ -246,7 +262,8 @@ final class FactJson {
                 fields.text("quantity"),
                 fields.text("fee"),
                 fields.text("feeAsset"),
-                fields.text("liquidity").equals("MAKER"));
+                fields.text("liquidity").equals("MAKER"),
+                fields.textOrEmpty("pnl").equals("truncated"));
     }
 
     private static Fact readInsured(long timeNs, long orderId, Fields fields) throws IOException {
@@ -273,6 +290,20 @@ final class FactJson {
                 fields.text("rate"),
                 fields.text("amount"),
                 fields.text("asset"));
+    }
+
+    private static Fact readTransfer(long timeNs, Fields fields) throws IOException {
+        if (!TransferDesk.isAmount(fields.text("amount").replaceFirst("^-", ""))) {
+            throw new IOException("field amount is not an amount");
+        }
+        return new Fact.Transferred(
+                timeNs,
+                fields.number("transactionId"),
+                fields.text("account"),
+                fields.market(),
+                fields.text("asset"),
+                new BigDecimal(fields.text("amount")),
+                fields.text("reported").equals("true"));
     }
 
     /** The fields of a flat object, as text. */

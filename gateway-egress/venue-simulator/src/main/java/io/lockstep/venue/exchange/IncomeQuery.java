@@ -63,7 +63,7 @@ record IncomeQuery(
         final long timeMs = VenueTime.toMs(income.timeNs());
         return timeMs >= startMs
                 && timeMs <= endMs
-                && (symbol == null || symbol.equals(income.listing().symbol()))
+                && (symbol == null || symbol.equals(income.symbol()))
                 && (kind == null || kind == income.kind());
     }
 }

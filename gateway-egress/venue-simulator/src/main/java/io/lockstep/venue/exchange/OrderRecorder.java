@@ -176,7 +176,8 @@ final class OrderRecorder implements PaperBook.Fills {
                 listing.quantity(lots),
                 Decimals.money(feeUnits),
                 isInBase ? listing.rules().baseAsset() : listing.rules().quoteAsset(),
-                isMaker));
+                isMaker,
+                listing.market() == Market.USDM && table.truncatesPnl()));
         final PaperTrade trade = table.latestTrade();
         recentTrades.add(trade);
         traded.add(order.holding());
@@ -204,7 +205,8 @@ final class OrderRecorder implements PaperBook.Fills {
                 false,
                 listing.market() == Market.SPOT
                         ? 0
-                        : holding.position(PositionSide.BOTH).realisedUnits(side, priceTicks, lots),
+                        : holding.position(PositionSide.BOTH)
+                                .realisedUnits(side, priceTicks, lots, table.truncatesPnl()),
                 PositionSide.BOTH);
         table.book(account, listing, trade);
         if (!holding.open().isEmpty()) {

@@ -33,6 +33,7 @@ public final class OrderTable {
     private long nextListId = 1;
     private long nextTradeId = 1;
     private long nextTransactionId = 1;
+    private boolean truncatesPnl = true;
     private long acceptedCount;
     private long rejectedCount;
     private long openCount;
@@ -82,6 +83,10 @@ public final class OrderTable {
                         Decimals.parseSigned(insured.amount(), Decimals.MONEY_EXPONENT),
                         Decimals::sum);
             case Fact.Funded funded -> fund(funded);
+            case Fact.Transferred transfer -> {
+                account(transfer.account()).book(transfer);
+                nextTransactionId = transfer.transactionId() + 1;
+            }
         }
     }
 
@@ -158,8 +163,10 @@ public final class OrderTable {
                 fill.isMaker(),
                 listing.market() == Market.SPOT
                         ? 0
-                        : order.position().realisedUnits(order.terms().side(), priceTicks, quantityLots),
+                        : order.position()
+                                .realisedUnits(order.terms().side(), priceTicks, quantityLots, fill.truncatesPnl()),
                 order.terms().positionSide());
+        truncatesPnl &= listing.market() == Market.SPOT || fill.truncatesPnl();
         order.fill(trade);
         book(account(order.account()), listing, trade);
         if (!order.status().isOpen()) {
@@ -264,6 +271,15 @@ public final class OrderTable {
             throw new IllegalStateException("no order " + orderId);
         }
         return order;
+    }
+
+    /** For a cell at a behaviour level that halts on rounding. A ledger that began with exact PnL keeps it by itself. */
+    public void keepPnlExact() {
+        truncatesPnl = false;
+    }
+
+    boolean truncatesPnl() {
+        return truncatesPnl;
     }
 
     private PaperAccount account(String name) {

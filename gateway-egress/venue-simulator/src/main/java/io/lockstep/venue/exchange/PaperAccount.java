@@ -1,5 +1,6 @@
 package io.lockstep.venue.exchange;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -19,11 +20,13 @@ public final class PaperAccount {
     private final Map<String, Long> startUnits;
     private final long openedNs;
     private final Map<Listing, Holding> holdings = new LinkedHashMap<>();
-    private final Map<Market, Map<String, Long>> balances = new EnumMap<>(Market.class);
+    private final Map<Market, Map<String, BigInteger>> balances = new EnumMap<>(Market.class);
 
     private final List<OrderList> lists = new ArrayList<>();
     private final UsdmSettings settings = new UsdmSettings();
     private final List<PaperIncome> incomes = new ArrayList<>();
+    private final List<Fact.Transferred> transfers = new ArrayList<>();
+    private long transferredNs;
     private boolean isUnified;
 
     PaperAccount(String name, Map<String, Long> startUnits, long openedNs) {
@@ -31,7 +34,9 @@ public final class PaperAccount {
         this.startUnits = startUnits;
         this.openedNs = openedNs;
         for (final Market market : Market.values()) {
-            balances.put(market, new TreeMap<>(startUnits));
+            final Map<String, BigInteger> wallet = new TreeMap<>();
+            startUnits.forEach((asset, units) -> wallet.put(asset, BigInteger.valueOf(units)));
+            balances.put(market, wallet);
         }
     }
 
@@ -45,11 +50,13 @@ public final class PaperAccount {
 
     /** From here on there is one wallet for both markets, with what each won or lost. */
     void unify() {
-        final Map<String, Long> wallet = of(Market.SPOT);
+        final Map<String, BigInteger> wallet = of(Market.SPOT);
         if (!isUnified) {
             of(Market.USDM)
-                    .forEach((asset, units) ->
-                            wallet.merge(asset, units - startUnits.getOrDefault(asset, 0L), Decimals::sum));
+                    .forEach((asset, units) -> wallet.merge(
+                            asset,
+                            units.subtract(BigInteger.valueOf(startUnits.getOrDefault(asset, 0L))),
+                            BigInteger::add));
             balances.put(Market.USDM, wallet);
             isUnified = true;
         }
@@ -71,7 +78,7 @@ public final class PaperAccount {
 
     /** When its balances last changed: at the latest when it got its first ones, for clients take no others for known. */
     public long updatedMs(Market market) {
-        long latestNs = openedNs;
+        long latestNs = Math.max(openedNs, transferredNs);
         if (market == Market.USDM && !incomes.isEmpty()) {
             latestNs = Math.max(latestNs, incomes.getLast().timeNs());
         }
@@ -113,13 +120,18 @@ public final class PaperAccount {
         return found;
     }
 
-    public Collection<Map.Entry<String, Long>> balances(Market market) {
+    public Collection<Map.Entry<String, BigInteger>> balances(Market market) {
         return of(market).entrySet();
     }
 
-    /** Of one asset, with what is locked in orders. */
+    /** Of one asset, including what is locked in orders. */
+    public BigInteger exactBalance(Market market, String asset) {
+        return of(market).getOrDefault(asset, BigInteger.ZERO);
+    }
+
+    /** The same, clamped to 64 bits. */
     public long balance(Market market, String asset) {
-        return of(market).getOrDefault(asset, 0L);
+        return Decimals.clamp(exactBalance(market, asset));
     }
 
     /** How much of a spot balance open orders would take. */
@@ -175,12 +187,36 @@ public final class PaperAccount {
         move(Market.USDM, income.asset(), income.units());
     }
 
-    private void move(Market market, String asset, long units) {
-        of(market).merge(asset, units, Decimals::sum);
+    void book(Fact.Transferred transfer) {
+        transferredNs = transfer.timeNs();
+        if (transfer.isReported()) {
+            transfers.add(transfer);
+        }
+        if (transfer.isReported() && transfer.market() == Market.USDM) {
+            book(new PaperIncome(
+                    transfer.transactionId(),
+                    null,
+                    PaperIncome.Kind.TRANSFER,
+                    transfer.units().longValueExact(),
+                    transfer.asset(),
+                    transfer.timeNs(),
+                    0));
+        } else {
+            of(transfer.market()).merge(transfer.asset(), transfer.units(), BigInteger::add);
+        }
     }
 
-    private Map<String, Long> of(Market market) {
-        final Map<String, Long> ofMarket = balances.get(market);
+    /** Deposits and withdrawals that were reported, the oldest first. */
+    public List<Fact.Transferred> transfers() {
+        return transfers;
+    }
+
+    private void move(Market market, String asset, long units) {
+        of(market).merge(asset, BigInteger.valueOf(units), BigInteger::add);
+    }
+
+    private Map<String, BigInteger> of(Market market) {
+        final Map<String, BigInteger> ofMarket = balances.get(market);
         if (ofMarket == null) {
             throw new IllegalStateException("no balances of " + market);
         }

@@ -52,7 +52,7 @@ public final class PaperVenue implements AutoCloseable {
         changes = new OrderChanges(time, listings, recorder, market, entry);
         deadMan = new DeadMan(path, changes);
         algos = new AlgoDesk(time, listings, table, recorder, entry, market);
-        accounts = new AccountDesk(path, listings, funding, fees, margins);
+        accounts = new AccountDesk(path, listings, funding, fees, margins, new TransferDesk(time, ledger, table));
         history = new OrderHistory(path, listings);
         batches = new BatchDesk(path, recorder, entry, changes);
         unified = new UnifiedDesk(path, listings, recorder, entry, changes);

@@ -8,6 +8,7 @@ import io.lockstep.venue.exchange.PaperAccount;
 import io.lockstep.venue.exchange.PaperMark;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.Position;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ final class AccountRows {
      */
     Row balance(PaperAccount account, String assets) {
         final List<Row> details = new ArrayList<>();
-        for (final Map.Entry<String, Long> each : account.balances(Market.SPOT)) {
+        for (final Map.Entry<String, BigInteger> each : account.balances(Market.SPOT)) {
             if (assets.isEmpty() || List.of(assets.split(",")).contains(each.getKey())) {
                 details.add(balance(account, each.getKey(), each.getValue()));
             }
@@ -44,11 +45,12 @@ final class AccountRows {
                 .list("details", details);
     }
 
-    private Row balance(PaperAccount account, String asset, long units) {
+    private Row balance(PaperAccount account, String asset, BigInteger units) {
         final Margin margin = venue.margins().margin(account, asset);
         final long frozenUnits = account.lockedUnits(asset) + margin.positionUnits() + margin.orderUnits();
-        final long equityUnits = units + margin.unrealisedUnits();
-        final String available = OrderRows.money(Math.max(0, equityUnits - frozenUnits));
+        final BigInteger equityUnits = units.add(BigInteger.valueOf(margin.unrealisedUnits()));
+        final String available = OrderRows.money(
+                equityUnits.subtract(BigInteger.valueOf(frozenUnits)).max(BigInteger.ZERO));
         return new Row()
                 .put("ccy", asset)
                 .put("cashBal", OrderRows.money(units))

@@ -1,5 +1,6 @@
 package io.lockstep.venue.okx;
 
+import io.lockstep.venue.exchange.Fact;
 import io.lockstep.venue.exchange.Holding;
 import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.OrderSide;
@@ -17,6 +18,7 @@ import java.util.List;
  * time.
  */
 final class Bills {
+    private static final String TRANSFER = "1";
     private static final String TRADE = "2";
     private static final String FUNDING = "8";
     private static final long PER_MS = 100_000;
@@ -24,6 +26,7 @@ final class Bills {
     private static final int OF_MONEY = 0;
     private static final int OF_ASSET = 1;
     private static final int OF_FUNDING = 2;
+    private static final int OF_TRANSFER = 3;
 
     private final Instruments instruments;
 
@@ -69,6 +72,9 @@ final class Bills {
         }
         if (type.isEmpty() || type.equals(FUNDING)) {
             page.addTo(lines, account.incomes(), income -> ofFunding(income, args));
+        }
+        if (type.isEmpty() || type.equals(TRANSFER)) {
+            page.addTo(lines, account.transfers(), transfer -> ofTransfer(transfer, args));
         }
         return page.cut(lines);
     }
@@ -117,7 +123,7 @@ final class Bills {
     }
 
     private List<Page.Line> ofFunding(PaperIncome income, Args args) {
-        final Instrument instrument = instruments.of(income.listing());
+        final Instrument instrument = income.listing() == null ? null : instruments.of(income.listing());
         final String asset = args.text("ccy");
         if (income.kind() != PaperIncome.Kind.FUNDING_FEE
                 || instrument == null
@@ -136,6 +142,22 @@ final class Bills {
                         .put("subType", income.units() < 0 ? 173 : 174)
                         .put("mgnMode", "cross")
                         .put("pnl", OrderRows.money(income.units()))));
+    }
+
+    private static List<Page.Line> ofTransfer(Fact.Transferred transfer, Args args) {
+        final String asset = args.text("ccy");
+        if (!args.text("instType").isEmpty() || (!asset.isEmpty() && !asset.equals(transfer.asset()))) {
+            return List.of();
+        }
+        final long number = number(transfer.timeNs(), transfer.transactionId(), OF_TRANSFER);
+        final long units = transfer.units().longValueExact();
+        return List.of(new Page.Line(
+                number,
+                transfer.timeNs(),
+                () -> row(number, transfer.timeNs(), units, transfer.asset())
+                        .put("type", TRANSFER)
+                        .put("subType", units > 0 ? 11 : 12)
+                        .empty("instType instId mgnMode")));
     }
 
     private static Row row(long number, long timeNs, long units, String asset) {

@@ -11,6 +11,8 @@ import io.lockstep.venue.exchange.PaperTrade;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.PositionSide;
 import io.lockstep.venue.exchange.VenueTime;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 
@@ -187,6 +189,12 @@ final class OrderRows {
 
     private static String average(PaperOrder order) {
         return plain(order.listing().averagePrice(order.quoteUnits(), order.filledLots()));
+    }
+
+    static String money(BigInteger units) {
+        return new BigDecimal(units, -Decimals.MONEY_EXPONENT)
+                .stripTrailingZeros()
+                .toPlainString();
     }
 
     static String money(long units) {

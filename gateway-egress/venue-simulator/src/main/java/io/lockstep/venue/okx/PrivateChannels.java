@@ -110,7 +110,7 @@ final class PrivateChannels implements Execution.Listener, FundingDesk.Listener 
 
     @Override
     public void onFunding(PaperAccount account, PaperIncome income, long walletUnits) {
-        final Instrument instrument = instruments.of(income.listing());
+        final Instrument instrument = income.listing() == null ? null : instruments.of(income.listing());
         for (final Subscription each : subscriptions) {
             if (instrument != null && each.account.equals(account.name()) && !each.is(ORDERS) && !each.is(FILLS)) {
                 tellHoldings(each, instrument, "funding_fee");

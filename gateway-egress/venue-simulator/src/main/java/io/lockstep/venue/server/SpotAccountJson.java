@@ -3,6 +3,7 @@ package io.lockstep.venue.server;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.venue.exchange.Decimals;
 import io.lockstep.venue.exchange.Execution;
+import io.lockstep.venue.exchange.Fact;
 import io.lockstep.venue.exchange.Fees;
 import io.lockstep.venue.exchange.Json;
 import io.lockstep.venue.exchange.Listing;
@@ -11,6 +12,7 @@ import io.lockstep.venue.exchange.Outcome;
 import io.lockstep.venue.exchange.PaperAccount;
 import io.lockstep.venue.exchange.VenueTime;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 
@@ -42,14 +44,15 @@ final class SpotAccountJson {
             json.writeNumberField("updateTime", account.updatedMs(Market.SPOT));
             json.writeStringField("accountType", "SPOT");
             json.writeArrayFieldStart("balances");
-            for (final Map.Entry<String, Long> balance : account.balances(Market.SPOT)) {
-                if (balance.getValue() == 0 && !standing.withZeros()) {
+            for (final Map.Entry<String, BigInteger> balance : account.balances(Market.SPOT)) {
+                if (balance.getValue().signum() == 0 && !standing.withZeros()) {
                     continue;
                 }
                 json.writeStartObject();
                 json.writeStringField("asset", balance.getKey());
                 final long lockedUnits = account.lockedUnits(balance.getKey());
-                json.writeStringField("free", Decimals.money(balance.getValue() - lockedUnits));
+                json.writeStringField(
+                        "free", Decimals.money(balance.getValue().subtract(BigInteger.valueOf(lockedUnits))));
                 json.writeStringField("locked", Decimals.money(lockedUnits));
                 json.writeEndObject();
             }
@@ -105,18 +108,36 @@ final class SpotAccountJson {
     /** What the account has of the two assets now. */
     static Json.Body balances(Execution execution, PaperAccount account) {
         final Listing listing = execution.order().listing();
-        final long timeMs = VenueTime.toMs(execution.timeNs());
+        return balances(
+                account, List.of(listing.rules().baseAsset(), listing.rules().quoteAsset()), execution.timeNs());
+    }
+
+    /** The event of a deposit or withdrawal. */
+    static Json.Body transfer(Fact.Transferred transfer) {
+        return Json.object(json -> {
+            json.writeStringField("e", "balanceUpdate");
+            json.writeNumberField("E", VenueTime.toMs(transfer.timeNs()));
+            json.writeStringField("a", transfer.asset());
+            json.writeStringField("d", Decimals.money(transfer.units()));
+            json.writeNumberField("T", VenueTime.toMs(transfer.timeNs()));
+        });
+    }
+
+    static Json.Body balances(PaperAccount account, List<String> assets, long timeNs) {
+        final long timeMs = VenueTime.toMs(timeNs);
         return Json.object(json -> {
             json.writeStringField("e", "outboundAccountPosition");
             json.writeNumberField("E", timeMs);
             json.writeNumberField("u", timeMs);
             json.writeArrayFieldStart("B");
-            for (final String asset :
-                    List.of(listing.rules().baseAsset(), listing.rules().quoteAsset())) {
+            for (final String asset : assets) {
                 final long lockedUnits = account.lockedUnits(asset);
                 json.writeStartObject();
                 json.writeStringField("a", asset);
-                json.writeStringField("f", Decimals.money(account.balance(Market.SPOT, asset) - lockedUnits));
+                json.writeStringField(
+                        "f",
+                        Decimals.money(
+                                account.exactBalance(Market.SPOT, asset).subtract(BigInteger.valueOf(lockedUnits))));
                 json.writeStringField("l", Decimals.money(lockedUnits));
                 json.writeEndObject();
             }

@@ -19,6 +19,7 @@ import io.lockstep.venue.exchange.Position;
 import io.lockstep.venue.exchange.PositionSide;
 import io.lockstep.venue.exchange.VenueTime;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ final class UsdmAccountJson {
             totals(json, standing.margins().margin(account, TOTALS_ASSET));
             final long updatedMs = account.updatedMs(Market.USDM);
             json.writeArrayFieldStart("assets");
-            for (final Map.Entry<String, Long> balance : account.balances(Market.USDM)) {
+            for (final Map.Entry<String, BigInteger> balance : account.balances(Market.USDM)) {
                 asset(json, balance.getKey(), standing.margins().margin(account, balance.getKey()), updatedMs);
             }
             json.writeEndArray();
@@ -108,8 +109,8 @@ final class UsdmAccountJson {
             return Json.object(json -> {
                 json.writeStringField("accountAlias", "paper");
                 json.writeStringField("asset", balance.getKey());
-                json.writeStringField("balance", Decimals.money(margin.walletUnits()));
-                json.writeStringField("crossWalletBalance", Decimals.money(margin.walletUnits()));
+                json.writeStringField("balance", Decimals.money(balance.getValue()));
+                json.writeStringField("crossWalletBalance", Decimals.money(balance.getValue()));
                 json.writeStringField("crossUnPnl", Decimals.money(margin.unrealisedUnits()));
                 json.writeStringField("availableBalance", Decimals.money(margin.availableUnits()));
                 json.writeStringField("maxWithdrawAmount", Decimals.money(margin.availableUnits()));
@@ -315,7 +316,7 @@ final class UsdmAccountJson {
 
     static Json.Body income(PaperIncome income) {
         return Json.object(json -> {
-            json.writeStringField("symbol", income.listing().symbol());
+            json.writeStringField("symbol", income.symbol());
             json.writeStringField("incomeType", income.kind().name());
             json.writeStringField("income", Decimals.money(income.units()));
             json.writeStringField("asset", income.asset());
@@ -327,7 +328,14 @@ final class UsdmAccountJson {
         });
     }
 
-    /** The event of a funding payment: of cross margin it tells the balance, and no position. */
+    private static String eventReason(PaperIncome income) {
+        if (income.kind() != PaperIncome.Kind.TRANSFER) {
+            return income.kind().name();
+        }
+        return income.units() > 0 ? "DEPOSIT" : "WITHDRAW";
+    }
+
+    /** The event of a funding payment or a transfer. With cross margin it has the balance and no position. */
     static Json.Body funding(PaperIncome income, long walletUnits) {
         final long timeMs = VenueTime.toMs(income.timeNs());
         return Json.object(json -> {
@@ -335,7 +343,7 @@ final class UsdmAccountJson {
             json.writeNumberField("E", timeMs);
             json.writeNumberField("T", timeMs);
             json.writeObjectFieldStart("a");
-            json.writeStringField("m", income.kind().name());
+            json.writeStringField("m", eventReason(income));
             json.writeArrayFieldStart("B");
             json.writeStartObject();
             json.writeStringField("a", income.asset());

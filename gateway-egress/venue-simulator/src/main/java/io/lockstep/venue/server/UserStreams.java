@@ -2,6 +2,7 @@ package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.AlgoOrder;
 import io.lockstep.venue.exchange.Execution;
+import io.lockstep.venue.exchange.Fact;
 import io.lockstep.venue.exchange.FundingDesk;
 import io.lockstep.venue.exchange.Json;
 import io.lockstep.venue.exchange.Listing;
@@ -121,6 +122,19 @@ final class UserStreams
     @Override
     public void onFunding(PaperAccount account, PaperIncome income, long walletUnits) {
         send(Market.USDM, account.name(), null, UsdmAccountJson.funding(income, walletUnits));
+    }
+
+    void onTransfer(PaperAccount account, Fact.Transferred transfer) {
+        if (transfer.market() == Market.USDM) {
+            onFunding(account, account.incomes().getLast(), account.balance(Market.USDM, transfer.asset()));
+        } else {
+            send(Market.SPOT, account.name(), null, SpotAccountJson.transfer(transfer));
+            send(
+                    Market.SPOT,
+                    account.name(),
+                    null,
+                    SpotAccountJson.balances(account, List.of(transfer.asset()), transfer.timeNs()));
+        }
     }
 
     @Override

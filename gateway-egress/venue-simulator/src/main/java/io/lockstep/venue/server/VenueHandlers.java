@@ -62,6 +62,7 @@ public final class VenueHandlers {
             derived.onExecution(execution);
         });
         venue.listenToFunding(userStreams);
+        venue.accounts().transfers().listen(userStreams::onTransfer);
         venue.listenToAlgos(userStreams);
         venue.listenToMargins(userStreams);
         venue.listenToLists(userStreams);

@@ -199,7 +199,19 @@ final class UsdmWalletTest {
         assertThat(realised).isEqualTo(30_000_000 - 30_002_000);
     }
 
-    /** Whatever is traded, the wallet and what is open add up to what was received less what was paid. */
+    /** Binance's own example has a realised PnL of -0.91539999: the sum over a round trip is not exact. */
+    @Test
+    void shouldTruncateRealisedPnlAsBinanceDoes() throws Refusal {
+        take("BUY", 9_999, 1);
+        take("BUY", 10_000, 2);
+        take("SELL", 10_100, 1);
+        take("SELL", 10_100, 2);
+
+        assertThat(position().realisedUnits()).isEqualTo(30_300_000 - 30_002_000 - 1);
+        assertThat(position().roundingUnits()).isEqualTo(-1);
+    }
+
+    /** Whatever is traded, the wallet and what is open add up to what was received less what was paid, but for rounding. */
     @Test
     void shouldNeitherMakeNorLoseMoney() throws Refusal {
         final SplittableRandom random = new SplittableRandom(5);
@@ -209,7 +221,10 @@ final class UsdmWalletTest {
             for (final PaperTrade trade : holding().trades()) {
                 cash -= trade.side().sign() * trade.quoteUnits() + trade.feeUnits();
             }
-            assertThat(walletUnits() - position().costUnits()).isEqualTo(START_UNITS + cash);
+            assertThat(walletUnits() - position().costUnits())
+                    .isEqualTo(START_UNITS + cash + position().roundingUnits());
+            assertThat(Math.abs(position().roundingUnits()))
+                    .isLessThanOrEqualTo(holding().trades().size());
             if (holding().positionLots() == 0) {
                 assertThat(position().costUnits()).isZero();
             }

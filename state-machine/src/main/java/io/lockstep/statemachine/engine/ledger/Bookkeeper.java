@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.ledger;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Shard;
@@ -10,7 +12,13 @@ import io.lockstep.statemachine.engine.market.Instrument;
  * was and returns false: an amount does not fit, or a capacity is used up.
  */
 public final class Bookkeeper {
+    /** Per booking and wallet: the venue may round both the amount and the fee in the last place. */
+    private static final long ROUNDING_UNITS = 2;
+
+    private static final long UNITS_PER_COIN = 100_000_000;
+
     private final Ledger ledger;
+    private final Levels levels;
     private final Outputs out;
     private final PostingGroup group = new PostingGroup();
 
@@ -19,7 +27,8 @@ public final class Bookkeeper {
 
     private long costUnits;
 
-    public Bookkeeper(Ledger ledger, Outputs out) {
+    public Bookkeeper(Ledger ledger, Levels levels, Outputs out) {
+        this.levels = levels;
         this.ledger = ledger;
         this.out = out;
     }
@@ -79,6 +88,53 @@ public final class Bookkeeper {
         return bookWallet(accountId, assetId, LedgerKind.ADJUSTMENTS, amountUnits, PostingReason.ADJUSTMENT, changeId);
     }
 
+    /** A correction of a position by operators: a trade without a fee. */
+    boolean bookPositionAdjustment(Shard shard, long signedLots, long priceTicks, long changeId) {
+        final ShardAccounts accounts = shard.accounts();
+        final Instrument instrument = shard.instrument();
+        group.begin(shard.account().accountId(), PostingReason.ADJUSTMENT, changeId);
+        heldUnits = accounts.position().units();
+        costUnits = accounts.position().costUnits();
+        exchange(accounts, instrument, priceTicks, Money.multiply(signedLots, instrument.unitsPerLot()), false);
+        return post(shard);
+    }
+
+    /** What the venue's rounding added to a wallet. */
+    boolean bookRounding(int accountId, int assetId, long amountUnits) {
+        return bookWallet(accountId, assetId, LedgerKind.ROUNDING, amountUnits, PostingReason.ROUNDING, 0);
+    }
+
+    /**
+     * Keeps the fill that was just booked for comparisons with the venue. A venue calculates the profit of a linear derivative
+     * from a rounded entry price, so its error grows with the quantity.
+     */
+    public void rememberFill(Shard shard, long lots, long venueTimeNs) {
+        remember(venueTimeNs);
+        final Instrument instrument = shard.instrument();
+        if (levels.has(Behaviour.VENUE_ROUNDING)
+                && !instrument.kind().isSpot()
+                && !instrument.kind().isInverse()) {
+            shard.accounts().wallet.comparison().allow(1 + lots * instrument.unitsPerLot() / UNITS_PER_COIN);
+        }
+    }
+
+    /** Keeps what was just booked for comparisons with the venue. */
+    void remember(long venueTimeNs) {
+        if (!levels.has(Behaviour.BUSY_RECONCILIATION)) {
+            return;
+        }
+        final RecentBookings recent = ledger.recentBookings(group.accountId());
+        recent.add(venueTimeNs);
+        for (int i = 0; i < group.size(); i++) {
+            final LedgerAccount account = group.account(i);
+            final boolean isWallet = account.kind() == LedgerKind.WALLET;
+            if (group.amountUnits(i) != 0 && (isWallet || account.kind() == LedgerKind.CONTRACTS)) {
+                recent.addLeg(account, group.amountUnits(i));
+                account.comparison().allow(isWallet ? ROUNDING_UNITS : 0);
+            }
+        }
+    }
+
     private boolean bookWallet(
             int accountId, int assetId, LedgerKind from, long amountUnits, PostingReason reason, long reference) {
         group.begin(accountId, reason, reference);
@@ -131,7 +187,7 @@ public final class Bookkeeper {
     }
 
     private boolean post() {
-        if (!group.isPossible()) {
+        if (!group.isPossible(levels.has(Behaviour.LARGE_BALANCES))) {
             return false;
         }
 

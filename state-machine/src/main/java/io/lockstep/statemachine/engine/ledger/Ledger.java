@@ -11,6 +11,7 @@ public final class Ledger {
     private final Limits limits;
     private final Slots<LedgerAccount> accounts = new Slots<>();
     private final Long2ObjectHashMap<LedgerAccount> byKey = new Long2ObjectHashMap<>();
+    private final Slots<RecentBookings> recentByAccount = new Slots<>();
 
     public Ledger(Limits limits) {
         this.limits = limits;
@@ -22,7 +23,7 @@ public final class Ledger {
         if (known != null || assetId == Assets.NONE || accounts.end() >= limits.of(Limit.LEDGER_ACCOUNTS)) {
             return known;
         }
-        final LedgerAccount account = new LedgerAccount(kind, ownerId, assetId);
+        final LedgerAccount account = new LedgerAccount(accounts.end(), kind, ownerId, assetId);
         accounts.add(account);
         byKey.put(key(kind, ownerId, assetId), account);
         return account;
@@ -36,7 +37,7 @@ public final class Ledger {
     /** Its balance; 0 for one that was never opened. */
     public long balanceUnits(LedgerKind kind, int ownerId, int assetId) {
         final LedgerAccount account = find(kind, ownerId, assetId);
-        return account == null ? 0 : account.balanceUnits;
+        return account == null ? 0 : account.balanceUnits();
     }
 
     /** Whether so many more may be opened. */
@@ -52,6 +53,19 @@ public final class Ledger {
     /** In the order they were opened. */
     public LedgerAccount get(int index) {
         return accounts.get(index);
+    }
+
+    /** Of a venue account; created on first use. */
+    public RecentBookings recentBookings(int accountId) {
+        if (recentByAccount.find(accountId) == null) {
+            recentByAccount.put(accountId, new RecentBookings());
+        }
+        return recentByAccount.get(accountId);
+    }
+
+    /** @return null where nothing was booked on the venue account yet */
+    public @Nullable RecentBookings findRecentBookings(int accountId) {
+        return recentByAccount.find(accountId);
     }
 
     private static long key(LedgerKind kind, int ownerId, int assetId) {

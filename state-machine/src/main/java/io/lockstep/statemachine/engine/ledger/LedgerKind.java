@@ -25,7 +25,9 @@ public enum LedgerKind {
     /** Trading fees; a debit. */
     FEES(Owner.SHARD, "trading fees paid; a debit"),
     /** Funding received, a credit, or paid, a debit. */
-    FUNDING(Owner.SHARD, "funding; received is a credit, paid a debit");
+    FUNDING(Owner.SHARD, "funding; received is a credit, paid a debit"),
+    /** What the venue's rounding added to a wallet, a credit, or took from it, a debit. */
+    ROUNDING(Owner.ACCOUNT, "differences from the venue's rounding of fills; a gain is a credit");
 
     /** What owns an account of the ledger. */
     public enum Owner {

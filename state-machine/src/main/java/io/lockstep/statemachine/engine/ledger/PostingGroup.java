@@ -54,10 +54,11 @@ public final class PostingGroup {
     }
 
     /** Whether every account was there and every number fits; what a balance passes through on its way does not matter. */
-    boolean isPossible() {
+    boolean isPossible(boolean mayWalletsWrap) {
         boolean fits = !impossible;
         for (int i = 0; i < size; i++) {
-            fits &= Money.add(account(i).balanceUnits, amounts[i]) != Money.OVERFLOW;
+            fits &= Money.add(account(i).balanceUnits, amounts[i]) != Money.OVERFLOW
+                    || (mayWalletsWrap && account(i).kind().owner() == LedgerKind.Owner.ACCOUNT);
         }
         return fits;
     }
@@ -76,7 +77,7 @@ public final class PostingGroup {
             }
         }
         for (int i = 0; i < size; i++) {
-            account(i).balanceUnits += amounts[i];
+            account(i).add(amounts[i]);
         }
     }
 

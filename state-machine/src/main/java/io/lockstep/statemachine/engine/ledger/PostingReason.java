@@ -11,5 +11,7 @@ public enum PostingReason {
     /** What the venue account held when it was first told of. */
     OPENING,
     /** By an operator, with a second person's consent. Reference: the change. */
-    ADJUSTMENT
+    ADJUSTMENT,
+    /** The venue rounded fills differently from the ledger. */
+    ROUNDING
 }

@@ -1,6 +1,8 @@
 package io.lockstep.statemachine.engine.ledger;
 
 import io.lockstep.statemachine.engine.AnomalyKind;
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Money;
@@ -8,23 +10,23 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.SeenIds;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.outbox.Account;
-import io.lockstep.statemachine.engine.risk.RiskLimit;
-import io.lockstep.statemachine.engine.risk.RiskScopes;
-import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.Supervision;
 
 /**
- * What the venue says of its own books: bookings other than trades are entered, once each; balances and positions are
- * compared. A difference is told with both numbers and halts trading; nothing is ever booked to make it fit.
+ * The venue's own books: bookings other than trades are entered, once each, and balances and positions are compared with the
+ * ledger. A difference is reported with both numbers and halts trading. Only rounding is booked automatically.
  */
 public final class Reconciliation {
     private final Limits limits;
     private final Assets assets;
     private final Ledger ledger;
     private final Bookkeeper bookkeeper;
-    private final RiskScopes scopes;
+    private final Levels levels;
+    private final Slots<Shard> shards;
+    private final Tolerances tolerances;
     private final Supervision supervision;
     private final Outputs out;
 
@@ -33,19 +35,23 @@ public final class Reconciliation {
             Assets assets,
             Ledger ledger,
             Bookkeeper bookkeeper,
-            RiskScopes scopes,
+            Levels levels,
+            Slots<Shard> shards,
+            Tolerances tolerances,
             Supervision supervision,
             Outputs out) {
         this.limits = limits;
         this.assets = assets;
         this.ledger = ledger;
         this.bookkeeper = bookkeeper;
-        this.scopes = scopes;
+        this.levels = levels;
+        this.shards = shards;
+        this.tolerances = tolerances;
         this.supervision = supervision;
         this.out = out;
     }
 
-    public RejectReason onFunding(Shard shard, long transactionId, long amountUnits) {
+    public RejectReason onFunding(Shard shard, long transactionId, long amountUnits, long venueTimeNs) {
         final RejectReason reason = check(shard.account(), transactionId, amountUnits);
         if (reason != RejectReason.NONE) {
             return reason;
@@ -54,18 +60,18 @@ public final class Reconciliation {
         if (booked) {
             out.positionChanged(shard);
         }
-        return finish(shard.account(), transactionId, amountUnits, booked);
+        return finish(shard.account(), transactionId, amountUnits, venueTimeNs, booked);
     }
 
     public RejectReason onTransfer(
-            Account account, long transactionId, long amountUnits, long assetHead, int assetTail) {
+            Account account, long transactionId, long amountUnits, long assetHead, int assetTail, long venueTimeNs) {
         final RejectReason reason = check(account, transactionId, amountUnits);
         if (reason != RejectReason.NONE) {
             return reason;
         }
         final int assetId = assets.idOf(assetHead, assetTail);
         final boolean booked = bookkeeper.bookTransfer(account.accountId(), assetId, amountUnits, transactionId);
-        return finish(account, transactionId, amountUnits, booked);
+        return finish(account, transactionId, amountUnits, venueTimeNs, booked);
     }
 
     private static RejectReason check(Account account, long transactionId, long amountUnits) {
@@ -75,21 +81,23 @@ public final class Reconciliation {
         return account.transactionIds().contains(transactionId) ? RejectReason.DUPLICATE_BOOKING : RejectReason.NONE;
     }
 
-    private RejectReason finish(Account account, long transactionId, long amountUnits, boolean booked) {
+    private RejectReason finish(
+            Account account, long transactionId, long amountUnits, long venueTimeNs, boolean booked) {
         if (!booked) {
             out.anomaly(AnomalyKind.BOOKING_OVERFLOW, Shard.NONE, 0, transactionId, amountUnits);
             supervision.halt(account, StateCause.LEDGER_FULL);
             return RejectReason.CAPACITY;
         }
+        bookkeeper.remember(venueTimeNs);
         final SeenIds seen = account.transactionIds();
         seen.add(transactionId, limits.of(Limit.TRADE_IDS));
         return RejectReason.NONE;
     }
 
     /**
-     * What a wallet holds. The first word on it opens it; after that it must be what the ledger says.
+     * Compares a wallet with the ledger. The first report sets its opening balance.
      *
-     * @param isSettled whether all that is in it was reported before; if not, it proves nothing
+     * @param isSettled whether the account was at rest and all its bookings were reported; otherwise the report is ignored
      */
     public RejectReason onBalance(Account account, long assetHead, int assetTail, long walletUnits, boolean isSettled) {
         final int assetId = assets.idOf(assetHead, assetTail);
@@ -104,45 +112,96 @@ public final class Reconciliation {
             return RejectReason.CAPACITY;
         }
         if (!wallet.isOpened()) {
-            return open(account, wallet, walletUnits);
+            return open(wallet, 0, walletUnits) ? RejectReason.NONE : RejectReason.CAPACITY;
         }
-        if (Math.abs(walletUnits - wallet.balanceUnits()) > toleranceUnits(account)) {
-            out.differenceFound(account.accountId(), Shard.NONE, assetId, wallet.balanceUnits(), walletUnits);
-            supervision.halt(account, StateCause.DIFFERENCE);
-        }
+        final long differenceUnits = levels.has(Behaviour.LARGE_BALANCES)
+                ? wallet.distanceTo(0, walletUnits)
+                : walletUnits - wallet.balanceUnits();
+        compare(account, wallet, walletUnits, differenceUnits);
         return RejectReason.NONE;
     }
 
-    /** Venues round, and not as we do. */
-    private long toleranceUnits(Account account) {
-        return Math.max(
-                0, scopes.get(Scope.ACCOUNT, account.accountId()).limits().of(RiskLimit.DIFFERENCE_UNITS));
-    }
-
-    private RejectReason open(Account account, LedgerAccount wallet, long walletUnits) {
-        final long amountUnits = Money.add(walletUnits, -wallet.balanceUnits());
-        if (!bookkeeper.bookOpening(account.accountId(), wallet.assetId(), amountUnits)) {
-            return RejectReason.CAPACITY;
-        }
-        wallet.setOpened();
-        return RejectReason.NONE;
-    }
-
-    /** What a shard's position is; as with a balance, but there is no opening: one that we did not trade is a difference. */
+    /** Compares a position with the ledger. There is no opening: a position that the cell did not trade is a difference. */
     public RejectReason onPosition(Shard shard, long positionLots, boolean isSettled) {
         final long venueUnits = Money.multiply(positionLots, shard.instrument().unitsPerLot());
         if (venueUnits == Money.OVERFLOW) {
             return RejectReason.INVALID_VALUE;
         }
-        if (isSettled && positionLots != shard.position().lots()) {
-            out.differenceFound(
-                    shard.account().accountId(),
-                    shard.shardId(),
-                    shard.instrument().quantityAssetId(),
-                    shard.position().units(),
-                    venueUnits);
-            supervision.halt(shard, StateCause.DIFFERENCE);
+        if (!isSettled) {
+            return RejectReason.NONE;
+        }
+        final LedgerAccount contracts = shard.accounts().heldQuantity;
+        if (contracts.kind() == LedgerKind.CONTRACTS && levels.has(Behaviour.BUSY_RECONCILIATION)) {
+            compare(shard.account(), contracts, venueUnits, contracts.distanceTo(0, venueUnits));
+        } else if (positionLots != shard.position().lots()) {
+            halt(shard, shard.position().units(), venueUnits);
         }
         return RejectReason.NONE;
+    }
+
+    private void compare(Account account, LedgerAccount held, long venueUnits, long differenceUnits) {
+        if (Math.abs(differenceUnits) > permittedUnits(held)) {
+            onDifference(account, held, venueUnits, differenceUnits, true);
+        } else if (levels.has(Behaviour.VENUE_ROUNDING)) {
+            held.comparison().setFailedSamples(0);
+            onAgreement(held, differenceUnits, true);
+        }
+    }
+
+    /** The largest difference that does not halt. Positions must be exact. */
+    long permittedUnits(LedgerAccount held) {
+        return held.kind() == LedgerKind.WALLET
+                ? tolerances.of(held) + held.comparison().allowanceUnits()
+                : 0;
+    }
+
+    /** Books a permitted difference as rounding if the allowance covers it. One within the tolerance remains. */
+    void onAgreement(LedgerAccount held, long differenceUnits, boolean isExact) {
+        final Comparison comparison = held.comparison();
+        final boolean isRounding = Math.abs(differenceUnits) <= comparison.allowanceUnits()
+                && (differenceUnits == 0 || bookkeeper.bookRounding(held.ownerId(), held.assetId(), differenceUnits));
+        if (isRounding) {
+            comparison.useAllowance(differenceUnits);
+        }
+        comparison.setDifference(isRounding ? 0 : differenceUnits, isExact);
+    }
+
+    /** Reports a difference and halts: a wallet's account, or a position's shard. */
+    void onDifference(Account account, LedgerAccount held, long venueUnits, long differenceUnits, boolean isExact) {
+        if (levels.has(Behaviour.BUSY_RECONCILIATION)) {
+            held.comparison().setDifference(differenceUnits, isExact);
+        }
+        final long sampledUnits = Money.add(venueUnits, -differenceUnits);
+        final long ledgerUnits = isExact || sampledUnits == Money.OVERFLOW ? held.balanceUnits() : sampledUnits;
+        if (held.kind() == LedgerKind.WALLET) {
+            out.differenceFound(account.accountId(), Shard.NONE, held.assetId(), ledgerUnits, venueUnits);
+            supervision.halt(account, StateCause.DIFFERENCE);
+        } else {
+            halt(shards.get(held.ownerId()), ledgerUnits, venueUnits);
+        }
+    }
+
+    private void halt(Shard shard, long ledgerUnits, long venueUnits) {
+        out.differenceFound(
+                shard.account().accountId(),
+                shard.shardId(),
+                shard.instrument().quantityAssetId(),
+                ledgerUnits,
+                venueUnits);
+        supervision.halt(shard, StateCause.DIFFERENCE);
+    }
+
+    /** Books an opening balance, in several parts if it exceeds 64 bits. */
+    boolean open(LedgerAccount wallet, long wraps, long lowUnits) {
+        do {
+            final long amountUnits = levels.has(Behaviour.LARGE_BALANCES)
+                    ? wallet.distanceTo(wraps, lowUnits)
+                    : Money.add(lowUnits, -wallet.balanceUnits());
+            if (!bookkeeper.bookOpening(wallet.ownerId(), wallet.assetId(), amountUnits)) {
+                return false;
+            }
+        } while (wallet.distanceTo(wraps, lowUnits) != 0);
+        wallet.setOpened();
+        return true;
     }
 }

@@ -60,7 +60,7 @@ public final class ShardAccounts {
 
     /** What the venue holds of the settlement asset. */
     public long walletUnits() {
-        return wallet.balanceUnits;
+        return wallet.balanceUnits();
     }
 
     /** Whether the venue has told what it holds of the settlement asset, so that it can be relied on. */
@@ -70,7 +70,7 @@ public final class ShardAccounts {
 
     /** Of spot: what the venue holds of the asset that quantities count in. */
     public long heldUnits() {
-        return heldQuantity.balanceUnits;
+        return heldQuantity.balanceUnits();
     }
 
     /** Of spot: whether the venue has told it. */

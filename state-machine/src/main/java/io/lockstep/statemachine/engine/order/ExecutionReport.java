@@ -35,6 +35,9 @@ public interface ExecutionReport {
     /** Of a fill; negative is a rebate. */
     long feeUnits();
 
+    /** Of a fill: when it happened, by the venue's clock. */
+    long venueTimeNs();
+
     /** Of a fill, the name of the fee's asset, its first eight bytes; 0 is the settlement asset. */
     long feeAssetHead();
 

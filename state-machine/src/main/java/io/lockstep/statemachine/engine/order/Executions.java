@@ -126,6 +126,7 @@ public final class Executions implements Leases.Listener {
 
         // From here on the fill must succeed.
         shard.tradeIds().add(fill.tradeId(), limits.of(Limit.TRADE_IDS));
+        bookkeeper.rememberFill(shard, fill.quantityLots(), fill.venueTimeNs());
         out.fillApplied(shard, side, feeAssetId, fill);
         out.positionChanged(shard);
         if (order != null) {

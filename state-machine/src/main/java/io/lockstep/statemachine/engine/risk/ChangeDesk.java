@@ -7,7 +7,7 @@ import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Slots;
-import io.lockstep.statemachine.engine.ledger.Bookkeeper;
+import io.lockstep.statemachine.engine.ledger.Corrections;
 import io.lockstep.statemachine.engine.session.Sessions;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public final class ChangeDesk {
     private final RiskScopes scopes;
     private final Supervision supervision;
     private final LossReview lossReview;
-    private final Bookkeeper bookkeeper;
+    private final Corrections corrections;
     private final Outputs out;
     private Slots<PendingChange> pending = new Slots<>();
     private long nextChangeId = 1;
@@ -36,7 +36,7 @@ public final class ChangeDesk {
             RiskScopes scopes,
             Supervision supervision,
             LossReview lossReview,
-            Bookkeeper bookkeeper,
+            Corrections corrections,
             Outputs out) {
         this.limits = limits;
         this.levels = levels;
@@ -44,7 +44,7 @@ public final class ChangeDesk {
         this.scopes = scopes;
         this.supervision = supervision;
         this.lossReview = lossReview;
-        this.bookkeeper = bookkeeper;
+        this.corrections = corrections;
         this.out = out;
     }
 
@@ -60,11 +60,18 @@ public final class ChangeDesk {
         if (!limit.permits(value) || !limit.isSetAloneOn(scope.kind())) {
             return RejectReason.INVALID_VALUE;
         }
-        if (scope.isLoosenedBy(limit, value)) {
+        if (loosens(scope, limit, value)) {
             return propose(sessionId, new PendingChange.NewLimit(scope.kind(), scope.id(), limit, value));
         }
         apply(scope, limit, value);
         return RejectReason.NONE;
+    }
+
+    /** An unset tolerance is zero, whereas any other unset limit is unlimited. */
+    private boolean loosens(RiskScope scope, RiskLimit limit, long value) {
+        return (limit == RiskLimit.DIFFERENCE_UNITS && levels.has(Behaviour.ASSET_TOLERANCES))
+                ? value > Math.max(0, scope.limits().of(limit))
+                : scope.isLoosenedBy(limit, value);
     }
 
     /** All of a shard's own limits. Where one of them loosens, all wait, but what tightens holds at once. */
@@ -120,7 +127,8 @@ public final class ChangeDesk {
         return RejectReason.NONE;
     }
 
-    private RejectReason propose(long sessionId, PendingChange.Wanted wanted) {
+    /** Makes a change wait for approval by a second person. */
+    public RejectReason propose(long sessionId, PendingChange.Wanted wanted) {
         if (pending.end() >= limits.of(Limit.PENDING_CHANGES)) {
             return RejectReason.CAPACITY;
         }
@@ -148,9 +156,10 @@ public final class ChangeDesk {
     private RejectReason apply(PendingChange change) {
         final PendingChange.Wanted wanted = change.wanted();
         if (wanted instanceof PendingChange.Adjustment by) {
-            return bookkeeper.bookAdjustment(by.scopeId(), by.assetId(), by.amountUnits(), change.changeId())
-                    ? RejectReason.NONE
-                    : RejectReason.CAPACITY;
+            return corrections.adjust(by.scopeId(), by.assetId(), by.amountUnits(), change.changeId());
+        }
+        if (wanted instanceof PendingChange.LedgerChange toLedger) {
+            return corrections.apply(toLedger, change.changeId());
         }
         final RiskScope scope = scopes.get(wanted.scope(), wanted.scopeId());
         if (wanted instanceof PendingChange.NewState to) {

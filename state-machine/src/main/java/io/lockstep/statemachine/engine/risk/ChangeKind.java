@@ -9,5 +9,9 @@ public enum ChangeKind {
     /** Limits of a shard that are set together are to be looser. */
     SHARD_LIMITS,
     /** A correction of the ledger. */
-    ADJUSTMENT
+    ADJUSTMENT,
+    /** A correction of a wallet or position, with a reason. */
+    CORRECTION,
+    /** A wallet's tolerance is to be raised. */
+    TOLERANCE
 }

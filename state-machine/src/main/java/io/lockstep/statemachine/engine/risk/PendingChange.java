@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.risk;
 
+import io.lockstep.statemachine.engine.Shard;
+
 /**
  * A change that waits for a second person.
  *
@@ -50,7 +52,56 @@ public record PendingChange(long changeId, String person, Wanted wanted) {
         }
     }
 
-    /** A correction of the ledger. */
+    /** A change to the ledger that carries its reason. */
+    public sealed interface LedgerChange extends Wanted {
+        int assetId();
+
+        /** Units of a wallet or tolerance, lots of a position. */
+        long amount();
+
+        /** The amount in units, also for a position. */
+        default long amountUnits() {
+            return amount();
+        }
+
+        /** Of a position; {@link Shard#NONE} for a wallet. */
+        default int shardId() {
+            return Shard.NONE;
+        }
+
+        /** The price at which a position is corrected. */
+        default long priceTicks() {
+            return 0;
+        }
+
+        /** One character for each byte of its UTF-8 text. */
+        String reason();
+
+        @Override
+        default Scope scope() {
+            return Scope.ACCOUNT;
+        }
+    }
+
+    /** A correction of a wallet or a position by a signed amount. */
+    public record Correction(
+            int scopeId, int shardId, int assetId, long amount, long amountUnits, long priceTicks, String reason)
+            implements LedgerChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.CORRECTION;
+        }
+    }
+
+    /** A wallet's tolerance is to be raised. */
+    public record NewTolerance(int scopeId, int assetId, long amount, String reason) implements LedgerChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.TOLERANCE;
+        }
+    }
+
+    /** A correction of a wallet without a reason, as older logs have it. */
     public record Adjustment(int scopeId, int assetId, long amountUnits) implements Wanted {
         @Override
         public ChangeKind kind() {

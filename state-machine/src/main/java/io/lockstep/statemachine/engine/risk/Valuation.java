@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.risk;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Assets;
@@ -24,9 +26,11 @@ public final class Valuation {
     private final Books books;
     private final Assets assets;
     private final Ledger ledger;
+    private final Levels levels;
     private int reportingAssetId = Assets.NONE;
 
-    public Valuation(EngineClock clock, Books books, Assets assets, Ledger ledger) {
+    public Valuation(EngineClock clock, Books books, Assets assets, Ledger ledger, Levels levels) {
+        this.levels = levels;
         this.clock = clock;
         this.books = books;
         this.assets = assets;
@@ -51,9 +55,19 @@ public final class Valuation {
         if (reportingAssetId == Assets.NONE || assetId == reportingAssetId || units == 0 || units == Money.OVERFLOW) {
             return units;
         }
+        return convert(assetId, units, reportingAssetId, atAnyAge);
+    }
+
+    /** What a shard's fee is worth in its settlement asset at the last price; {@link Money#OVERFLOW} if there is none. */
+    public long feeInSettlement(Shard shard, int assetId, long units) {
+        final int settleAssetId = shard.instrument().settleAssetId();
+        return units == 0 || assetId == settleAssetId ? units : convert(assetId, units, settleAssetId, true);
+    }
+
+    private long convert(int assetId, long units, int toAssetId, boolean atAnyAge) {
         for (int id = 0; id < books.end(); id++) {
             final Book book = books.find(id);
-            if (book != null && prices(book.instrument(), assetId)) {
+            if (book != null && prices(book.instrument(), assetId, toAssetId)) {
                 final long ticks = ticks(book, atAnyAge);
                 return ticks == 0 ? Money.OVERFLOW : book.instrument().valueUnits(ticks, units);
             }
@@ -65,7 +79,7 @@ public final class Valuation {
     boolean isConvertible(int assetId) {
         for (int id = 0; id < books.end(); id++) {
             final Book book = books.find(id);
-            if (book != null && prices(book.instrument(), assetId)) {
+            if (book != null && prices(book.instrument(), assetId, reportingAssetId)) {
                 return true;
             }
         }
@@ -79,10 +93,10 @@ public final class Valuation {
                 : book.valuationTicks(clock.nowNs(), STALE_AFTER_NS);
     }
 
-    private boolean prices(Instrument instrument, int assetId) {
+    private static boolean prices(Instrument instrument, int assetId, int toAssetId) {
         return !instrument.kind().isInverse()
                 && instrument.quantityAssetId() == assetId
-                && instrument.settleAssetId() == reportingAssetId;
+                && instrument.settleAssetId() == toAssetId;
     }
 
     /** What a shard's lots are worth: long is positive, also where inverse. */
@@ -120,9 +134,17 @@ public final class Valuation {
         long profit = inReporting(instrument.settleAssetId(), settled, atAnyAge);
         for (int assetId = 0; assetId < assets.end(); assetId++) {
             final long fees = ledger.balanceUnits(LedgerKind.FEES, shard.shardId(), assetId);
-            profit = sum(profit, -inReporting(assetId, fees, atAnyAge));
+            profit = sum(profit, -valueOfFee(shard, assetId, fees, atAnyAge));
         }
         return profit;
+    }
+
+    private long valueOfFee(Shard shard, int assetId, long units, boolean atAnyAge) {
+        if (reportingAssetId != Assets.NONE || !levels.has(Behaviour.THIRD_ASSET_FEES)) {
+            return inReporting(assetId, units, atAnyAge);
+        }
+        final long value = feeInSettlement(shard, assetId, units);
+        return value == Money.OVERFLOW ? 0 : value; // an unknown PnL would switch the loss limits off
     }
 
     /** In the settlement asset. */

@@ -24,7 +24,7 @@ final class LedgerWorld {
     final Assets assets = new Assets(limits);
     final Ledger ledger = new Ledger(limits);
     final Shard shard;
-    final Bookkeeper bookkeeper = new Bookkeeper(ledger, silent());
+    final Bookkeeper bookkeeper = new Bookkeeper(ledger, new Levels(), silent());
     private long tradeId;
 
     LedgerWorld(InstrumentKind kind, int priceExponent, int quantityExponent, long contractUnits) {
