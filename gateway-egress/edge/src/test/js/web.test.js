@@ -8,6 +8,8 @@ process.env.TZ = 'Asia/Kolkata'; // where no full hour is one in UTC
 const { amount, clock, signed } = await import(`${WEB}/format.js`);
 const { call, cell, command, connect, watch } = await import(`${WEB}/live.js`);
 const { barStart } = await import(`${WEB}/candles.js`);
+const { Steady } = await import(`${WEB}/steady.js`);
+const { isComplete, requestOf } = await import(`${WEB}/pages/order-form.js`);
 const { Ticket } = await import(`${WEB}/pages/ticket.js`);
 
 /** @type {{url: string, key: string}[]} what was asked of the edge */
@@ -68,11 +70,11 @@ test('sends an order once that had no answer, and says so', async () => {
   answer = () => json({ outcome: 'done', order: 7 }, { 'Idempotent-Replayed': 'true' });
   await buy();
   assert.equal(asked[1].key, asked[0].key);
-  assert.match(cell.notes.at(-1).text, /had been sent/);
+  assert.match(cell.notes.at(-1).text, /already sent/);
   answer = () => json({ outcome: 'done', order: 8 });
   await buy();
   assert.notEqual(asked[2].key, asked[1].key);
-  assert.match(cell.notes.at(-1).text, /done/);
+  assert.match(cell.notes.at(-1).text, /accepted/);
 });
 
 test('gives up a connection that does not open', (context) => {
@@ -98,15 +100,51 @@ test('keeps all open orders and the latest that ended', () => {
   assert.equal(cell.orders.size, 800);
 });
 
-test('tells what risk checks say of the order as it is now', async () => {
-  const ticket = new Ticket({ shards: ['BTCUSDT.spot#0'] });
+/** A ticket for a market order, outside a browser. */
+function marketTicket() {
+  const ticket = new Ticket({ positions: [{ shard: 'BTCUSDT.spot#0', quantityAsset: 'BTC' }] });
   ticket.setState = (/** @type {object} */ change) => Object.assign(ticket.state, change);
-  ticket.setState({ type: 'market', quantity: '1' });
+  ticket.setState({ type: 'MARKET', values: { quantity: '1' } });
+  return ticket;
+}
+
+test('sends one order for a double click, before and after the response', async () => {
+  const ticket = marketTicket();
+  const click = () => ticket.submit(new Event('submit'));
+  answer = () => json({ outcome: 'done', order: 9 });
+  await Promise.all([click(), click()]);
+  await click();
+  ticket.componentWillUnmount();
+  assert.equal(asked.length, 1);
+  assert.equal(cell.notes.at(-1).text, 'Order 9 placed: buy 1 BTC at market');
+});
+
+test('sends only the fields of the chosen order type, with their units', () => {
+  const values = { quantity: '1', price: '100', stop: '90', trailingDistance: '0.5', twapDuration: '30s', twapSlices: '3' };
+  const form = { side: 'SELL', extra: 'none', timeInForce: 'GTC', postOnly: true, reduceOnly: false, values };
+  const common = { shard: 's', side: 'SELL', quantity: '1', postOnly: false, reduceOnly: false };
+  assert.deepEqual(requestOf({ ...form, type: 'TRAILING_STOP' }, 's'), { ...common, type: 'TRAILING_STOP', trailingDistance: '0.5%' });
+  assert.deepEqual(requestOf({ ...form, type: 'MARKET', extra: 'twap' }, 's'), { ...common, type: 'MARKET', twapDuration: '30s', twapSlices: '3' });
+  assert.equal(isComplete({ ...form, type: 'LIMIT', values: { quantity: '1', price: ' ' } }), false);
+});
+
+test('keeps rows in place while the pointer is over a list', () => {
+  const list = new Steady({ rows: [{ id: 2 }, { id: 1 }], current: (/** @type {any} */ row) => ({ ...row, isUpdated: true }) });
+  list.rows();
+  list.hold();
+  list.props.rows = [{ id: 3 }, { id: 1 }];
+  assert.deepEqual(list.rows(), [{ id: 2, isUpdated: true }, { id: 1, isUpdated: true }]);
+  list.release();
+  assert.deepEqual(list.rows(), [{ id: 3 }, { id: 1 }]);
+});
+
+test('tells what risk checks say of the order as it is now', async () => {
+  const ticket = marketTicket();
   /** @type {((response: Response) => void)[]} */
   const waiting = [];
   answer = () => new Promise((told) => waiting.push(told));
   const early = ticket.check();
-  ticket.setState({ quantity: '1000' });
+  ticket.state.values.quantity = '1000';
   const late = ticket.check();
   waiting[1](json({ passes: false, checks: [] }));
   await late;

@@ -2,10 +2,16 @@ package io.lockstep.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.edge.view.Outcomes;
+import io.lockstep.statemachine.engine.RejectReason;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -152,6 +158,25 @@ final class OrderApiTest {
                 .isNotNull()
                 .isNotEqualTo(order);
         assertThat(place(BUY, first)).containsEntry("order", order);
+    }
+
+    /** Released builds derived the writer ID from the user and the Idempotency-Key alone. */
+    @Test
+    void shouldNotRepeatAnOrderThatWasSentBeforeAnUpgrade()
+            throws IOException, InterruptedException, NoSuchAlgorithmException {
+        final String body = "{" + BUY.replace('\'', '"') + "}";
+        final long writerId =
+                (digest("operator\no-1") & (-1L << 20)) | (digest("POST /v1/orders " + body) & ~(-1L << 20));
+        cell.history().outcomes().onAnswer(writerId, new Outcomes.Outcome(64, RejectReason.NONE, 0, 4711));
+        assertThat(place(BUY, "Authorization", bearer("my-bot"), "Idempotency-Key", "o-1"))
+                .containsEntry("order", "4711")
+                .containsKey("warning");
+        assertThat(get("/v1/orders?strategy=by%20hand")).endsWith("'data':[]}");
+    }
+
+    private static long digest(String text) throws NoSuchAlgorithmException {
+        return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)))
+                .getLong();
     }
 
     @Test

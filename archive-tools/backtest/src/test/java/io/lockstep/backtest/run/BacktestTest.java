@@ -147,6 +147,13 @@ public final class BacktestTest {
     }
 
     @Test
+    void shouldWarnAboutADurationWithoutAUnit() throws IOException {
+        final Plan plan = plan("momentum").with(Map.of("cooldown", "500", "thresholdPpm", "0.1%"));
+        assertThat(play(plan, Backtest.Span.ALL).notes())
+                .anyMatch(note -> note.contains("cooldownNs has no unit, so 500 is read as 500 ns"));
+    }
+
+    @Test
     void shouldNameTheParametersThatThereAre() {
         assertThatThrownBy(() -> play(plan("market-maker").with(Map.of("spread", "1")), Backtest.Span.ALL))
                 .hasMessageContaining("--set spread: unknown parameter; the strategy has halfSpreadPpm");

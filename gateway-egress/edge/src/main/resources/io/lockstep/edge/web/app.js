@@ -1,9 +1,13 @@
 // @ts-check
-import { span } from './format.js';
+import { haltEverything } from './actions.js';
+import { Confirmation, openModal } from './dialogs.js';
+import { scopeName, span } from './format.js';
 import { html, render } from './lib.js';
-import { call, cell, changed, command, connect, follow, forget, may, note, onChange, watch } from './live.js';
+import { call, cell, changed, command, connect, explain, follow, forget, may, note, onChange, watch } from './live.js';
 import { Profit, State, today } from './parts.js';
 import * as cluster from './pages/cluster.js';
+import * as history from './pages/history.js';
+import * as keys from './pages/keys.js';
 import * as ledger from './pages/ledger.js';
 import * as market from './pages/market.js';
 import * as orders from './pages/orders.js';
@@ -24,17 +28,20 @@ const PAGES = [
   { id: 'risk', name: 'Risk', icon: 'M12 3l8 3v6c0 5-3.500 8-8 9-4.500-1-8-4-8-9V6zM9 12l2 2 4-4', page: risk },
   { id: 'cluster', name: 'Cluster', icon: 'M12 5m-2 0a2 2 0 104 0 2 2 0 10-4 0M5 18m-2 0a2 2 0 104 0 2 2 0 10-4 0M19 18m-2 0a2 2 0 104 0 2 2 0 10-4 0M11 7l-5 9M13 7l5 9M7 18h10', page: cluster },
   { id: 'report', name: 'Report', icon: 'M6 3h9l4 4v14H6zM14 3v5h5M9 17v-3M12 17v-6M15 17v-4', page: report },
+  { id: 'history', name: 'History', icon: 'M12 21a9 9 0 100-18 9 9 0 000 18zM12 7v5l3 2', page: history },
 ];
 
-/** For those who let others in, or look at what they did. */
-const PEOPLE = { id: 'people', name: 'People', icon: 'M9 11a4 4 0 100-8 4 4 0 000 8zM2 21c0-4 3-6 7-6s7 2 7 6M17 11a3 3 0 100-6M22 20c0-3-2-5-4-5.500', page: people };
+const KEYS = { id: 'keys', name: 'API keys', icon: 'M8 19a4 4 0 100-8 4 4 0 000 8zM11 12l9-9M17 6l3 3', page: keys };
+
+/** Only for administrators and auditors. */
+const PEOPLE = { id: 'people', name: 'Users', icon: 'M9 11a4 4 0 100-8 4 4 0 000 8zM2 21c0-4 3-6 7-6s7 2 7 6M17 11a3 3 0 100-6M22 20c0-3-2-5-4-5.500', page: people };
 
 /** Opened from an order. */
 const WHY = { id: 'why', name: 'Why', icon: '', page: why };
 
-const listed = () => (may('people') || may('audit') ? [...PAGES, PEOPLE] : PAGES);
+const listed = () => (may('people') || may('audit') ? [...PAGES, KEYS, PEOPLE] : [...PAGES, KEYS]);
 
-const dialogs = { halt: false, help: false, me: false };
+const dialogs = {  help: false, me: false };
 
 /** @param {keyof typeof dialogs} name @param {boolean} isOpen */
 function show(name, isOpen) {
@@ -46,14 +53,14 @@ const present = () => [...listed(), WHY].find((each) => each.id === location.has
 
 function Lag() {
   const lag = cell.figures.summary?.lagMillis ?? 0;
-  const place = `position ${cell.figures.summary?.position ?? ''} of the log`;
+  const place = `Log position ${cell.figures.summary?.position ?? ''}`;
   const silent = Date.now() - cell.heardAt;
   if (cell.link !== 'live') {
-    return html`<span class="link bad"><span role="status">${cell.link === 'lost' ? 'no connection' : 'connecting'}</span>${cell.link === 'lost' && ` for ${span(silent)}`}</span>`;
+    return html`<span class="link bad"><span role="status">${cell.link === 'lost' ? 'disconnected' : 'connecting'}</span>${cell.link === 'lost' && ` for ${span(silent)}`}</span>`;
   }
   return lag > 2000
-    ? html`<span class="link care" title=${place}><span role="status">the log is old</span>: ${span(lag)}</span>`
-    : html`<span class="link good" title=${place}>live</span>`;
+    ? html`<span class="link care" title=${place}><span role="status">data delayed</span> by ${span(lag)}</span>`
+    : html`<span class="link good" title=${place}>connected</span>`;
 }
 
 function turnTheme() {
@@ -78,7 +85,7 @@ const trading = (summary) => (summary.trading === 'ACTIVE' && summary.diskSpace 
 function FullDisks() {
   const space = cell.figures.summary?.data.diskSpace ?? 'ENOUGH';
   return space !== 'ENOUGH' && html`<div class="banner" role="status"><b>Most members' disks are nearly full.</b>
-    <span>Only orders that reduce a position pass until there is room. Each member's /health names its disk.</span></div>`;
+    <span>Only orders that reduce a position are accepted until space is freed. Each member's /health names the disk.</span></div>`;
 }
 
 function Top() {
@@ -86,20 +93,20 @@ function Top() {
   return html`<header class="top">
     <a class="brand" href="#overview"><img src="/icon.svg" alt="" width="26" height="26" /><b>Lockstep</b></a>
     <span class="mode ${summary?.mode ?? ''}">${summary?.mode ?? '…'}</span>
-    ${summary && html`<${State} state=${trading(summary)} text=${{ ACTIVE: 'Trading', REDUCING: 'Only reducing', HALTED: 'Halted' }[trading(summary)]} />`}
+    ${summary && html`<${State} state=${trading(summary)} text=${{ ACTIVE: 'Trading', REDUCING: 'Reduce-only', HALTED: 'Halted' }[trading(summary)]} />`}
     <${Lag} />
     <span class="space"></span>
     ${summary?.profit.map((/** @type {any} */ each) => html`<span class="today" key=${each.asset} title=${today(each)}><small>today</small> <${Profit} value=${each.today} /> <small>${each.asset}</small></span>`)}
-    <button class="icon" aria-label="light or dark" title="Light or dark ( t )" onClick=${turnTheme}><${Icon} d="M12 3a9 9 0 109 9 7 7 0 01-9-9z" /></button>
-    <button class="icon" aria-label="you: ${cell.me?.person}" title=${cell.me?.person} onClick=${() => show('me', true)}><${Icon} d="M12 12a4 4 0 100-8 4 4 0 000 8zM4 21c0-4 4-6 8-6s8 2 8 6" /></button>
-    ${may('halt') && html`<button class="halt" onClick=${() => show('halt', true)} title="Halt trading ( k k )">Halt<span class="wide"> trading</span></button>`}
+    <button class="icon" aria-label="toggle theme" title="Toggle theme ( t )" onClick=${turnTheme}><${Icon} d="M12 3a9 9 0 109 9 7 7 0 01-9-9z" /></button>
+    <button class="icon" aria-label="profile of  ${cell.me?.person}" title=${cell.me?.person} onClick=${() => show('me', true)}><${Icon} d="M12 12a4 4 0 100-8 4 4 0 000 8zM4 21c0-4 4-6 8-6s8 2 8 6" /></button>
+    ${may('halt') && html`<button class="halt" onClick=${haltEverything} title="Halt trading ( k k )">Halt<span class="wide"> trading</span></button>`}
   </header>`;
 }
 
 function Election() {
   const members = cell.figures.summary?.data.members ?? [];
   const isLeaderless = members.length > 1 && !members.some((/** @type {any} */ member) => member.role === 'LEADER');
-  return isLeaderless && html`<div class="banner care" role="status"><b>No member leads.</b><span>The others elect a new leader; trading goes on in a moment. Two members must run.</span></div>`;
+  return isLeaderless && html`<div class="banner care" role="status"><b>The cluster has no leader.</b><span>Trading continues after the election, which needs a majority of the members.</span></div>`;
 }
 
 function Halted() {
@@ -112,34 +119,17 @@ function Halted() {
   const waits = summary.changes.some((/** @type {any} */ each) => each.kind === 'TRADING_STATE' && (!isAll || each.scope === 'everything'));
   const resume = () => command('Resume trading', 'PUT', '/v1/trading-states', { state: 'ACTIVE' });
   return html`<div class="banner" role="status">
-    <b>${isAll ? (isHalted ? 'All trading is halted.' : 'Trading only reduces positions.') : 'Trading is restricted:'}</b>
-    <span>${isAll ? (isHalted ? 'Open orders were cancelled, and nothing new passes.' : 'Orders that would make one larger are refused.') : summary.restricted.map((/** @type {any} */ each) => `${each.scope} ${each.state.toLowerCase()}`).join(', ')}</span>
-    ${waits ? html`<a href="#risk">A change waits for a second person</a>` : isAll && may('risk') && html`<button onClick=${resume}>Ask to resume</button>`}
+    <b>${isAll ? (isHalted ? 'All trading is halted.' : 'Trading is reduce-only.') : 'Trading is restricted:'}</b>
+    <span>${isAll ? (isHalted ? 'Open orders were cancelled, and new orders are rejected.' : 'Orders that would increase a position are rejected.') : summary.restricted.map((/** @type {any} */ each) => `${scopeName(each.scope)} is ${each.state === 'HALTED' ? 'halted' : 'reduce-only'}`).join('; ')}</span>
+    ${waits ? html`<a href="#risk">Resumption is pending approval</a>` : isAll && may('risk') && html`<button onClick=${resume}>Request resumption</button>`}
   </div>`;
-}
-
-/** A dialog that takes the keyboard while it is open. */
-const open = (/** @type {HTMLDialogElement | null} */ box) => box && !box.open && box.showModal();
-
-function HaltDialog() {
-  const close = () => show('halt', false);
-  const halt = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    close();
-    command('Halt everything', 'POST', '/v1/halts', {});
-  };
-  return html`<dialog ref=${open} onClose=${close} aria-labelledby="halt-title"><form onSubmit=${halt}>
-    <h2 id="halt-title">Halt all trading?</h2>
-    <p>All open orders are cancelled and no new one passes, until two people let trading go on. Positions stay as they are.</p>
-    <footer><button type="button" onClick=${close}>Back</button><button class="danger" autofocus>Halt everything</button></footer>
-  </form></dialog>`;
 }
 
 function HelpDialog() {
   const close = () => show('help', false);
-  const keys = [...PAGES.map((each, i) => [`${i + 1}`, each.name]), ['k k', 'Halt trading'], ['/', 'Filter orders'], ['t', 'Light or dark'], ['?', 'These keys']];
-  return html`<dialog ref=${open} onClose=${close} aria-labelledby="help-title"><h2 id="help-title">Keys</h2>
-    <dl class="keys">${keys.map(([key, what]) => html`<dt><kbd>${key}</kbd></dt><dd>${what}</dd>`)}</dl>
+  const shortcuts = [...PAGES.map((each, i) => [`${i + 1}`, each.name]), ['k k', 'Halt trading'], ['/', 'Filter orders'], ['t', 'Toggle theme'], ['?', 'Keyboard shortcuts']];
+  return html`<dialog ref=${openModal} onClose=${close} aria-labelledby="help-title"><h2 id="help-title">Keyboard shortcuts</h2>
+    <dl class="keys">${shortcuts.map(([key, what]) => html`<dt><kbd>${key}</kbd></dt><dd>${what}</dd>`)}</dl>
     <footer><button onClick=${close} autofocus>Close</button></footer></dialog>`;
 }
 
@@ -156,7 +146,7 @@ async function signIn(event) {
   const { person, password } = event.target.elements;
   const { data, problem } = await call('POST', '/v1/session', { person: person.value, password: password.value });
   if (problem) {
-    note('bad', problem.title, problem.detail);
+    note('bad', 'Sign-in failed', explain(problem));
   } else {
     enter(data);
   }
@@ -164,7 +154,7 @@ async function signIn(event) {
 
 function Welcome() {
   return html`<main class="page"><img src="/icon.svg" alt="" width="48" height="48" /><h1>Lockstep</h1>
-    <p>Open the link that the edge printed when it started: it lets one browser in, once. A demo shows a new one when the last was used.</p>
+    <p>Sign in with your password, or open the one-time link that the edge printed. A demo prints a new link after each use.</p>
     <form class="ticket" onSubmit=${signIn}>
       <label>Name<input name="person" autocomplete="username" required /></label>
       <label>Password<input name="password" type="password" autocomplete="current-password" required /></label>
@@ -176,7 +166,7 @@ function Welcome() {
 async function setPassword(event) {
   event.preventDefault();
   const { problem } = await call('PUT', '/v1/password', { password: event.target.elements.password.value });
-  note(problem ? 'bad' : 'good', problem ? problem.detail : 'From now on you can sign in with your name and this password.');
+  note(problem ? 'bad' : 'good', problem ? explain(problem) : 'Password set. You can now sign in with your name and password.');
   if (!problem) {
     show('me', false);
   }
@@ -189,11 +179,11 @@ async function leave() {
 
 function MeDialog() {
   const close = () => show('me', false);
-  return html`<dialog ref=${open} onClose=${close} aria-labelledby="me-title"><h2 id="me-title">${cell.me?.person}</h2>
-    <p class="dim">You may: ${cell.me?.rights.join(', ')}. Version ${cell.me?.version}.</p>
+  return html`<dialog ref=${openModal} onClose=${close} aria-labelledby="me-title"><h2 id="me-title">${cell.me?.person}</h2>
+    <p class="dim">Rights: ${cell.me?.rights.join(', ')}. Version ${cell.me?.version}.</p>
     <form class="ticket" onSubmit=${setPassword}><input type="text" name="username" autocomplete="username" value=${cell.me?.person} hidden />
-      <label>A new password, to come back without a link<input name="password" type="password" autocomplete="new-password" minlength="10" required /></label>
-      <button class="primary">Set</button></form>
+      <label>New password<input name="password" type="password" autocomplete="new-password" minlength="10" required /></label>
+      <button class="primary">Set password</button></form>
     <footer><button onClick=${leave}>Sign out</button><button onClick=${close}>Close</button></footer></dialog>`;
 }
 
@@ -205,10 +195,10 @@ function App() {
   follow({ summary: 500, ...(typeof chosen.page.channels === 'function' ? chosen.page.channels() : chosen.page.channels) });
   const { Page } = chosen.page;
   return html`<${Top} /><nav class="pages" aria-label="pages">${listed().map(
-    (each, i) => html`<a key=${each.id} href="#${each.id}" aria-current=${each === chosen ? 'page' : undefined} title="${each.name} ( ${i + 1} )"><${Icon} d=${each.icon} /><span>${each.name}</span></a>`,
+    (each, i) => html`<a key=${each.id} href="#${each.id}" aria-current=${each === chosen ? 'page' : undefined} title=${i < PAGES.length ? `${each.name} ( ${i + 1} )` : each.name}><${Icon} d=${each.icon} /><span>${each.name}</span></a>`,
   )}</nav>
   <main><${Election} /><${FullDisks} /><${Halted} /><h1 class="hidden">${chosen.name}</h1><${Page} key=${location.hash} about=${location.hash.split('/')[1]} /></main>
-  <${Notes} />${dialogs.halt && html`<${HaltDialog} />`}${dialogs.help && html`<${HelpDialog} />`}${dialogs.me && html`<${MeDialog} />`}`;
+  <${Notes} /><${Confirmation} />${dialogs.help && html`<${HelpDialog} />`}${dialogs.me && html`<${MeDialog} />`}`;
 }
 
 /** A link that lets somebody in. */
@@ -228,7 +218,7 @@ function onKey(event) {
   if (page) {
     location.hash = page.id;
   } else if (event.key === 'k' && isTwice && may('halt')) {
-    show('halt', true);
+    haltEverything();
   } else if (event.key === 't') {
     turnTheme();
   } else if (event.key === '?') {
@@ -253,7 +243,7 @@ async function start() {
   const root = /** @type {HTMLElement} */ (document.getElementById('app'));
   const welcome = location.hash.match(WELCOME);
   if (welcome) {
-    history.replaceState(null, '', '/');
+    window.history.replaceState(null, '', '/');
   }
   const refused = welcome && (await call('POST', '/v1/session', { link: welcome[1] })).problem;
   const { data } = await call('GET', '/v1/session');
@@ -276,7 +266,7 @@ async function start() {
   if (data) {
     await enter(data);
   } else if (refused) {
-    note('bad', refused.title, refused.detail);
+    note('bad', 'Sign-in failed', explain(refused));
   }
   draw();
 }

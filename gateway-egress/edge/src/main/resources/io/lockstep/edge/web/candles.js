@@ -19,13 +19,13 @@ export function barStart(millis, length) {
 const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
 /** @type {Record<string, number>} */
-const SECONDS = { '1s': 1, '5s': 5, '1m': 60, '5m': 300, '1h': 3600 };
+const SECONDS = { '1s': 1, '5s': 5, '1m': 60, '5m': 300, '15m': 900, '1h': 3600 };
 
 const READ_AGAIN_MS = 2000;
 
 /**
- * Prices as candles with our own fills on them, and lines where our open orders are.
- * Props: instrument, length, last (price now), now (of the log), digits, fills, orders, theme.
+ * Candles with volume, arrows for the cell's own fills, and lines for its open orders.
+ * Props: instrument, length, count (candles in view, if a time range is chosen), last (price), now (log time), digits, orders, theme.
  */
 export class Candles extends Component {
   /** @type {HTMLElement | null} */
@@ -38,12 +38,15 @@ export class Candles extends Component {
   series = null;
   /** @type {any} */
   markers = null;
+  /** @type {any} */
+  volume = null;
   /** @type {any[]} */
   lines = [];
   /** @type {any} */
   bar = null;
   shown = '';
   readAt = 0;
+  volumeReadAt = 0;
 
   async componentDidMount() {
     this.library = await import('./vendor/lightweight-charts.mjs');
@@ -67,8 +70,8 @@ export class Candles extends Component {
     if (!this.box) {
       return;
     }
-    const { instrument, length, theme, digits } = this.props;
-    const wanted = `${instrument}/${length}/${theme}/${digits}`;
+    const { instrument, length, count, theme, digits } = this.props;
+    const wanted = `${instrument}/${length}/${count}/${theme}/${digits}`;
     if (this.shown !== wanted) {
       this.shown = wanted;
       this.begin();
@@ -78,7 +81,10 @@ export class Candles extends Component {
     }
     if (this.series) {
       this.follow();
-      this.mark();
+      this.markOrders();
+      if (this.bar && Date.now() - this.volumeReadAt > READ_AGAIN_MS) {
+        await this.readVolume();
+      }
     }
   }
 
@@ -101,16 +107,17 @@ export class Candles extends Component {
     }
     series.setData(bars);
     if (!this.bar) {
-      this.chart.timeScale().setVisibleLogicalRange({ from: bars.length - (this.box.clientWidth > 500 ? 80 : 45), to: bars.length + 4 });
+      this.chart.timeScale().setVisibleLogicalRange({ from: bars.length - (this.props.count ?? (this.box.clientWidth > 500 ? 80 : 45)), to: bars.length + 4 });
     }
     this.bar = bars.at(-1);
   }
 
   begin() {
-    const { CandlestickSeries, createChart, createSeriesMarkers } = this.library;
+    const { CandlestickSeries, HistogramSeries, createChart, createSeriesMarkers } = this.library;
     this.chart?.remove();
     this.bar = null;
     this.lines = [];
+    this.volumeReadAt = 0;
     const grid = { color: colour('--line') };
     this.chart = createChart(this.box, {
       autoSize: true,
@@ -124,7 +131,12 @@ export class Candles extends Component {
       upColor: up, wickUpColor: up, borderVisible: false, downColor: down, wickDownColor: down,
       priceFormat: { type: 'price', precision: this.props.digits, minMove: 10 ** -this.props.digits },
     });
+    this.series.priceScale().applyOptions({ scaleMargins: { top: 0.08, bottom: 0.24 } });
     this.markers = createSeriesMarkers(this.series, []);
+    this.volume = this.chart.addSeries(HistogramSeries, {
+      color: `${colour('--dim')}66`, priceScaleId: '', priceFormat: { type: 'volume' }, priceLineVisible: false, lastValueVisible: false,
+    });
+    this.volume.priceScale().applyOptions({ scaleMargins: { top: 0.82, bottom: 0 } });
   }
 
   /** The present bar grows with the price. */
@@ -140,24 +152,33 @@ export class Candles extends Component {
     this.series.update(this.bar);
   }
 
-  mark() {
-    const length = SECONDS[this.props.length];
-    /** @type {Map<string, any>} one mark for all fills of a side within a bar */
-    const marks = new Map();
-    for (const fill of this.props.fills) {
-      const time = barStart(Date.parse(fill.time), length);
-      const isBuy = fill.side === 'BUY';
-      marks.set(`${time}${fill.side}`, {
-        time, position: isBuy ? 'belowBar' : 'aboveBar', shape: isBuy ? 'arrowUp' : 'arrowDown', color: colour(isBuy ? '--up' : '--down'),
-      });
+  /** Volume and fills come from the edge's history, so they cover the same time as the candles. */
+  async readVolume() {
+    const { instrument, length } = this.props;
+    const { series } = this;
+    this.volumeReadAt = Date.now();
+    const { data } = await call('GET', `/v1/volumes/${instrument}?length=${length}&limit=400`);
+    if (!data || series !== this.series) {
+      return;
     }
-    this.markers.setMarkers([...marks.values()].toSorted((a, b) => a.time - b.time));
+    /** @type {{time: number, value: number, bought: number, sold: number}[]} */
+    const rows = data.data.map((/** @type {any[]} */ [start, market, bought, sold]) => ({
+      time: barStart(start, 1), value: Number(market), bought: Number(bought), sold: Number(sold),
+    }));
+    this.volume.setData(rows.map(({ time, value }) => ({ time, value })));
+    this.markers.setMarkers(rows.flatMap(({ time, bought, sold }) => [
+      ...(bought > 0 ? [{ time, position: 'belowBar', shape: 'arrowUp', color: colour('--up') }] : []),
+      ...(sold > 0 ? [{ time, position: 'aboveBar', shape: 'arrowDown', color: colour('--down') }] : []),
+    ]));
+  }
+
+  markOrders() {
     for (const line of this.lines) {
       this.series.removePriceLine(line);
     }
     this.lines = this.props.orders.slice(0, 6).map((/** @type {any} */ order) =>
       this.series.createPriceLine({
-        price: Number(order.price), color: colour(order.side === 'BUY' ? '--up' : '--down'), lineWidth: 1, lineStyle: 2, axisLabelVisible: false, title: order.quantity,
+        price: Number(order.trigger ?? order.price), color: colour(order.side === 'BUY' ? '--up' : '--down'), lineWidth: 1, lineStyle: 2, axisLabelVisible: false, title: order.quantity,
       }));
   }
 

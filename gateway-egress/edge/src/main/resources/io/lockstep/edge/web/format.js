@@ -134,3 +134,24 @@ export function words(name) {
   const text = name.toLowerCase().replaceAll('_', ' ');
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
+
+/**
+ * A date and time in the browser's time zone.
+ * @param {string} moment
+ */
+export const dateTime = (moment) => new Date(moment).toLocaleString([], { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' });
+
+/** @param {string} shard such as BTCUSDT.spot#0 */
+export const marketOf = (shard) => shard.slice(0, shard.lastIndexOf('#'));
+
+/** @param {string} shard */
+export const accountOf = (shard) => shard.slice(shard.lastIndexOf('#') + 1);
+
+/** @param {string} scope a shard is shown as market and account; other scopes stay as they are */
+export const scopeName = (scope) => scope.replace(/#(\d+)$/, ', account $1');
+
+/** @param {string} strategy */
+export const sourceOf = (strategy) => (strategy === 'by hand' ? 'Manual' : strategy);
+
+/** @param {string} name such as halfSpreadPpm or DAILY_LOSS_UNITS @returns {string} in words, without the unit */
+export const label = (name) => words(name.replace(/(?<=[a-z])(?=[A-Z])/g, '_').replace(/_(lots|units|ticks|ns|ppm|ppb|bp)$/i, ''));

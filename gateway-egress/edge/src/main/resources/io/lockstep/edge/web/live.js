@@ -1,5 +1,5 @@
 // @ts-check
-// What is known of the cell, kept up to date by the live stream; and the way to tell it something.
+// The cell's state, kept up to date by the stream, and the functions that send commands.
 
 /**
  * @typedef {{position: string, time: string, lagMillis: number, data: any}} Figures how something stands, and of when that is
@@ -254,9 +254,9 @@ export async function call(method, path, body, withinMs) {
     return answer.ok ? { data, isRepeated: answer.headers.has('Idempotent-Replayed') } : { problem: data };
   } catch {
     const problem = {
-      title: 'The edge does not answer',
-      detail: 'it may have been stopped, and have carried this out or not',
-      remedy: isOnce ? 'Try the same again: it is sent once.' : 'Try again.',
+      title: 'No response from the edge',
+      detail: 'the request may or may not have been executed',
+      remedy: isOnce ? 'Send the same order again: it is placed at most once.' : 'Check the connection and try again.',
       status: 0,
     };
     return { problem };
@@ -284,25 +284,39 @@ export function forget(id) {
   changed();
 }
 
+/** @param {Problem} problem @returns {string} its detail and its remedy, as sentences */
+export const explain = ({ detail, remedy }) => `${detail}. ${remedy}`;
+
+/** @type {Set<string>} the commands that await their response */
+const inFlight = new Set();
+
 /**
- * Says a command, and shows what became of it.
- * @param {string} what in words
+ * Sends a command and shows its outcome. An identical command is ignored while the first awaits its response.
+ * @param {string} what the action, such as "Cancel order 7"
  * @param {string} method
  * @param {string} path
  * @param {object} [body]
+ * @param {(response: any) => string} [success] the message if the command is executed
+ * @returns {Promise<{data?: any, problem?: Problem}>}
  */
-export async function command(what, method, path, body) {
+export async function command(what, method, path, body, success) {
+  const id = `${method} ${path} ${JSON.stringify(body)}`;
+  if (inFlight.has(id)) {
+    return {};
+  }
+  inFlight.add(id);
   const { data, problem, isRepeated } = await call(method, path, body);
+  inFlight.delete(id);
   if (problem) {
-    note('bad', `${what}: ${problem.title.toLowerCase()}`, `${problem.detail}. ${problem.remedy}`);
+    note('bad', `${what}: ${problem.reason ? 'rejected' : problem.title.toLowerCase()}`, explain(problem));
   } else if (data.outcome === 'waits') {
-    note('waits', `${what}: waits for a second person`, `It is change ${data.change}, on the page Risk.`);
+    note('waits', `${what}: pending approval`, `A second user must approve change ${data.change} on the Risk page. ${data.warning ?? ''}`);
   } else if (data.outcome === 'unknown') {
-    note('waits', `${what}: nobody knows yet`, data.why);
+    note('waits', `${what}: outcome unknown`, 'The cell has not responded yet. Check the result before you try again.');
   } else if (isRepeated) {
-    note('waits', `${what}: this had been sent`, 'There was no answer then. It was not sent a second time: say it again if you want another one.');
+    note('waits', `${what}: already sent`, 'The earlier request was executed, so this one was not sent. Repeat it to place another order.');
   } else {
-    note('good', `${what}: done`);
+    note(data.warning ? 'waits' : 'good', success?.(data) ?? `${what}: ${data.value ?? 'accepted'}`, data.warning);
   }
   return { data, problem };
 }

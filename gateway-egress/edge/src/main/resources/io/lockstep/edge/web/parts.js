@@ -1,18 +1,20 @@
 // @ts-check
-import { amount, clock, exact, percent, sign, signed, span, words } from './format.js';
+import { accountOf, clock, exact, marketOf, percent, sign, signed, sourceOf, span, words } from './format.js';
 import { Component, html } from './lib.js';
-import { call, cell, changed } from './live.js';
+import { call, cell, changed, explain } from './live.js';
 
 /**
  * A part of a page in one of four states: not there yet, failed, stale, or as it is; and when there is nothing to show, why.
  * @param {{title: string, value?: any, problem?: import('./live.js').Problem | null, isEmpty?: boolean, why?: any, class?: string,
  *   actions?: any, children?: any}} props
  */
-export function Panel({ title, value = true, problem = null, isEmpty = false, why, class: name = '', actions, children }) {
+export function Panel(props) {
+  const { title, problem = null, isEmpty = false, why, class: name = '', actions, children } = props;
+  const value = 'value' in props ? props.value : true;
   const isStale = cell.link !== 'live' && value !== undefined;
   let content = children;
   if (problem) {
-    content = html`<p class="empty"><b>${problem.title}.</b> ${problem.detail}. ${problem.remedy}</p>`;
+    content = html`<p class="empty"><b>${problem.title}.</b> ${explain(problem)}</p>`;
   } else if (value === undefined) {
     content = html`<div class="loading" role="status" aria-label="loading"><i></i><i></i><i></i></div>`;
   } else if (isEmpty) {
@@ -28,10 +30,13 @@ const GOOD = new Set(['RUNNING', 'ACTIVE', 'FILLED', 'LEADER', 'FOLLOWER', 'SYNC
 const BAD = new Set(['HALTED', 'FAULTED', 'REJECTED', 'SILENT', 'STALE', 'IN_DOUBT']);
 const CARE = new Set(['REDUCING', 'EXITING', 'PAUSED', 'PENDING', 'PARTIALLY_FILLED', 'SYNCHRONISING', 'JOINING', 'CANDIDATE']);
 
+/** @type {Record<string, string>} */
+const STATE_NAMES = { SILENT: 'Unreachable', REDUCING: 'Reduce-only' };
+
 /** @param {{state: string, text?: string}} props a word with a colour, never the colour alone */
 export function State({ state, text }) {
   const kind = (GOOD.has(state) && 'good') || (BAD.has(state) && 'bad') || (CARE.has(state) && 'care') || '';
-  return html`<span class="state ${kind}">${text ?? words(state)}</span>`;
+  return html`<span class="state ${kind}">${text ?? STATE_NAMES[state] ?? words(state)}</span>`;
 }
 
 /** @param {{value: string | undefined, digits?: number}} props money that was won or lost; to the last unit under the pointer */
@@ -41,7 +46,7 @@ export function Profit({ value, digits = 2 }) {
 }
 
 /** @param {{todaySince?: string}} profit @returns {string} from when on it counts for today */
-export const today = ({ todaySince }) => (todaySince ? `known since ${clock(todaySince)}` : 'since midnight UTC');
+export const today = ({ todaySince }) => (todaySince ? `since ${clock(todaySince)}` : 'since midnight UTC');
 
 /** @param {{used: string, of: string, text?: string}} props */
 export function Use({ used, of, text }) {
@@ -101,57 +106,6 @@ export class Fetched extends Component {
   }
 }
 
-/** How an amount went: an area under a line, with the value under the pointer. */
-export class Curve extends Component {
-  state = { width: 600, at: -1 };
-  /** @type {ResizeObserver | null} */
-  observer = null;
-
-  /** @param {HTMLElement | null} box */
-  watch = (box) => {
-    this.observer?.disconnect();
-    if (box) {
-      this.observer = new ResizeObserver(([entry]) => this.setState({ width: Math.max(200, entry.contentRect.width) }));
-      this.observer.observe(box);
-    }
-  };
-
-  render() {
-    /** @type {[number, string][]} */
-    const points = this.props.points;
-    const { width, at } = this.state;
-    const height = this.props.height ?? 214;
-    const values = points.map(([, value]) => Number(value));
-    const low = Math.min(0, ...values);
-    const high = Math.max(0, ...values);
-    const [from, to] = [points[0]?.[0] ?? 0, points.at(-1)?.[0] ?? 1];
-    const x = (/** @type {number} */ time) => ((time - from) / Math.max(1, to - from)) * width;
-    const y = (/** @type {number} */ value) => 34 + ((high - value) / Math.max(1e-9, high - low)) * (height - 56);
-    const line = points.map(([time], i) => `${i ? 'L' : 'M'}${x(time).toFixed(1)} ${y(values[i]).toFixed(1)}`).join('');
-    const shown = at >= 0 && at < points.length ? at : points.length - 1;
-    const move = (/** @type {PointerEvent} */ event) => {
-      const box = /** @type {Element} */ (event.currentTarget).getBoundingClientRect();
-      const time = from + ((event.clientX - box.left) / box.width) * (to - from);
-      this.setState({ at: points.findIndex(([each]) => each >= time) });
-    };
-    return html`<div class="curve ${(values.at(-1) ?? 0) < 0 ? 'down' : 'up'}" ref=${this.watch}>
-      <svg viewBox="0 0 ${width} ${height}" height=${height} role="img" aria-label=${this.props.label}
-        onPointerMove=${move} onPointerLeave=${() => this.setState({ at: -1 })}>
-        <defs><linearGradient id="under" x1="0" x2="0" y1="0" y2="1">
-          <stop offset="0" stop-color="currentColor" stop-opacity=".32" /><stop offset="1" stop-color="currentColor" stop-opacity="0" />
-        </linearGradient></defs>
-        <path d="${line}L${width} ${y(low)}L0 ${y(low)}Z" fill="url(#under)" />
-        <line class="zero" x1="0" x2=${width} y1=${y(0)} y2=${y(0)} />
-        <path class="line" d=${line} />
-        ${at >= 0 && html`<line class="cross" x1=${x(points[shown]?.[0])} x2=${x(points[shown]?.[0])} y1="30" y2=${height - 20} />`}
-        ${points.length > 0 && html`<circle cx=${x(points[shown][0])} cy=${y(values[shown])} r="4" />`}
-        <text x="0" y=${height - 4}>${clock(from)}</text><text x=${width} y=${height - 4} text-anchor="end">${clock(to)}</text>
-      </svg>
-      ${points.length > 0 && html`<output>${signed(points[shown][1])} <small>${clock(points[shown][0])}</small></output>`}
-    </div>`;
-  }
-}
-
 /** @param {{items: any[], most?: number}} props what happened, the newest first */
 export function Happened({ items, most = 12 }) {
   return html`<ol class="happened">
@@ -161,14 +115,17 @@ export function Happened({ items, most = 12 }) {
   </ol>`;
 }
 
-/** @param {{fills: any[], most?: number}} props */
-export function Fills({ fills, most = 12 }) {
-  return html`<div class="scroll" tabindex="0"><table>
-    <thead><tr><th>Time</th><th>Shard</th><th>Side</th><th class="num">Quantity</th><th class="num">Price</th><th class="wide">Strategy</th></tr></thead>
-    <tbody>${fills.slice(0, most).map(
-      (fill) => html`<tr key=${`${fill.shard}/${fill.trade}`}>
-        <td><a class="quiet" href="#why/${fill.order}" title="why: order ${fill.order}">${clock(fill.time)}</a></td><td>${fill.shard}</td><td><${Side} side=${fill.side} /></td>
-        <td class="num">${fill.quantity}</td><td class="num">${amount(fill.price, decimals(fill.price))}</td><td class="wide dim">${fill.strategy}</td>
+/** @param {{fills: any[], isOneMarket?: boolean}} props */
+export function Fills({ fills, isOneMarket = false }) {
+  return html`<div class="scroll" tabindex="0"><table class="fills">
+    <thead><tr><th>Time</th>${!isOneMarket && html`<th>Market</th>`}<th class="wide">Account</th><th>Side</th><th class="num">Quantity</th><th class="num">Price</th>
+      <th class="num wide">Fee</th><th class="wide">Source</th></tr></thead>
+    <tbody>${fills.map(
+      (fill) => html`<tr key=${`${fill.shard}/${fill.order}/${fill.trade}`}>
+        <td><a class="quiet" href="#why/${fill.order}" title="Explain order ${fill.order}">${clock(fill.time)}</a></td>
+        ${!isOneMarket && html`<td>${marketOf(fill.shard)}</td>`}<td class="wide">${accountOf(fill.shard)}</td><td><${Side} side=${fill.side} /></td>
+        <td class="num">${fill.quantity}</td><td class="num">${exact(fill.price)}</td>
+        <td class="num wide">${exact(fill.fee)} <small>${fill.feeAsset}</small></td><td class="wide dim">${sourceOf(fill.strategy)}</td>
       </tr>`,
     )}</tbody>
   </table></div>`;
@@ -199,7 +156,10 @@ function edit(id) {
  * Where one writes next. Called once, when the field appears: later it would take the keyboard away from others.
  * @param {HTMLInputElement | null} field
  */
-const takeKeyboard = (field) => field?.focus();
+const takeKeyboard = (field) => {
+  field?.focus();
+  field?.select();
+};
 
 /** @param {HTMLButtonElement | null} button */
 const takeBack = (button) => {
@@ -210,21 +170,24 @@ const takeBack = (button) => {
 };
 
 /**
- * A value that is changed by a click, where one may.
- * @param {{id: string, label: string, value: string, unit: string, mayEdit: boolean, onSave: (value: string) => Promise<any>}} props
+ * A value that a user with the right can edit in place. A duration is edited with its unit, so that the unit is sent too.
+ * @param {{id: string, label: string, value: string, unit: string, hint?: string, mayEdit: boolean, onSave: (value: string) => Promise<any>}} props
  */
-export function Editable({ id, label, value, unit, mayEdit, onSave }) {
+export function Editable({ id, label, value, unit, hint, mayEdit, onSave }) {
   if (editing !== id) {
     return html`<button class="value" ref=${left === id ? takeBack : undefined} disabled=${!mayEdit} aria-label="${label}: ${exact(value)} ${unit}" onClick=${() => edit(id)}>${exact(value)} <small>${unit}</small></button>`;
   }
   const save = async (/** @type {any} */ event) => {
     event.preventDefault();
-    await onSave(event.target.elements.value.value);
-    edit('');
+    const { problem } = await onSave(event.target.elements.value.value.trim());
+    if (!problem) {
+      edit('');
+    }
   };
   const leave = (/** @type {KeyboardEvent} */ event) => event.key === 'Escape' && edit('');
-  return html`<form class="edit" onSubmit=${save}><input name="value" defaultValue=${value} aria-label=${label} onKeyDown=${leave}
-    ref=${takeKeyboard} /><button class="small">Set</button></form>`;
+  return html`<form class="edit" onSubmit=${save}><input name="value" defaultValue=${unit === 'ms' ? `${value}ms` : value} aria-label=${label} autocomplete="off"
+    onKeyDown=${leave} ref=${takeKeyboard} />${unit !== 'ms' && html`<small>${unit}</small>`}<button class="small primary">Set</button>
+    <button type="button" class="small" onClick=${() => edit('')}>Discard</button>${hint && html`<small class="hint">${hint}</small>`}</form>`;
 }
 
 /**
@@ -241,4 +204,14 @@ export function Choice({ label, choices, chosen, onChoose, words: named = {} }) 
       (choice) => html`<button type="button" aria-pressed=${choice === chosen} onClick=${() => choose(choice)}>${named[choice] ?? choice}</button>`,
     )}
   </div>`;
+}
+
+/** @param {{label: string, name: string, value: string, options: [string, string][], onChoose: (value: string) => void}} props */
+export function Select({ label, name, value, options, onChoose }) {
+  const choose = (/** @type {any} */ event) => {
+    onChoose(event.target.value);
+    changed();
+  };
+  return html`<label>${label}<select name=${name} onChange=${choose}>
+    ${options.map(([each, text]) => html`<option key=${each} value=${each} selected=${each === value}>${text}</option>`)}</select></label>`;
 }

@@ -190,8 +190,26 @@ final class Chromium implements AutoCloseable {
 
         /** Writes into a field, as somebody who types. */
         void write(String name, String value) {
-            ask("(() => { const field = document.querySelector('input[name=" + name + "]'); field.value = "
-                    + text(value) + "; field.dispatchEvent(new Event('input', { bubbles: true })); })()");
+            ask(
+                    "(() => { const field = document.querySelector('[name=" + name + "]'); field.value = " + text(value)
+                            + "; ['input', 'change'].forEach((type) => field.dispatchEvent(new Event(type, { bubbles: true }))); })()");
+        }
+
+        /** Moves the real pointer to the middle of an element, and clicks so many times in a row. */
+        void point(String selector, int clicks) {
+            final String at = ask(
+                    "(() => { const found = document.querySelector(" + text(selector)
+                            + "); found.scrollIntoView({ block: 'center' });"
+                            + " const box = found.getBoundingClientRect(); return `\"x\":${box.x + box.width / 2},\"y\":${box.y + box.height / 2}`; })()");
+            call(session, "Input.dispatchMouseEvent", at + ",\"type\":\"mouseMoved\"");
+            for (int count = 1; count <= clicks; count++) {
+                for (final String type : List.of("mousePressed", "mouseReleased")) {
+                    call(
+                            session,
+                            "Input.dispatchMouseEvent",
+                            at + ",\"button\":\"left\",\"clickCount\":" + count + ",\"type\":" + text(type));
+                }
+            }
         }
 
         void setDark(boolean isDark) {
@@ -209,9 +227,10 @@ final class Chromium implements AutoCloseable {
                     "\"width\":" + width + ",\"height\":" + height + ",\"deviceScaleFactor\":1,\"mobile\":false");
         }
 
+        /** The file's extension, webp or png, is the format. */
         void screenshot(Path file) throws IOException {
-            final String data =
-                    field(call(session, "Page.captureScreenshot", "\"format\":\"webp\",\"quality\":80"), "data");
+            final String format = file.toString().endsWith(".png") ? "\"png\"" : "\"webp\",\"quality\":80";
+            final String data = field(call(session, "Page.captureScreenshot", "\"format\":" + format), "data");
             Files.write(file, Base64.getDecoder().decode(data.getBytes(StandardCharsets.US_ASCII)));
         }
     }

@@ -94,6 +94,19 @@ final class Dashboard {
         }
     }
 
+    /** Waits for a confirmation dialog with this title, and confirms it. */
+    void confirm(String title) throws IOException {
+        awaitText(title);
+        ask("document.querySelector('dialog .danger').click()");
+        await("!document.querySelector('dialog')");
+    }
+
+    /** Fills in a field or chooses an option, as soon as the field exists. */
+    void fill(String name, String value) throws IOException {
+        await("document.querySelector('[name=" + name + "]')");
+        page.write(name, value);
+    }
+
     /** Looks for what keeps people from using the page as it is now; with {@code -Drewrite=true} it is in the manual. */
     void look(String name) throws IOException {
         if (Boolean.getBoolean("rewrite")) {

@@ -75,7 +75,7 @@ final class DashboardTest {
             shouldHaltAndResume(you, second);
             shouldNameOneProfitEverywhere(you);
             you.go("report");
-            you.awaitText("Can it be believed?");
+            you.awaitText("Reconciliation");
             you.look("report");
             assertThat(you.obstacles()).isEmpty();
         }
@@ -91,7 +91,7 @@ final class DashboardTest {
                 run.poll();
             }
             if (process.equals("leader")) {
-                you.await(Dashboard.shows("Silent"), () -> {}); // nobody starts it again meanwhile
+                you.await(Dashboard.shows("Unreachable"), () -> {}); // nobody starts it again meanwhile
                 you.look("cluster");
             }
             final String fill = you.ask(NEWEST_FILL);
@@ -151,8 +151,8 @@ final class DashboardTest {
         you.await("document.querySelector('input[name=quantity]')");
         final String before = you.ask(BY_HAND);
         you.click("Sell");
-        you.page().write("quantity", QUANTITY);
         while (you.ask(BY_HAND).equals(before)) { // one of our own orders may lie at that price by now
+            you.page().write("quantity", QUANTITY);
             you.ask(NOTES + ".then((notes) => notes.splice(0))");
             you.ask(SELL_AT_BEST_BID);
             you.await(NOTES + ".then((notes) => notes.length > 0)");
@@ -163,18 +163,19 @@ final class DashboardTest {
         you.page().write("filter", "by hand");
         you.await(isWhole(order) + " || Date.now() > " + (System.currentTimeMillis() + 5_000));
         if (!you.ask(isWhole(order)).equals("true")) {
-            you.page().click("Cancel all");
+            you.click("Cancel all");
+            you.confirm("Cancel all open orders?");
         }
         return order;
     }
 
     private static void shouldTellWhy(Dashboard you, String order) throws IOException {
         you.go("why/" + order);
-        you.awaitText("Operator, by hand");
+        you.awaitText("A manual order");
         you.go("why/"
                 + you.ask("fetch('/v1/fills').then((r) => r.json()).then((r) =>"
                         + " r.data.find((each) => each.data.strategy !== 'by hand').data.order)"));
-        you.awaitText("What the strategy thought");
+        you.awaitText("Strategy decision");
         you.look("why");
     }
 
@@ -200,22 +201,22 @@ final class DashboardTest {
         final String link = you.ask(
                 "fetch('/v1/demo/second-person', { method: 'POST' }).then((r) => r.json()).then((r) => r.link)");
         final Dashboard second = new Dashboard(browser.open(link), run::poll);
-        second.awaitText("Profit today");
+        second.awaitText("PnL today");
         return second;
     }
 
     private static void shouldHaltAndResume(Dashboard you, Dashboard second) throws IOException {
         you.go("overview");
-        you.awaitText("Profit of the last hour");
+        you.awaitText("Cumulative PnL");
         you.look("overview");
         halt(you);
-        you.click("Ask to resume");
-        you.awaitText("A change waits for a second person");
+        you.click("Request resumption");
+        you.awaitText("Resumption is pending approval");
         you.go("risk");
-        you.awaitText("asked for by operator");
+        you.awaitText("requested by operator");
         you.look("risk");
         second.go("risk");
-        second.click("Consent");
+        second.click("Approve");
         you.await("!" + Dashboard.shows("All trading is halted."));
     }
 
@@ -235,9 +236,9 @@ final class DashboardTest {
         you.go("overview");
         you.await("import('/live.js').then(({ cell }) => cell.figures.summary.data.openOrders === 0)");
         you.await("document.querySelector('header .link').title && " + figure("Open orders") + ".startsWith('0')");
-        final String[] shown = you.ask("document.querySelector('header .link').title.split(' ')[1] + ' '"
+        final String[] shown = you.ask("document.querySelector('header .link').title.split(' ')[2] + ' '"
                         + " + [...document.querySelectorAll('.figure')].find((each) =>"
-                        + " each.textContent.startsWith('Profit in all')).querySelector('.num').title")
+                        + " each.textContent.startsWith('Total PnL')).querySelector('.num').title")
                 .split(" ");
         final BigDecimal profit = new BigDecimal(shown[1]);
         assertThat(profit).isNotEqualByComparingTo(BigDecimal.ZERO);

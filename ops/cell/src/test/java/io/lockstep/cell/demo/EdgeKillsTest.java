@@ -123,7 +123,7 @@ final class EdgeKillsTest {
     private void shouldInvite(String program) throws IOException {
         try (Chromium browser = new Chromium(program)) {
             final Dashboard admin = new Dashboard(browser.open(link("admin").toString()), trading::poll);
-            admin.click("People");
+            admin.click("Users");
             admin.await("document.querySelector('input[value=trader]')");
             admin.page().write("name", "tina");
             admin.page().write("principal", "operator-2");

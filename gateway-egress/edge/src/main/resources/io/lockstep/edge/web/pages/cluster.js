@@ -11,21 +11,22 @@ const kill = (process) => command(`Kill the ${process}`, 'POST', '/v1/demo/kills
 
 /** @param {{hops: any[] | undefined}} props the way of an order, part by part */
 function Latency({ hops }) {
-  return html`<${Panel} title="Latency by hop" value=${hops} isEmpty=${hops?.every((each) => each.count === 0)} why="No order was sent yet." class="w7">
-    <div class="scroll" tabindex="0"><table><thead><tr><th>The latest thousand orders</th><th class="num">Half</th><th class="num">99 of 100</th><th class="num">Longest</th></tr></thead>
+  return html`<${Panel} title="Latency by hop" value=${hops} isEmpty=${hops?.every((each) => each.count === 0)} why="No orders yet." class="w7">
+    <div class="scroll" tabindex="0"><table><thead><tr><th>Last 1 000 orders</th><th class="num">p50</th><th class="num">p99</th><th class="num">Max</th></tr></thead>
       <tbody>${hops?.map((each) => html`<tr key=${each.hop}><td>${each.hop}</td><td class="num">${micros(each.p50Micros)}</td><td class="num">${micros(each.p99Micros)}</td><td class="num">${micros(each.maxMicros)}</td></tr>`)}</tbody>
-    </table></div><p class="dim">Where the time of a single order went: click on its number, then on Why.</p>
+    </table></div><p class="dim">For the latency of a single order, click its ID and then Explain this order.</p>
   <//>`;
 }
 
 export function Page() {
   const members = cell.figures.members?.data;
   const gateways = cell.figures.gateways?.data;
-  const positions = (members ?? []).map((/** @type {any} */ member) => member.position ?? 0);
-  const furthest = Math.max(0, ...positions);
+  const leader = members?.find((/** @type {any} */ member) => member.role === 'LEADER');
+  // Members are polled one after another, so a follower can seem to be ahead of the leader.
+  const lag = (/** @type {any} */ member) => (leader && member?.position !== undefined ? exact(String(Math.max(0, leader.position - member.position))) : '–');
   return html`<div class="grid">
-    ${cell.isDemo && may('cluster') && html`<${Panel} title="Try it" class="w12">
-      <div class="try"><p>Kill a process, as a power cut would (kill -9), and watch trading go on.</p>
+    ${cell.isDemo && may('cluster') && html`<${Panel} title="Failover test" class="w12">
+      <div class="try"><p>Kill a process with SIGKILL and watch trading continue.</p>
         <button class="danger" onClick=${() => kill('leader')}>Kill the leader</button>
         <button class="danger" onClick=${() => kill('gateway')}>Kill the order gateway</button></div>
     <//>`}
@@ -33,22 +34,22 @@ export function Page() {
       (/** @type {any} */ member, /** @type {number} */ id) => html`<${Panel} key=${id} title="Member ${id}" value=${member} class="w4 ${member?.role === 'LEADER' ? 'leads' : ''}"
           actions=${member && html`<${State} state=${member.role} />`}>
         <dl class="small-figures">
-          <${Figure} label="Position of the log">${exact(String(member?.position ?? '–'))}<//>
-          <${Figure} label="Behind the furthest">${member?.position === undefined ? '–' : exact(String(furthest - member.position))}<//>
+          <${Figure} label="Log position">${exact(String(member?.position ?? '–'))}<//>
+          <${Figure} label="Replication lag, bytes">${lag(member)}<//>
           <${Figure} label="Term">${member?.leadershipTerm ?? '–'}<//>
-          <${Figure} label="State hashes that differ" class=${member?.hashReportsContradicted ? 'bad' : ''}>${member?.hashReportsContradicted ?? '–'}<//>
+          <${Figure} label="State hash mismatches" class=${member?.hashReportsContradicted ? 'bad' : ''}>${member?.hashReportsContradicted ?? '–'}<//>
         </dl>
       <//>`,
     )}
     <${Panel} title="Order gateways" value=${gateways} isEmpty=${gateways?.length === 0} why="No account is defined yet." class="w5">
       <ul class="lines">${gateways?.map(
         (/** @type {any} */ each) => html`<li key=${each.account}><b>Account ${each.account}</b><span class="row">
-          <small>epoch ${each.epoch}, ${each.unsettledRequests} requests under way</small>
+          <small>epoch ${each.epoch}, ${each.unsettledRequests} requests in flight</small>
           <${State} state=${each.gateway === undefined ? 'SILENT' : 'ACTIVE'} text=${each.gateway === undefined ? 'no gateway' : `gateway ${each.gateway}`} /></span></li>`,
       )}</ul>
     <//>
     <${Latency} hops=${cell.figures.latency?.data} />
-    <${Panel} title="Events" value=${cell.told.has('events') || undefined} isEmpty=${cell.events.events.length === 0} why="Nothing happened yet." class="w12">
+    <${Panel} title="Events" value=${cell.told.has('events') || undefined} isEmpty=${cell.events.events.length === 0} why="No events yet." class="w12">
       <${Happened} items=${cell.events.events} most=${25} />
     <//>
   </div>`;

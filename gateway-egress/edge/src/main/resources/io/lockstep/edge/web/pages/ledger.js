@@ -1,5 +1,5 @@
 // @ts-check
-import { amount, clock, exact, sign, sum, words } from '../format.js';
+import { amount, clock, exact, scopeName, sign, sourceOf, sum, words } from '../format.js';
 import { html } from '../lib.js';
 import { cell } from '../live.js';
 import { Panel, Profit } from '../parts.js';
@@ -27,11 +27,11 @@ function grouped(rows, by) {
 
 /** @param {{title: string, by: string, rows: any[] | undefined}} props */
 function Earned({ title, by, rows }) {
-  return html`<${Panel} title=${title} value=${rows} isEmpty=${rows?.length === 0} why="Nothing was traded yet." class="w6">
+  return html`<${Panel} title=${title} value=${rows} isEmpty=${rows?.length === 0} why="No trades yet." class="w6">
     <div class="scroll" tabindex="0"><table>
-      <thead><tr><td></td><th class="num">Profit</th><th class="num wide">Closed</th><th class="num wide">Open</th><th class="num">Fees</th><th class="num wide">Funding</th></tr></thead>
+      <thead><tr><td></td><th class="num">Total PnL</th><th class="num wide">Realised</th><th class="num wide">Unrealised</th><th class="num">Fees</th><th class="num wide">Funding</th></tr></thead>
       <tbody>${grouped(rows ?? [], by).map(
-        (/** @type {any} */ row) => html`<tr key=${row.name + row.asset}><td>${row.name}</td>
+        (/** @type {any} */ row) => html`<tr key=${row.name + row.asset}><td class="wrap">${scopeName(sourceOf(row.name))}</td>
           <td class="num"><b><${Profit} value=${row.profit} /></b> <small>${row.asset}</small></td>
           <td class="num wide">${amount(row.closed)}</td><td class="num wide">${amount(row.open)}</td>
           <td class="num">${amount(row.fees)}</td><td class="num wide">${amount(row.funding)}</td></tr>`,
@@ -47,22 +47,22 @@ export function Page() {
   const sums = Object.entries(ledger?.sums ?? {});
   const isBalanced = sums.every(([, units]) => sign(units) === 0);
   return html`<div class="grid">
-    <${Earned} title="Profit by strategy" by="strategy" rows=${rows} />
-    <${Earned} title="Profit by shard" by="shard" rows=${rows} />
-    <${Panel} title="Balances" value=${balances} isEmpty=${balances?.length === 0} why="No account is known yet." class="w6">
-      <div class="scroll" tabindex="0"><table>
-        <thead><tr><th>Account</th><th>Asset</th><th class="num">Balance</th><th>Told by the venue</th></tr></thead>
+    <${Earned} title="PnL by strategy" by="strategy" rows=${rows} />
+    <${Earned} title="PnL by market" by="shard" rows=${rows} />
+    <${Panel} title="Balances" value=${balances} isEmpty=${balances?.length === 0} why="No balances yet." class="w6">
+      <div class="scroll" tabindex="0"><table class="books">
+        <thead><tr><th>Account</th><th>Asset</th><th class="num">Balance</th><th>Confirmed by exchange</th></tr></thead>
         <tbody>${balances?.map(
           (/** @type {any} */ each) => html`<tr key=${each.account + each.asset}><td>${each.account}</td><td>${each.asset}</td>
-            <td class="num">${exact(each.balance)}</td><td>${each.isConfirmed ? 'yes' : html`<span class="dim">not yet: changes only</span>`}</td></tr>`,
+            <td class="num">${exact(each.balance)}</td><td>${each.isConfirmed ? 'yes' : html`<span class="dim">no: only changes are known</span>`}</td></tr>`,
         )}</tbody>
       </table></div>
     <//>
-    <${Earned} title="Profit by day, in UTC" by="day" rows=${rows} />
-    <${Panel} title="Trial balance" value=${ledger} class="w12" isEmpty=${ledger?.accounts.length === 0} why="Nothing was posted yet."
+    <${Earned} title="PnL by day (UTC)" by="day" rows=${rows} />
+    <${Panel} title="Trial balance" value=${ledger} class="w12" isEmpty=${ledger?.accounts.length === 0} why="No postings yet."
       actions=${ledger && html`<span class="state ${isBalanced ? 'good' : 'bad'}">${isBalanced ? 'Balanced: every asset sums to 0' : 'NOT BALANCED'}</span>`}>
-      <div class="scroll tall" tabindex="0"><table>
-        <thead><tr><th>Account of the ledger</th><th>Of</th><th>Asset</th><th class="num">Debit</th><th class="num">Credit</th></tr></thead>
+      <div class="scroll tall" tabindex="0"><table class="books">
+        <thead><tr><th>Ledger account</th><th>Owner</th><th>Asset</th><th class="num">Debit</th><th class="num">Credit</th></tr></thead>
         <tbody>${ledger?.accounts
           .filter((/** @type {any} */ each) => sign(each.balance) !== 0)
           .map(
@@ -73,9 +73,9 @@ export function Page() {
           )}</tbody>
       </table></div>
     <//>
-    <${Panel} title="Journal" value=${cell.told.has('journal') || undefined} isEmpty=${cell.events.journal.length === 0} why="Nothing was posted yet." class="w12">
+    <${Panel} title="Journal" value=${cell.told.has('journal') || undefined} isEmpty=${cell.events.journal.length === 0} why="No postings yet." class="w12">
       <div class="scroll tall" tabindex="0"><table>
-        <thead><tr><th>Time</th><th>For</th><th>Posted together: a debit is positive</th></tr></thead>
+        <thead><tr><th>Time</th><th>Reference</th><th>Postings (debits are positive)</th></tr></thead>
         <tbody>${cell.events.journal.slice(0, 50).map(
           (/** @type {any} */ each) => html`<tr key=${each.account + each.reason + each.reference}><td class="dim">${clock(each.time)}</td>
             <td>${words(each.reason)} ${each.reference}</td>

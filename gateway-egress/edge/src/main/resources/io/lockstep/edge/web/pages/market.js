@@ -4,16 +4,27 @@ import { exact, percent } from '../format.js';
 import { html } from '../lib.js';
 import { cell, changed, hasEnded } from '../live.js';
 import { Choice, decimals, Fills, Panel, State } from '../parts.js';
-import { OpenOrders } from './orders.js';
+import { Steady } from '../steady.js';
+import { OrderList } from './orders.js';
+import { Positions } from './positions.js';
 import { Ticket } from './ticket.js';
 
 /** What this page remembers. */
-const view = { instrument: -1, length: '5s' };
+const view = { instrument: -1, length: '5s', range: '' };
+
+/** @type {Record<string, {length: string, count: number}>} the candles that cover each time range */
+const RANGES = {
+  '15m': { length: '5s', count: 180 },
+  '1h': { length: '1m', count: 60 },
+  '6h': { length: '5m', count: 72 },
+  '1d': { length: '15m', count: 96 },
+  '3d': { length: '1h', count: 72 },
+};
 
 /** The first market until somebody chose one. */
 const chosen = () => (view.instrument >= 0 ? view.instrument : (cell.figures.summary?.data.quotes[0]?.instrument ?? 0));
 
-export const channels = () => ({ orders: 0, fills: 0, [`book/${chosen()}`]: 200 });
+export const channels = () => ({ orders: 0, fills: 0, balances: 1000, [`book/${chosen()}`]: 200 });
 
 /** @param {{levels: string[][], side: 'bids' | 'asks', own: Set<string>}} props */
 function Levels({ levels, side, own }) {
@@ -27,8 +38,8 @@ function Levels({ levels, side, own }) {
 
 /** @param {{book: any, own: Set<string>}} props */
 function Depth({ book, own }) {
-  return html`<${Panel} title="Order book" value=${book} isEmpty=${book?.bids.length === 0} why="The depth is not known yet: the feed is synchronising."
-      class="w3 book" actions=${book && html`<${State} state=${book.feed} />`}>
+  return html`<${Panel} title="Order book" value=${book} isEmpty=${book?.bids.length === 0} why="No depth yet: the feed is synchronising."
+      class="w4 book" actions=${book && html`<${State} state=${book.feed} />`}>
     <${Levels} levels=${(book?.asks ?? []).slice(0, 11)} side="asks" own=${own} />
     <p class="last">${exact(book?.last)}<small>last trade</small></p>
     <${Levels} levels=${(book?.bids ?? []).slice(0, 11)} side="bids" own=${own} />
@@ -54,26 +65,25 @@ export function Page() {
     (/** @type {any} */ each) => html`<button key=${each.instrument} aria-pressed=${each.instrument === instrument} onClick=${() => choose(each.instrument)}>
       <b>${each.name}</b><span class="num">${exact(each.last ?? each.bid)}</span></button>`,
   )}</nav>
-  <div class="grid">
-    <${Panel} title=${quote?.name ?? 'Market'} value=${quote} class="w6 chart" actions=${html`<${Choice} label="length of a candle" choices=${['1s', '5s', '1m', '5m', '1h']}
-        chosen=${view.length} onChoose=${(/** @type {string} */ to) => (view.length = to)} />`}>
-      <${Candles} key=${instrument} instrument=${instrument} length=${view.length} last=${book?.last} now=${told && Date.parse(told.time)} fills=${fills} digits=${Math.min(8, decimals(book?.last ?? quote?.bid))}
-        orders=${orders.filter((order) => order.price)} theme=${document.documentElement.dataset.theme ?? ''} />
-      <small class="credit"><a href="https://www.tradingview.com/" rel="noreferrer" target="_blank">TradingView Lightweight Charts™</a> © 2026 TradingView, Inc.</small>
+  <div class="trading">
+    <${Panel} title="Order ticket" value=${summary} isEmpty=${names.length === 0} why="No account trades this market.">
+      <${Ticket} key=${instrument} positions=${shards} quote=${{ ...quote, ...book }} />
     <//>
-    <${Depth} book=${book} own=${new Set(orders.map((order) => order.price))} />
-    <${Panel} title="Order" value=${summary} isEmpty=${names.length === 0} why="No account trades here." class="w3">
-      <${Ticket} key=${instrument} shards=${names} quote=${{ ...quote, ...book, ...assets(quote, shards[0]) }} />
-    <//>
-    <${Panel} title="Open orders here" value=${cell.told.has('orders') || undefined} class="w8"><${OpenOrders} orders=${orders} /><//>
-    <${Panel} title="Fills here" value=${cell.told.has('fills') || undefined} isEmpty=${fills.length === 0} why="None of the latest fills was here." class="w4 narrow"><${Fills} fills=${fills} most=${10} /><//>
+    <div class="grid">
+      <${Panel} title=${quote?.name ?? 'Market'} value=${quote} class="w8 chart" actions=${html`<${Choice} label="candle length" choices=${['1s', '5s', '1m', '5m', '15m', '1h']}
+          chosen=${view.length} onChoose=${(/** @type {string} */ to) => Object.assign(view, { length: to, range: '' })} />`}>
+        <${Candles} key=${instrument} instrument=${instrument} length=${view.length} count=${RANGES[view.range]?.count} last=${book?.last} now=${told && Date.parse(told.time)}
+          digits=${Math.min(8, decimals(book?.last ?? quote?.bid))} orders=${orders.filter((order) => order.price ?? order.trigger)} theme=${document.documentElement.dataset.theme ?? ''} />
+        <div class="row range"><small>Range</small><${Choice} label="time range" choices=${Object.keys(RANGES)} chosen=${view.range}
+          onChoose=${(/** @type {string} */ to) => Object.assign(view, { length: RANGES[to].length, range: to })} /></div>
+        <small class="credit"><a href="https://www.tradingview.com/" rel="noreferrer" target="_blank">TradingView Lightweight Charts™</a> © 2026 TradingView, Inc.</small>
+      <//>
+      <${Depth} book=${book} own=${new Set(orders.map((order) => order.price))} />
+      <${Panel} title="Position" value=${summary}><${Positions} positions=${shards} /><//>
+      <${Panel} title="Open orders" value=${cell.told.has('orders') || undefined}>
+        <${OrderList} orders=${orders} filter=${String(instrument)} isOneMarket=${true} why="No open orders in this market." /><//>
+      <${Panel} title="Recent fills" value=${cell.told.has('fills') || undefined} isEmpty=${fills.length === 0} why="No recent fills in this market.">
+        <${Steady} rows=${fills.slice(0, 10)} filter=${String(instrument)} show=${(/** @type {any[]} */ rows) => html`<${Fills} fills=${rows} isOneMarket=${true} />`} /><//>
+    </div>
   </div>`;
-}
-
-/**
- * @param {any} quote
- * @param {any} position
- */
-function assets(quote, position) {
-  return { baseAsset: position?.quantityAsset ?? quote?.name, quoteAsset: quote?.quoteAsset };
 }

@@ -1,118 +1,117 @@
 // @ts-check
-import { exact, percent, words } from '../format.js';
+import { cancelAll, cancelOrder } from '../actions.js';
+import { accountOf, clock, exact, marketOf, percent, scopeName, sourceOf, words } from '../format.js';
 import { html } from '../lib.js';
 import { cell, changed, command, hasEnded, may } from '../live.js';
 import { Editable, Panel, Side, Since, State } from '../parts.js';
+import { Steady } from '../steady.js';
+import { TYPES } from './order-form.js';
 
 export const channels = { orders: 0, decisions: 0 };
 
-/** More rows would keep the browser busy, and everybody from the other buttons. */
-const MOST_ROWS = 200;
-const MOST_ENDED = 40;
+/** More rows would make the page slow to respond. */
+const MAX_ROWS = 200;
+const MAX_ENDED = 20;
 
-/** What this page remembers. */
+/** The filter text, and the order whose details are shown. */
 const view = { filter: '', open: 0 };
 
 /** @param {any} order */
 const matches = (order) =>
-  `${order.id} ${order.shard} ${order.strategy} ${order.side} ${order.state}`.toLowerCase().includes(view.filter.toLowerCase());
+  `${order.id} ${order.shard} ${order.strategy} ${sourceOf(order.strategy)} ${order.side} ${order.type} ${order.state}`.toLowerCase().includes(view.filter.toLowerCase());
 
 /** @param {{order: any}} props */
 function Amend({ order }) {
-  const amend = (/** @type {string} */ what) => (/** @type {string} */ value) =>
-    command(`Change order ${order.id}`, 'PATCH', `/v1/orders/${order.id}`, { [what]: value });
-  return html`<p class="row"><span>Change</span>
-    ${order.price && html`<${Editable} id="price/${order.id}" label="price" value=${order.price} unit="price" mayEdit=${true} onSave=${amend('price')} />`}
-    <${Editable} id="quantity/${order.id}" label="quantity" value=${order.quantity} unit="quantity, what was filled included" mayEdit=${true} onSave=${amend('quantity')} /></p>`;
+  const field = (/** @type {string} */ name, /** @type {string} */ label) => html`<span class="row">${label}
+    <${Editable} id="${name}/${order.id}" label=${label} value=${order[name]} unit="" mayEdit=${true} onSave=${(/** @type {string} */ value) =>
+      command(`Amend order ${order.id}`, 'PATCH', `/v1/orders/${order.id}`, { [name]: value }, () => `Order ${order.id} amended: ${label.toLowerCase()} ${exact(value)}`)} /></span>`;
+  const awaitsTrigger = order.trigger && order.state === 'WAITING' && order.type !== 'TRAILING_STOP';
+  return html`<div class="amend">${awaitsTrigger && field('trigger', 'Trigger price')}${order.price && field('price', 'Limit price')}${field('quantity', 'Total quantity')}</div>`;
 }
 
-/** @param {any} order */
-function Attempts({ order }) {
-  return html`<tr class="attempts"><td colspan="8">
-    <ol>${order.attempts.toReversed().map(
+/** @param {{order: any}} props */
+function Details({ order }) {
+  const terms = [TYPES[order.type]?.name, order.timeInForce, order.algorithm, order.list, order.postOnly && 'post-only', order.reduceOnly && 'reduce-only',
+    order.trailingDistance && `trailing by ${order.trailingDistance}`, order.averagePrice && `average price ${exact(order.averagePrice)}`, `placed ${clock(order.opened)}`];
+  return html`<tr class="attempts"><td colspan="10">
+    <p class="dim">${terms.filter(Boolean).join(' · ')}</p>
+    ${!hasEnded(order) && may('trade') && html`<${Amend} order=${order} />`}
+    ${order.why && html`<p>Reason: ${order.why}.</p>`}
+    <p><a href="#why/${order.id}">Explain this order</a></p>
+    <ol tabindex="0">${order.attempts.toReversed().map(
       (/** @type {any} */ each) => html`<li key=${each.number}>
-        <b>EA-${each.number}</b><${State} state=${each.state} />
+        <b>Attempt ${each.number}</b><${State} state=${each.state} />
         <span>${exact(each.filled)} / ${exact(each.quantity)}${each.price ? ` at ${exact(each.price)}` : ' at market'}</span>
-        <span class="dim">place ${words(each.placeRequest).toLowerCase()}${each.cancelRequest === 'NONE' ? '' : `, cancel ${words(each.cancelRequest).toLowerCase()}`}</span>
-        ${each.venueOrder && html`<span class="dim">venue's number ${each.venueOrder}</span>`}
+        <span class="dim">placement ${words(each.placeRequest).toLowerCase()}${each.cancelRequest === 'NONE' ? '' : `, cancellation ${words(each.cancelRequest).toLowerCase()}`}</span>
+        ${each.venueOrder && html`<span class="dim">Exchange order ID ${each.venueOrder}</span>`}
       </li>`,
     )}</ol>
-    ${order.why && html`<p>Because ${order.why}.</p>`}
-    ${!hasEnded(order) && may('trade') && html`<${Amend} order=${order} />`}
-    <p><a href="#why/${order.id}">Why? The whole story of this order</a></p>
   </td></tr>`;
 }
 
-/** @param {any} order */
-function Row({ order }) {
+/** @param {{order: any, isOneMarket: boolean, mayCancel: boolean}} props */
+function Row({ order, isOneMarket, mayCancel }) {
   const isOpen = view.open === order.id;
   const toggle = () => {
     view.open = isOpen ? 0 : order.id;
     changed();
   };
-  return html`<tr key=${order.id} class=${isOpen ? 'chosen' : ''}>
-      <td><button class="more" aria-expanded=${isOpen} onClick=${toggle}>${order.id}</button></td>
-      <td>${order.shard}</td>
-      <td><${Side} side=${order.side} /> <span class="dim wide">${words(order.type)}</span></td>
-      <td class="num">${order.price ? exact(order.price) : 'market'}</td>
-      <td class="num filled" title="${order.filled} of ${order.quantity}">
-        <i style=${{ width: `${percent(order.filled, order.quantity)}%` }}></i><span>${exact(order.filled)} / ${exact(order.quantity)}</span></td>
-      <td><${State} state=${order.state} /></td>
-      <td class="wide dim">${order.strategy}, <${Since} since=${order.changed} /></td>
-      <td>${!hasEnded(order) && may('trade') && html`<button class="small" onClick=${() =>
-        command(`Cancel order ${order.id}`, 'DELETE', `/v1/orders/${order.id}`)}>Cancel</button>`}</td>
+  return html`<tr class=${isOpen ? 'chosen' : ''}>
+      <td class="id"><button class="more" aria-expanded=${isOpen} onClick=${toggle}>${order.id}</button></td>
+      ${!isOneMarket && html`<td class="market">${marketOf(order.shard)}</td><td class="wide">${accountOf(order.shard)}</td>`}
+      <td class="side"><${Side} side=${order.side} /> <span class="dim">${TYPES[order.type]?.name}</span></td>
+      <td class="num price">${order.price ? exact(order.price) : 'market'}${order.trigger && html`<small>trigger ${exact(order.trigger)}</small>`}</td>
+      <td class="num filled"><i style=${{ width: `${percent(order.filled, order.quantity)}%` }}></i><span>${exact(order.filled)} / ${exact(order.quantity)}</span></td>
+      <td class="status"><${State} state=${order.state} /></td>
+      ${!isOneMarket && html`<td class="wide dim">${sourceOf(order.strategy)}</td><td class="num wide dim"><${Since} since=${order.opened} /></td>`}
+      <td class="num action">${mayCancel && html`<button class="small" disabled=${hasEnded(order)} onClick=${() => cancelOrder(order)}>Cancel</button>`}</td>
     </tr>
-    ${isOpen && html`<${Attempts} order=${order} />`}`;
+    ${isOpen && html`<${Details} order=${order} />`}`;
 }
 
-/** @param {{orders: any[]}} props */
-function Table({ orders }) {
+/** @param {{orders: any[], isOneMarket?: boolean, mayCancel?: boolean}} props */
+export function OrderTable({ orders, isOneMarket = false, mayCancel = false }) {
   return html`<div class="scroll" tabindex="0"><table class="orders">
-    <thead><tr><th>Order</th><th>Shard</th><th>Side</th><th class="num">Price</th><th class="num">Filled</th><th>State</th><th class="wide">By, since</th><td></td></tr></thead>
-    <tbody>${orders.map((order) => html`<${Row} order=${order} />`)}</tbody>
+    <thead><tr><th>Order</th>${!isOneMarket && html`<th>Market</th><th>Account</th>`}<th>Side and type</th><th class="num">Price</th><th class="num">Filled / quantity</th>
+      <th>Status</th>${!isOneMarket && html`<th>Source</th><th class="num">Age</th>`}<td></td></tr></thead>
+    <tbody>${orders.map((order) => html`<${Row} key=${order.id} order=${order} isOneMarket=${isOneMarket} mayCancel=${mayCancel} />`)}</tbody>
   </table></div>`;
 }
 
-/** @param {{orders: any[], why?: string}} props the open orders of a market or of all */
-export function OpenOrders({ orders, why = 'No order is open.' }) {
-  if (orders.length === 0) {
-    return html`<p class="empty">${why}</p>`;
-  }
-  return html`<${Table} orders=${orders.slice(0, MOST_ROWS)} />
-    ${orders.length > MOST_ROWS && html`<p class="dim">These are the newest ${MOST_ROWS} of ${orders.length}. The filter of the page Orders finds the others.</p>`}`;
+/** @param {{orders: any[], filter: string, why: string, isOneMarket?: boolean, mayCancel?: boolean}} props a live list of orders */
+export function OrderList({ orders, filter, why, isOneMarket = false, mayCancel = may('trade') }) {
+  const show = (/** @type {any[]} */ rows) => (rows.length === 0 ? html`<p class="empty">${why}</p>`
+    : html`<${OrderTable} orders=${rows} isOneMarket=${isOneMarket} mayCancel=${mayCancel} />`);
+  return html`<${Steady} rows=${orders.slice(0, MAX_ROWS)} filter=${filter} current=${(/** @type {any} */ order) => cell.orders.get(order.id)} show=${show} />
+    ${orders.length > MAX_ROWS && html`<p class="dim">Showing the newest ${MAX_ROWS} of ${orders.length}. Use the filter on the Orders page to find the others.</p>`}`;
 }
 
-/** So that no row moves away under the pointer. @param {any[]} orders */
-const byNumber = (orders) => orders.toSorted((a, b) => b.id - a.id);
+/** @param {any} order */
+const isInDoubt = (order) => Number(order.state === 'IN_DOUBT');
 
 export function Page() {
   const all = [...cell.orders.values()].filter(matches);
-  const inDoubt = byNumber(all.filter((order) => order.state === 'IN_DOUBT'));
-  const open = byNumber(all.filter((order) => !hasEnded(order) && order.state !== 'IN_DOUBT'));
-  const ended = byNumber(all.filter(hasEnded).slice(-MOST_ENDED));
+  const open = all.filter((order) => !hasEnded(order)).toSorted((a, b) => isInDoubt(b) - isInDoubt(a) || b.id - a.id);
+  const ended = all.filter(hasEnded).slice(-MAX_ENDED).toSorted((a, b) => b.id - a.id);
+  const isLoaded = cell.told.has('orders') || undefined;
   const filter = html`<input type="search" id="filter" name="filter" placeholder="Filter ( / )" aria-label="filter" value=${view.filter}
     onInput=${(/** @type {any} */ event) => {
       view.filter = event.target.value;
       changed();
     }} />`;
-  const cancelAll = () => command('Cancel all orders', 'POST', '/v1/cancellations', {});
   return html`<div class="grid">
-    ${inDoubt.length > 0 &&
-    html`<${Panel} title="In doubt" class="w12 alarm">
-      <p>These may have reached the venue. Nothing is sent again; the gateway finds out what became of them.</p>
-      <${OpenOrders} orders=${inDoubt} />
-    <//>`}
-    <${Panel} title="Open orders" value=${cell.told.has('orders') || undefined} class="w12"
-      actions=${html`${filter}${may('trade') && html`<button class="small" onClick=${cancelAll}>Cancel all${view.filter && ', also hidden ones'}</button>`}`}>
-      <${OpenOrders} orders=${open} why=${view.filter ? `None of the open orders has "${view.filter}".` : 'No order is open.'} />
+    <${Panel} title="Open orders" value=${isLoaded} class=${open.some(isInDoubt) ? 'alarm' : ''}
+      actions=${html`${filter}${may('trade') && html`<button class="small danger" onClick=${cancelAll}>Cancel all</button>`}`}>
+      <${OrderList} orders=${open} filter=${view.filter} why=${view.filter ? `No open order matches "${view.filter}".` : 'No open orders.'} />
+      ${open.some(isInDoubt) && html`<p class="down">An order in doubt may have reached the exchange. It is not sent again; the gateway is querying its status.</p>`}
     <//>
-    <${Panel} title="Ended lately" value=${cell.told.has('orders') || undefined} isEmpty=${ended.length === 0} why="None ended yet." class="w8">
-      <${Table} orders=${ended} />
+    <${Panel} title="Order history" value=${isLoaded} actions=${html`<a href="#history">Full history and CSV export</a>`}>
+      <${OrderList} orders=${ended} filter=${view.filter} mayCancel=${false} why="No recent orders." />
     <//>
-    <${Panel} title="Refused by risk checks" value=${cell.told.has('decisions') || undefined} isEmpty=${cell.events.decisions.length === 0} why="None was refused." class="w4">
+    <${Panel} title="Rejected by risk checks" value=${cell.told.has('decisions') || undefined} isEmpty=${cell.events.decisions.length === 0} why="No rejections.">
       <ol class="happened">${cell.events.decisions.slice(0, 20).map(
-        (/** @type {any} */ each, /** @type {number} */ i) => html`<li key=${cell.events.decisions.length - i}><span><b>${each.strategy}</b>${' '}
-          ${each.side.toLowerCase()} ${exact(each.quantity)} on ${each.shard}: ${each.why}</span></li>`,
+        (/** @type {any} */ each) => html`<li><time>${clock(each.time)}</time><span><b>${sourceOf(each.strategy)}</b>${' '}
+          ${each.side.toLowerCase()} ${exact(each.quantity)} on ${scopeName(each.shard)}: ${each.why}</span></li>`,
       )}</ol>
     <//>
   </div>`;

@@ -1,18 +1,19 @@
 // @ts-check
+import { confirmed } from '../dialogs.js';
 import { clock } from '../format.js';
 import { html } from '../lib.js';
-import { call, changed, may, note } from '../live.js';
+import { call, changed, explain, may, note } from '../live.js';
 import { Fetched, Panel } from '../parts.js';
 
 export const channels = {};
 
 const ROLES = {
-  viewer: 'sees everything',
-  trader: 'orders, halting',
-  risk: 'limits, halting, consent to what others loosen',
-  operator: 'strategies, halting',
-  admin: 'people; never trades',
-  auditor: 'who did what',
+  viewer: 'read-only access',
+  trader: 'place and cancel orders, halt trading',
+  risk: 'set limits, halt trading, approve changes',
+  operator: 'control strategies, halt trading',
+  admin: 'manage users; cannot trade',
+  auditor: 'read the audit log',
 };
 
 /** How the person who was invited last comes in, and a number that makes the list read itself anew. */
@@ -22,7 +23,7 @@ const view = { next: '', turn: 0 };
 async function change(method, path, body) {
   const { data, problem } = await call(method, path, body);
   if (problem) {
-    note('bad', problem.title, problem.detail);
+    note('bad', problem.title, explain(problem));
   }
   view.turn++;
   changed();
@@ -33,6 +34,10 @@ async function change(method, path, body) {
 async function invite(event) {
   event.preventDefault();
   const form = new FormData(event.target);
+  if (!form.has('role')) {
+    note('bad', 'User not invited', 'Select at least one role.');
+    return;
+  }
   const name = String(form.get('name'));
   const principal = String(form.get('principal') ?? '');
   const data = await change('POST', '/v1/people', { name, roles: form.getAll('role').join(','), ...(principal ? { principal } : {}) });
@@ -40,29 +45,36 @@ async function invite(event) {
   changed();
 }
 
+/** @param {string} name */
+async function remove(name) {
+  if (await confirmed(`Remove ${name}?`, 'The user is signed out and can no longer use the dashboard or the API.', 'Remove user')) {
+    await change('DELETE', `/v1/people/${name}`);
+  }
+}
+
 function Invite() {
-  return html`<${Panel} title="Invite somebody, or change what they may do" class="w5"><form class="ticket" onSubmit=${invite}>
+  return html`<${Panel} title="Invite a user or change roles" class="w5"><form class="ticket" onSubmit=${invite}>
     <label>Name<input name="name" required autocomplete="off" /></label>
     <fieldset>${Object.entries(ROLES).map(([role, what]) => html`<label class="tick"><input type="checkbox" name="role" value=${role} /> <span>${role} <small>${what}</small></span></label>`)}</fieldset>
-    <label>Name in the principals file, for roles that command<input name="principal" placeholder="the same" autocomplete="off" /></label>
+    <label>Principal (for trader, risk and operator)<input name="principal" placeholder="same as the name" autocomplete="off" /></label>
     <button class="primary">Invite</button>
-    ${view.next && html`<p role="status">Done: ${view.next}.</p>`}
+    ${view.next && html`<p role="status">Saved: ${view.next}.</p>`}
   </form><//>`;
 }
 
 export function Page() {
   return html`<div class="grid">
     ${may('people') && html`<${Fetched} key="people${view.turn}" path="/v1/people" every=${10000} show=${(/** @type {any[]} */ people, /** @type {any} */ problem) => html`
-      <${Panel} title="People" value=${people} problem=${problem} class="w7"><div class="scroll" tabindex="0"><table>
-        <thead><tr><th>Name</th><th>Roles</th><th class="wide">Commands as</th><th>Password</th><td></td></tr></thead>
-        <tbody>${people?.map((person) => html`<tr key=${person.name}><td>${person.name}</td><td>${person.roles}</td><td class="wide">${person.principal ?? '–'}</td>
-          <td>${person.hasPassword ? 'yes' : 'none: comes with a link'}</td>
-          <td><button class="small danger" onClick=${() => change('DELETE', `/v1/people/${person.name}`)}>Keep out</button></td></tr>`)}</tbody>
+      <${Panel} title="Users" value=${people} problem=${problem} class="w7"><div class="scroll" tabindex="0"><table>
+        <thead><tr><th>Name</th><th>Roles</th><th class="wide">Principal</th><th class="wide">Password</th><td></td></tr></thead>
+        <tbody>${people?.map((person) => html`<tr key=${person.name}><td>${person.name}</td><td class="wrap">${person.roles.replaceAll(',', ', ')}</td><td class="wide">${person.principal ?? '–'}</td>
+          <td class="wide">${person.hasPassword ? 'set' : 'not set'}</td>
+          <td><button class="small danger" onClick=${() => remove(person.name)}>Remove</button></td></tr>`)}</tbody>
       </table></div><//>`} /><${Invite} />`}
     ${may('audit') && html`<${Fetched} path="/v1/audit?limit=200" every=${3000} show=${(/** @type {any[]} */ lines, /** @type {any} */ problem) => html`
-      <${Panel} title="Who did what" value=${lines} problem=${problem} isEmpty=${lines?.length === 0} why="Nobody did anything yet." class="w12"><div class="scroll tall" tabindex="0"><table>
-        <thead><tr><th>Time</th><th>Who</th><th>What</th><th>Result</th><th class="wide">From</th></tr></thead>
-        <tbody>${lines?.map((line, i) => html`<tr key=${lines.length - i}><td class="dim">${clock(line.time)}</td><td>${line.who}</td><td>${line.what}</td><td class="wrap">${line.result}</td><td class="wide dim">${line.from}</td></tr>`)}</tbody>
+      <${Panel} title="Audit log" value=${lines} problem=${problem} isEmpty=${lines?.length === 0} why="No entries yet." class="w12"><div class="scroll tall" tabindex="0"><table>
+        <thead><tr><th>Time</th><th>User</th><th>Request</th><th>Result</th><th class="wide">Address</th></tr></thead>
+        <tbody>${lines?.map((line, i) => html`<tr key=${lines.length - i}><td class="dim">${clock(line.time)}</td><td>${line.who}</td><td class="wrap">${line.what} <small>${line.details}</small></td><td class="wrap">${line.result}</td><td class="wide dim">${line.from}</td></tr>`)}</tbody>
       </table></div><//>`} />`}
   </div>`;
 }

@@ -1,13 +1,15 @@
 // @ts-check
-import { words } from '../format.js';
+import { haltEverything } from '../actions.js';
+import { label, scopeName } from '../format.js';
 import { html } from '../lib.js';
 import { call, cell, changed, command, may } from '../live.js';
-import { Editable, Panel, State, Use } from '../parts.js';
+import { Editable, Fetched, Panel, Select, Use } from '../parts.js';
+import { ScopeState } from '../states.js';
 
 export const channels = { limits: 500, 'trading-states': 500, changes: 500 };
 
-/** Lets a second person in, in a demo. */
-const view = { link: '' };
+/** A demo's sign-in link for a second user, and the choices for a new limit. */
+const view = { link: '', scope: 'everything', limit: 'DAILY_LOSS_UNITS' };
 
 /** @param {any} row the scope that a row is about, as commands name it */
 export const scope = ({ shard, account, strategy }) => ({ shard, account, strategy });
@@ -21,58 +23,79 @@ async function invite() {
 function Changes() {
   const changes = cell.figures.changes?.data;
   const decide = (/** @type {any} */ change, /** @type {string} */ decision) =>
-    command(`${words(decision)} change ${change.id}`, 'PUT', `/v1/changes/${change.id}`, { decision });
-  return html`<${Panel} title="Waits for a second person" value=${changes} isEmpty=${changes?.length === 0} class="w12"
-      why="Nothing waits. Whoever halts or tightens does it alone; whoever resumes or loosens needs another person's consent.">
+    command(`${decision === 'approve' ? 'Approve' : 'Reject'} change ${change.id}`, 'PUT', `/v1/changes/${change.id}`, { decision });
+  return html`<${Panel} title="Pending approval" value=${changes} isEmpty=${changes?.length === 0} class="w12"
+      why="No change is pending. One user can halt trading or tighten a limit; resuming or loosening needs four-eyes approval.">
     <ul class="changes">${changes?.map(
       (/** @type {any} */ change) => html`<li key=${change.id}>
-        <span><b>${change.text}</b><small>asked for by ${change.askedBy}</small></span>
+        <span><b>${change.text}</b><small>requested by ${change.askedBy}</small></span>
         ${may('risk') && html`<button class="primary" disabled=${cell.me?.principal === change.askedBy}
-            title=${cell.me?.principal === change.askedBy ? 'You asked for it: somebody else has to consent' : ''}
-            onClick=${() => decide(change, 'approve')}>Consent</button>
-          <button onClick=${() => decide(change, 'drop')}>Drop</button>`}
+            title=${cell.me?.principal === change.askedBy ? 'Another user must approve your own request' : ''}
+            onClick=${() => decide(change, 'approve')}>Approve</button>
+          <button onClick=${() => decide(change, 'drop')}>Reject</button>`}
       </li>`,
     )}</ul>
-    ${cell.isDemo && may('risk') && html`<p class="dim">In this demo you can be the second person too: ${
+    ${cell.isDemo && may('risk') && html`<p class="dim">In this demo you can also act as the second user: ${
       view.link
         ? html`open <a href=${view.link} target="_blank" rel="noreferrer">this link</a> in a private window or another browser.`
-        : html`<button class="link" onClick=${invite}>make a link for another browser</button>.`
+        : html`<button class="link" onClick=${invite}>create a sign-in link</button>.`
     }</p>`}
   <//>`;
 }
 
-/** @param {{limits: any[]}} props a row for each scope, a column for each limit that one of them has */
+/** @param {{limit: any}} props */
+function Limit({ limit }) {
+  const what = `${label(limit.limit)} of ${scopeName(limit.scope)}`;
+  const save = (/** @type {string} */ value) =>
+    command(what, 'PUT', '/v1/limits', { ...scope(limit), limit: limit.limit, ...(value === 'none' ? { remove: true } : { value }) });
+  return html`<li><span title=${limit.meaning}>${label(limit.limit)}</span>
+    ${limit.used !== undefined && html`<${Use} used=${limit.used} of=${limit.value} text="${limit.used} of ${limit.value} ${limit.unit} used" />`}
+    <${Editable} id="${limit.scope}/${limit.limit}" label=${what} value=${limit.value} unit=${limit.unit} mayEdit=${may('risk')} onSave=${save}
+      hint="${limit.limit}: ${limit.meaning}. Enter none to remove an optional limit." /></li>`;
+}
+
+/** @param {{limits: any[]}} props a panel for each scope that has limits */
 function Limits({ limits }) {
-  const kinds = [...new Map(limits.map((each) => [each.limit, each.meaning])).entries()];
-  const scopes = [...new Set(limits.map((each) => each.scope))];
-  return html`<div class="scroll" tabindex="0"><table class="limits">
-    <thead><tr><th>Of</th>${kinds.map(([limit, meaning]) => html`<th class="num" title=${meaning}>${words(limit.replace(/_(LOTS|UNITS|NS|PPM)$/, ''))}</th>`)}</tr></thead>
-    <tbody>${scopes.map((name) => html`<tr key=${name}><td>${name}</td>${kinds.map(([limit]) => {
-      const each = limits.find((one) => one.scope === name && one.limit === limit);
-      const save = (/** @type {string} */ value) => command(`${words(limit)} of ${name}`, 'PUT', '/v1/limits', { ...scope(each), limit, value });
-      return html`<td class="num">${each && html`<${Editable} id="${name}/${limit}" label="${words(limit)} of ${name}" value=${each.value} unit=${each.unit} mayEdit=${may('risk')} onSave=${save} />
-        ${each.used !== undefined && html`<${Use} used=${each.used} of=${each.value} text="${each.used} of ${each.value} ${each.unit} used now" />`}`}</td>`;
-    })}</tr>`)}</tbody>
-  </table></div>`;
+  return [...new Set(limits.map((each) => each.scope))].map((name) => html`<${Panel} key=${name} title="Limits of ${scopeName(name)}" class="w4 card">
+    <ul class="lines limits">${limits.filter((each) => each.scope === name).map((each) => html`<${Limit} key=${each.limit} limit=${each} />`)}</ul>
+  <//>`);
+}
+
+/** @param {{scopes: any[], types: any[]}} props */
+function NewLimit({ scopes, types }) {
+  const type = types.find((each) => each.limit === view.limit);
+  const add = async (/** @type {any} */ event) => {
+    event.preventDefault();
+    const field = event.target.elements.amount;
+    const target = scope(scopes.find((each) => each.scope === view.scope));
+    const { data } = await command(`${label(view.limit)} of ${scopeName(view.scope)}`, 'PUT', '/v1/limits', { ...target, limit: view.limit, value: field.value.trim() });
+    field.value = data ? '' : field.value;
+  };
+  return html`<${Panel} title="Add a limit"><form class="ticket filters" onSubmit=${add}>
+      <${Select} label="Scope" name="scope" value=${view.scope} options=${scopes.map((each) => [each.scope, scopeName(each.scope)])} onChoose=${(/** @type {string} */ to) => (view.scope = to)} />
+      <${Select} label="Limit" name="limit" value=${view.limit} options=${types.map((each) => [each.limit, label(each.limit)])} onChoose=${(/** @type {string} */ to) => (view.limit = to)} />
+      <label>Value<span><input name="amount" required autocomplete="off" /><small>${type?.unit}</small></span></label>
+      <button class="primary">Add limit</button>
+    </form><small>${view.limit}: ${type?.meaning}. Enter ${type?.accepts}.</small><//>`;
 }
 
 export function Page() {
   const states = cell.figures['trading-states']?.data;
   const limits = cell.figures.limits?.data;
-  const set = (/** @type {any} */ row, /** @type {string} */ state) =>
-    command(`${words(state)}: ${row.scope}`, 'PUT', '/v1/trading-states', { ...scope(row), state });
-  const halt = (/** @type {any} */ row) => command(`Halt ${row.scope}`, 'POST', '/v1/halts', scope(row));
+  const resume = (/** @type {any} */ row) => command(`Resume ${scopeName(row.scope)}`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'ACTIVE' });
+  const halt = (/** @type {any} */ row) =>
+    (row.scope === 'everything' ? haltEverything() : command(`Halt ${scopeName(row.scope)}`, 'POST', '/v1/halts', scope(row)));
   return html`<div class="grid">
     <${Changes} />
-    <${Panel} title="Trading" value=${states} class="w12">
+    <${Panel} title="Trading states" value=${states} class="w12">
       <ul class="lines columns">${states?.map(
-        (/** @type {any} */ row) => html`<li key=${row.scope}><b>${row.scope}</b><span class="row"><${State} state=${row.state} />
-          ${row.state !== 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => set(row, 'ACTIVE')}>Resume</button>`}
+        (/** @type {any} */ row) => html`<li key=${row.scope}><b>${scopeName(row.scope)}</b><span class="row"><${ScopeState} row=${row} />
+          ${row.state !== 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => resume(row)}>Resume</button>`}
           ${row.state !== 'HALTED' && may('halt') && html`<button class="small danger" onClick=${() => halt(row)}>Halt</button>`}</span></li>`,
       )}</ul>
     <//>
-    <${Panel} title="Limits" value=${limits} isEmpty=${limits?.length === 0} why="No limit is set, so no shard may trade." class="w12">
-      <${Limits} limits=${limits ?? []} />
-    <//>
+    ${may('risk') && html`<${Fetched} path="/v1/limit-types" isLast=${Boolean} show=${(/** @type {any[]} */ types) =>
+      types && states && html`<${NewLimit} scopes=${states} types=${types} />`} />`}
+    ${limits?.length ? html`<${Limits} limits=${limits} />` : html`<${Panel} title="Limits" value=${limits} isEmpty=${true} why="No limits are set, so all orders are rejected." />`}
   </div>`;
 }

@@ -1,8 +1,9 @@
 // @ts-check
-import { sum, words } from '../format.js';
+import { label, scopeName, sum, words } from '../format.js';
 import { html } from '../lib.js';
 import { cell, command, may } from '../live.js';
-import { Editable, Panel, Profit, State } from '../parts.js';
+import { Editable, Panel, Profit } from '../parts.js';
+import { StrategyState } from '../states.js';
 
 export const channels = { strategies: 500, profit: 1000 };
 
@@ -20,11 +21,14 @@ const NAMES = { GRACEFUL_EXIT: 'Close and stop', FORCE_EXIT: 'Close at market' }
 
 /** @param {{strategy: any, parameter: any}} props */
 function Parameter({ strategy, parameter }) {
-  const { name, value, unit, usual } = parameter;
+  const { name, value, unit, usual, min, max, accepts, description } = parameter;
+  const range = max === undefined ? `at least ${min}` : `${min} to ${max}`;
+  const inBp = unit === 'ppm' ? `${value} ppm is ${Number(value) / 100} bp. ` : '';
+  const hint = `${description} ${inBp}Enter ${accepts}. Range: ${`${range} ${unit}`.trim()}. Default: ${`${usual} ${unit}`.trim()}.`;
   const save = (/** @type {string} */ to) =>
     command(`${name} of ${strategy.name}`, 'PUT', `/v1/strategies/${encodeURIComponent(strategy.name)}/parameters/${name}`, { value: to });
-  return html`<li key=${name}><span title="usually ${usual}">${name}</span>
-    <${Editable} id="${strategy.name}/${name}" label=${name} value=${value} unit=${unit} mayEdit=${may('strategies')} onSave=${save} /></li>`;
+  return html`<li key=${name}><span title="${name}. ${description}">${label(name)}</span>
+    <${Editable} id="${strategy.name}/${name}" label=${name} value=${value} unit=${unit} hint=${`${name}: ${hint}`} mayEdit=${may('strategies')} onSave=${save} /></li>`;
 }
 
 /** @param {{strategy: any, rows: any[]}} props */
@@ -35,11 +39,11 @@ function Card({ strategy, rows }) {
     profit: sum(mine.filter((row) => row.asset === asset).map((row) => row.profit)),
   }));
   return html`<section class="panel w4 card">
-    <header><h2>${strategy.name}</h2><${State} state=${strategy.state} /></header>
-    ${(earned.length > 0 ? earned : [{ asset: 'nothing earned yet', profit: '0' }]).map(
+    <header><h2>${strategy.name}</h2><${StrategyState} strategy=${strategy} /></header>
+    ${(earned.length > 0 ? earned : [{ asset: 'no trades yet', profit: '0' }]).map(
       ({ asset, profit }) => html`<p class="big" key=${asset}><${Profit} value=${profit} /> <small>${asset}</small></p>`,
     )}
-    <p class="dim">${strategy.kind} on ${strategy.shard}${strategy.otherShard ? ` and ${strategy.otherShard}` : ''}</p>
+    <p class="dim">${strategy.kind} on ${scopeName(strategy.shard)}${strategy.otherShard ? ` and ${scopeName(strategy.otherShard)}` : ''}</p>
     <ul class="lines">${strategy.parameters.map((/** @type {any} */ each) => html`<${Parameter} strategy=${strategy} parameter=${each} />`)}</ul>
     ${may('strategies') && html`<footer>${(ACTIONS[strategy.state] ?? []).map(
       (action) => html`<button class="small ${action === 'START' || action === 'RESUME' ? 'primary' : ''}" onClick=${() =>
@@ -54,7 +58,7 @@ export function Page() {
   const rows = cell.figures.profit?.data ?? [];
   if (!strategies?.length) {
     return html`<${Panel} title="Strategies" value=${strategies} isEmpty=${true}
-      why="No strategy is defined. cell.conf defines them; ./lockstep strategy new begins one of your own." />`;
+      why="No strategy is defined. Define one in cell.conf, or create your own with ./lockstep strategy new." />`;
   }
   return html`<div class="grid">${strategies.map((/** @type {any} */ each) => html`<${Card} key=${each.name} strategy=${each} rows=${rows} />`)}</div>`;
 }

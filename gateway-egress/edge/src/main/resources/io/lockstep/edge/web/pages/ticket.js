@@ -1,74 +1,89 @@
 // @ts-check
-import { exact, words } from '../format.js';
+import { CheckList } from '../checks.js';
+import { accountOf, amount, exact, words } from '../format.js';
 import { Component, html } from '../lib.js';
-import { call, command, may } from '../live.js';
-import { Choice } from '../parts.js';
+import { call, cell, command, explain, may } from '../live.js';
+import { Choice, Select } from '../parts.js';
+import { describe, EXTRAS, FIELDS, fieldsOf, isComplete, isPriced, requestOf, TYPES } from './order-form.js';
 
 const CHECK_AGAIN_MS = 2000;
 
-/** An order, with what each risk check says of it while it is being written. Props: shards, quote. */
+/** The order ticket, which previews the risk checks while the order is typed. Props: positions (one for each account), quote. */
 export class Ticket extends Component {
   /** @type {any} */
-  state = { side: 'BUY', type: 'limit', shard: '', quantity: '', price: '', postOnly: false, reduceOnly: false, verdict: null, problem: null };
+  state = { side: 'BUY', type: 'LIMIT', extra: 'none', timeInForce: 'GTC', shard: '', values: {}, postOnly: false, reduceOnly: false, verdict: null, problem: null };
   /** @type {any} */
   timer = 0;
   isGone = false;
+  /** Not in the state, which changes only at the next render: a double click is faster. */
+  isSending = false;
 
   componentWillUnmount() {
     this.isGone = true;
     clearTimeout(this.timer);
   }
 
-  shard() {
-    return this.props.shards.includes(this.state.shard) ? this.state.shard : this.props.shards[0];
+  position() {
+    return this.props.positions.find((/** @type {any} */ each) => each.shard === this.state.shard) ?? this.props.positions[0];
   }
 
   order() {
-    const { side, type, quantity, price, postOnly, reduceOnly } = this.state;
-    return { shard: this.shard(), side, quantity, ...(type === 'limit' ? { price } : {}), postOnly: postOnly && type === 'limit', reduceOnly };
+    return requestOf(this.state, this.position().shard);
   }
 
   /** @param {object} change */
   set(change) {
-    this.setState({ ...change, problem: null });
+    this.setState({ ...change, verdict: null, problem: null });
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.check(), 250);
   }
 
+  /** @param {string} name @param {string} text */
+  write(name, text) {
+    this.state.values[name] = text;
+    this.set({});
+  }
+
   async check() {
     clearTimeout(this.timer);
-    const { type, quantity, price } = this.state;
-    if (!quantity || (type === 'limit' && !price)) {
-      this.setState({ verdict: null, problem: null });
+    if (!isComplete(this.state)) {
       return;
     }
     const order = this.order();
     const { data, problem } = await call('POST', '/v1/order-checks', order);
     if (this.isGone || JSON.stringify(order) !== JSON.stringify(this.order())) {
-      return; // it is another one by now, which is asked about by itself
+      return; // the order has changed, and has its own check
     }
     this.setState({ verdict: data ?? null, problem: problem ?? null });
     clearTimeout(this.timer);
     if (data || problem?.status === 0) {
-      this.timer = setTimeout(() => this.check(), CHECK_AGAIN_MS); // the market moves on, and the edge may be back
+      this.timer = setTimeout(() => this.check(), CHECK_AGAIN_MS); // the market moves, and the edge may be back
     }
   }
 
-  /** @param {Event} event */
+  /** A placed order clears the quantity, so that a second click has nothing to send. @param {Event} event */
   submit = async (event) => {
     event.preventDefault();
-    const { side, quantity } = this.state;
-    await command(`${words(side)} ${quantity}`, 'POST', '/v1/orders', this.order());
-    this.check();
+    if (this.isSending || !isComplete(this.state)) {
+      return;
+    }
+    this.isSending = true;
+    this.setState({});
+    const order = this.order();
+    const text = describe(order, this.position().quantityAsset);
+    const { data } = await command(`Order to ${text}`, 'POST', '/v1/orders', order, (response) => `Order ${response.order} placed: ${text}`);
+    this.isSending = false;
+    this.write('quantity', data?.outcome === 'done' ? '' : this.state.values.quantity);
   };
 
-  /** @param {string} name @param {string} label @param {string} unit */
-  field(name, label, unit) {
-    const { problem } = this.state;
-    const isWrong = problem?.field === name;
-    const write = (/** @type {any} */ event) => this.set({ [name]: event.target.value });
-    return html`<label class=${isWrong ? 'wrong' : ''}>${label}
-      <span><input inputmode="decimal" autocomplete="off" name=${name} value=${this.state[name]} onInput=${write} aria-invalid=${isWrong} /><small>${unit}</small></span></label>`;
+  /** @param {string} name */
+  field(name) {
+    const [label, unit] = FIELDS[name];
+    const isWrong = this.state.problem?.field === name;
+    const shown = { base: this.position().quantityAsset, quote: this.props.quote.quoteAsset }[unit] ?? unit;
+    return html`<label key=${name} class=${isWrong ? 'wrong' : ''}>${label}
+      <span><input inputmode="decimal" autocomplete="off" name=${name} value=${this.state.values[name] ?? ''} aria-invalid=${isWrong}
+        onInput=${(/** @type {any} */ event) => this.write(name, event.target.value)} /><small>${shown}</small></span></label>`;
   }
 
   /** @param {string} name @param {string} label */
@@ -77,40 +92,60 @@ export class Ticket extends Component {
     return html`<label class="tick"><input type="checkbox" checked=${this.state[name]} onChange=${turn} /> ${label}</label>`;
   }
 
+  /** @param {string} name @param {string} label @param {[string, string][]} options @param {object} [reset] */
+  select(name, label, options, reset) {
+    return html`<${Select} label=${label} name=${name} value=${this.state[name]} options=${options} onChoose=${(/** @type {string} */ to) => this.set({ [name]: to, ...reset })} />`;
+  }
+
+  estimate() {
+    const estimate = this.state.verdict?.estimate;
+    const { account, asset, quantityAsset } = this.position();
+    const balances = (cell.figures.balances?.data ?? []).filter((/** @type {any} */ each) => each.account === account && [asset, quantityAsset].includes(each.asset));
+    const fee = estimate?.fee ? `${amount(estimate.fee)} ${estimate.asset} (${estimate.feePercent}% ${estimate.liquidity.toLowerCase()})` : 'rate not known yet';
+    return html`<dl class="estimate">
+      <dt>Order value</dt><dd>${estimate ? `${amount(estimate.value)} ${estimate.asset}` : '–'}</dd>
+      <dt>Est. fee</dt><dd>${estimate ? fee : '–'}</dd>
+      <dt>Balance</dt><dd>${balances.length === 0 ? '–' : balances.map((/** @type {any} */ each) =>
+        html`<div>${amount(each.balance, each.asset === asset ? 2 : 5)} ${each.asset}${each.isConfirmed ? '' : ' (unconfirmed)'}</div>`)}</dd>
+    </dl>`;
+  }
+
   verdict() {
     const { verdict, problem } = this.state;
     if (problem) {
-      return html`<p class="verdict bad" role="alert">${problem.detail}</p>`;
+      return html`<p class="verdict bad" role="alert">${explain(problem)}</p>`;
     }
     if (!verdict) {
-      return html`<p class="verdict dim">What each risk check says appears here before you send.</p>`;
+      return html`<p class="verdict dim">Risk checks are previewed here when all fields are filled in.</p>`;
     }
     const checks = verdict.checks.toReversed();
-    return html`<div class="verdict ${verdict.passes ? 'good' : 'bad'}"><p role="status"><b>${
-      verdict.passes ? `Would pass all ${checks.length} checks` : `Would be refused: ${verdict.why}`
+    const kind = verdict.passes ? 'good' : verdict.isCheckedAtTrigger ? '' : 'bad';
+    return html`<div class="verdict ${kind}"><p role="status">${verdict.isCheckedAtTrigger && 'Risk checks run when the order triggers. At current prices: '}<b>${
+      verdict.passes ? `Would pass all ${checks.length} checks` : `Would be rejected: ${verdict.why}`
     }</b></p>
-      <details open=${!verdict.passes}><summary>Checks</summary><ul>${checks.map(
-        (/** @type {any} */ each) => html`<li class=${each.passed ? '' : 'bad'} title=${each.meaning}>
-          <span>${each.passed ? '✓' : '✗'} ${words(each.check)}</span><small>${each.observed}${each.allowed && `, allowed ${each.allowed}`}</small></li>`,
-      )}</ul></details></div>`;
+      <details open=${kind === 'bad'}><summary>Risk checks</summary><${CheckList} checks=${checks} /></details></div>`;
   }
 
   render() {
     const { side, type } = this.state;
-    const { shards, quote } = this.props;
-    const [base, asset] = [quote?.baseAsset ?? '', quote?.quoteAsset ?? ''];
-    const at = side === 'BUY' ? quote?.bid : quote?.ask;
+    const { positions, quote } = this.props;
+    const best = side === 'BUY' ? quote.bid : quote.ask;
+    const priced = isPriced(this.state);
+    const isReady = may('trade') && !this.isSending && isComplete(this.state);
     return html`<form class="ticket" onSubmit=${this.submit}>
       <${Choice} label="side" choices=${['BUY', 'SELL']} chosen=${side} words=${{ BUY: 'Buy', SELL: 'Sell' }} onChoose=${(/** @type {string} */ to) => this.set({ side: to })} />
-      <${Choice} label="type" choices=${['limit', 'market']} chosen=${type} words=${{ limit: 'Limit', market: 'At market' }} onChoose=${(/** @type {string} */ to) => this.set({ type: to })} />
-      ${shards.length > 1 && html`<label>Account<select onChange=${(/** @type {any} */ event) => this.set({ shard: event.target.value })}>
-        ${shards.map((/** @type {string} */ each) => html`<option selected=${each === this.shard()}>${each}</option>`)}</select></label>`}
-      ${this.field('quantity', 'Quantity', base)}
-      ${type === 'limit' && this.field('price', 'Price', asset)}
-      ${type === 'limit' && at && html`<button type="button" class="link" onClick=${() => this.set({ price: at })}>Best ${side === 'BUY' ? 'bid' : 'ask'}: ${exact(at)}</button>`}
-      <div class="ticks">${type === 'limit' && this.tick('postOnly', 'Post only')}${this.tick('reduceOnly', 'Reduce only')}</div>
+      ${positions.length > 1 && this.select('shard', 'Account', positions.map((/** @type {any} */ each) => [each.shard, accountOf(each.shard)]))}
+      ${this.select('type', 'Order type', Object.entries(TYPES).map(([each, { name }]) => [each, name]), { extra: 'none' })}
+      <div class="pair">
+        ${TYPES[type].extras.length > 0 && this.select('extra', 'Advanced', ['none', ...TYPES[type].extras].map((each) => [each, EXTRAS[each].name]))}
+        ${priced && this.select('timeInForce', 'Time in force', ['GTC', 'IOC', 'FOK', 'GTD'].map((each) => [each, each]))}
+      </div>
+      ${fieldsOf(this.state).map((name) => this.field(name))}
+      ${priced && best && html`<button type="button" class="link" onClick=${() => this.write('price', best)}>Use best ${side === 'BUY' ? 'bid' : 'ask'}: ${exact(best)}</button>`}
+      <div class="ticks">${priced && this.tick('postOnly', 'Post-only')}${this.tick('reduceOnly', 'Reduce-only')}</div>
+      <button class="send ${side.toLowerCase()}" disabled=${!isReady}>${may('trade') ? `${words(side)} ${this.position().quantityAsset}` : 'Trading needs the trader role'}</button>
+      ${this.estimate()}
       ${this.verdict()}
-      <button class="send ${side === 'BUY' ? 'buy' : 'sell'}" disabled=${!may('trade')}>${may('trade') ? `${words(side)} ${base}` : 'You may not trade'}</button>
     </form>`;
   }
 }

@@ -1,0 +1,50 @@
+// @ts-check
+// Trading actions that several pages offer, with their confirmations.
+import { confirmed } from './dialogs.js';
+import { exact, scopeName } from './format.js';
+import { call, command, explain, note } from './live.js';
+
+export async function haltEverything() {
+  const text = 'All open orders are cancelled and new orders are rejected. Positions stay open. Resuming needs the approval of a second user.';
+  if (await confirmed('Halt all trading?', text, 'Halt everything')) {
+    await command('Halt trading', 'POST', '/v1/halts', {}, () => 'All trading halted');
+  }
+}
+
+export async function cancelAll() {
+  const text = 'This cancels every open order in all markets, including stops and orders that the filter hides. Running strategies will place new ones.';
+  if (await confirmed('Cancel all open orders?', text, 'Cancel all orders')) {
+    await command('Cancel all orders', 'POST', '/v1/cancellations', {}, () => 'Cancellation of all open orders requested');
+  }
+}
+
+/** A touch screen has no resting pointer that holds the rows still, so there the order is confirmed first. @param {any} order */
+export async function cancelOrder(order) {
+  const text = `${order.side.toLowerCase()} ${exact(order.quantity)} on ${scopeName(order.shard)}`;
+  if (!matchMedia('(hover: none) and (pointer: coarse)').matches || (await confirmed(`Cancel order ${order.id}?`, `The order is to ${text}.`, 'Cancel order'))) {
+    await command(`Cancel order ${order.id}`, 'DELETE', `/v1/orders/${order.id}`, undefined, () => `Cancellation of order ${order.id} requested`);
+  }
+}
+
+/** Closes a position with reduce-only market orders, and stops at the first that is not placed. @param {any} position */
+export async function closePosition(position) {
+  const name = scopeName(position.shard);
+  const { data, problem } = await call('GET', `/v1/closing-orders/${encodeURIComponent(position.shard)}`);
+  /** @type {{side: string, quantity: string}[]} */
+  const orders = data?.data ?? [];
+  if (orders.length === 0) {
+    note('bad', `Cannot close ${name}`, problem ? explain(problem) : 'The position is smaller than the quantity step.');
+    return;
+  }
+  const text = `${orders.length === 1 ? 'A reduce-only market order' : `${orders.length} reduce-only market orders`} will ${orders[0].side.toLowerCase()}
+    ${orders.map(({ quantity }) => exact(quantity)).join(' + ')} ${position.quantityAsset}. Strategies that run on this market can open a new position.`;
+  if (await confirmed(`Close the position in ${name}?`, text, 'Close at market')) {
+    for (const order of orders) {
+      const placed = await command(`Close ${name}`, 'POST', '/v1/orders', order, (response) =>
+        `Order ${response.order} placed: ${order.side.toLowerCase()} ${exact(order.quantity)} ${position.quantityAsset} at market, reduce-only`);
+      if (placed.data?.outcome !== 'done') {
+        return;
+      }
+    }
+  }
+}

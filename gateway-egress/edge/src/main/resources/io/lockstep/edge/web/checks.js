@@ -1,0 +1,45 @@
+// @ts-check
+import { label } from './format.js';
+import { html } from './lib.js';
+
+/** @type {Record<string, [string, string?]>} each risk check as the condition that passes, and how the value relates to the limit */
+const CHECKS = {
+  QUANTITY_STEP: ['Quantity on step', 'step'],
+  MIN_QUANTITY: ['Minimum quantity', 'at least'],
+  MAX_QUANTITY: ['Maximum quantity', 'at most'],
+  TRADING_STATE: ['Trading not halted'],
+  LIMITS_SET: ['Risk limits configured'],
+  GATEWAY: ['Order gateway connected'],
+  INSTRUMENT_OPEN: ['Market open'],
+  REDUCING: ['No reduce-only restriction violated'],
+  IN_DOUBT: ['No order in doubt'],
+  BOOK_AGE_NS: ['Market data fresh', 'at most'],
+  PRICE_STEP: ['Price on tick', 'tick'],
+  PRICE_COLLAR: ['Distance from mid price', 'at most'],
+  PRICE_BAND: ['Within exchange price band'],
+  MIN_NOTIONAL: ['Minimum order value', 'at least'],
+  MAX_NOTIONAL: ['Maximum order value', 'at most'],
+  SELF_TRADE: ['No self-trade'],
+  ORDER_RATE: ['Within order rate limit'],
+  REDUCE_ONLY: ['Reduces the position'],
+  POSITION: ['Position with open orders', 'at most'],
+  POSITION_SIDE: ['Position side allowed'],
+  DUPLICATE: ['No duplicate order'],
+  OPEN_ORDERS: ['Open orders', 'at most'],
+  GROSS_EXPOSURE: ['Gross exposure', 'at most'],
+  NET_EXPOSURE: ['Net exposure', 'at most'],
+  BALANCE: ['Cost within balance', 'at most'],
+  MARGIN: ['Margin required', 'at most'],
+  LIQUIDATION_DISTANCE: ['Distance to liquidation', 'at least'],
+  FUNDS: ['Allocated funds used', 'at most'],
+};
+
+/** @param {{checks: {check: string, observed: string, allowed: string, passed?: boolean, isPassed?: boolean}[]}} props */
+export function CheckList({ checks }) {
+  return html`<ul class="checks">${checks.map((each) => {
+    const [name, relation] = CHECKS[each.check] ?? [label(each.check), 'limit'];
+    const passed = each.passed ?? each.isPassed;
+    return html`<li class=${passed ? '' : 'down'}><span>${passed ? '✓' : '✗'} ${name}</span>
+      ${relation && each.observed && html`<small>${each.observed}, ${relation} ${each.allowed}</small>`}</li>`;
+  })}</ul>`;
+}

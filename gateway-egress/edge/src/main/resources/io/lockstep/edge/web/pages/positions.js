@@ -1,0 +1,27 @@
+// @ts-check
+import { closePosition } from '../actions.js';
+import { exact, marketOf, sign } from '../format.js';
+import { html } from '../lib.js';
+import { may } from '../live.js';
+import { Profit, Use } from '../parts.js';
+
+/** @param {{positions: any[], limits?: any[]}} props with limits, the table shows how much of each position limit is used */
+export function Positions({ positions, limits }) {
+  return html`<div class="scroll" tabindex="0"><table>
+    <thead><tr><th>Market</th><th class="wide">Account</th><th class="num">Position</th>${limits && html`<th class="wide">Limit used</th>`}
+      <th class="num wide">Entry price</th><th class="num">Unrealised<span class="wide"> PnL</span></th><th class="num wide">Total PnL</th><td></td></tr></thead>
+    <tbody>${positions.map((each) => {
+      const limit = limits?.find((one) => one.shard === each.shard && one.limit === 'MAX_POSITION_LOTS');
+      return html`<tr key=${each.shard}>
+        <td>${marketOf(each.shard)}</td><td class="wide">${each.account}</td>
+        <td class="num">${exact(each.quantity)} <small class="wide">${each.quantityAsset}</small></td>
+        ${limits && html`<td class="wide">${limit?.used && html`<${Use} used=${limit.used} of=${limit.value} text="${limit.used} of ${limit.value} ${limit.unit}, including open orders" />`}</td>`}
+        <td class="num wide">${exact(each.averagePrice)}</td>
+        <td class="num"><${Profit} value=${each.open} /></td>
+        <td class="num wide"><${Profit} value=${each.profit} /></td>
+        <td class="num">${may('trade') && html`<button class="small" disabled=${sign(each.quantity) === 0} aria-label="Close position ${each.shard}"
+          onClick=${() => closePosition(each)}>Close</button>`}</td>
+      </tr>`;
+    })}</tbody>
+  </table></div>`;
+}

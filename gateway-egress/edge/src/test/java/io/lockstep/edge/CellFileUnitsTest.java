@@ -1,0 +1,43 @@
+package io.lockstep.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lockstep.gatewayingress.command.CellApply;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.Commands;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** cell.conf accepts explicit units in parameters and limits. */
+final class CellFileUnitsTest {
+    private static final long TIMEOUT_NS = 1_000_000_000;
+
+    @Test
+    void shouldReadUnitsInTheCellFile() throws IOException {
+        final PlayCell cell = new PlayCell(1_700_000_000_000_000_000L, 1);
+        final PlayDesk desk = new PlayDesk(cell);
+        final List<String> settings = List.of(
+                "maker-btc.quantityLots=0.02 BTC",
+                "maker-btc.skewPpm=0.1%",
+                "btc.max-order=0.05 BTC",
+                "btc.price-collar-ppm=0.5%");
+        final CellConfig config = CellConfig.load(null, settings);
+        new CellApply(desk, config, TIMEOUT_NS).apply();
+
+        final Commands commands = new Commands(desk, TIMEOUT_NS);
+        assertThat(commands.set("maker-btc-spot", "quantityLots", "0.01")).endsWith("0.02 BTC → 0.01 BTC");
+        assertThat(commands.set("maker-btc-spot", "skewPpm", "1bp")).endsWith("1000 ppm → 100 ppm");
+        assertThat(config.shard(0).limits().priceCollarPpm()).isEqualTo(5_000);
+        final long maxOrderLots =
+                cell.ask(host -> host.state().shards().get(0).scope().limits().of(RiskLimit.MAX_ORDER_LOTS));
+        assertThat(maxOrderLots).isEqualTo(5_000);
+
+        final CellConfig wrongAsset = CellConfig.load(null, List.of("maker-btc.quantityLots=0.02 ETH"));
+        assertThatThrownBy(() ->
+                        new CellApply(new PlayDesk(new PlayCell(cell.nowNs(), 1)), wrongAsset, TIMEOUT_NS).apply())
+                .hasMessageContaining("must be an amount in BTC");
+    }
+}

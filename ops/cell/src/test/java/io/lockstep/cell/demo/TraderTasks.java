@@ -1,0 +1,216 @@
+package io.lockstep.cell.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A trader's tasks in the dashboard at one screen size. Screenshots go to target/screenshots. */
+final class TraderTasks {
+    private static final Path SCREENSHOTS =
+            Path.of(System.getProperty("lockstep.root", "../.."), "ops/cell/target/screenshots");
+    private static final String MANUAL_ORDERS = api("orders?strategy=by%20hand&limit=1000");
+    private static final String OPEN_ORDERS = "section[aria-label=\"Open orders\"]";
+    private static final String POSITION = api("positions") + ".then((all) => Number(all[1].quantity))";
+
+    /** Whether the page or one of its tables needs sideways scrolling. */
+    private static final String OVERFLOWS =
+            "[document.documentElement, ...document.querySelectorAll('.scroll')].some((each) => each.scrollWidth > each.clientWidth + 1)";
+
+    private final Dashboard you;
+    private final int width;
+
+    TraderTasks(Dashboard you, int width, int height) throws IOException {
+        this.you = you;
+        this.width = width;
+        you.page().setSize(width, height);
+        Files.createDirectories(SCREENSHOTS);
+    }
+
+    private static String api(String path) {
+        return "fetch('/v1/" + path + "').then((r) => r.json()).then((r) => r.data)";
+    }
+
+    private void look(String name) throws IOException {
+        you.ask("import('/live.js').then(({ cell, forget }) => cell.notes.forEach(({ id }) => forget(id)))");
+        you.await("!document.querySelector('.note, .loading')");
+        you.page().screenshot(SCREENSHOTS.resolve(name + "-" + width + ".png"));
+        if (you.ask(OVERFLOWS).equals("true")) {
+            you.obstacles().add(name + " scrolls sideways at " + width + " px");
+        }
+    }
+
+    void shouldHoldRowsUnderThePointer() throws IOException {
+        you.go("orders");
+        you.await("document.querySelector('" + OPEN_ORDERS + " tbody tr')");
+        you.page().point(OPEN_ORDERS + " .steady", 0);
+        you.await("!document.querySelector('.unseen')");
+        final String ids = "[...document.querySelectorAll('.orders .id')].map((each) => Number(each.textContent))";
+        final String before = you.ask(ids);
+        you.await("import('/live.js').then(({ cell }) => Math.max(...cell.orders.keys()) > Math.max(" + before
+                + ") + 3)");
+        assertThat(you.ask(ids)).isEqualTo(before);
+        you.page().point("header .brand", 0);
+        you.await("String(" + ids + ") !== '" + before + "'");
+    }
+
+    /** Leaves one strategy running, in another market, so that only the test changes the position of BTCUSDT.usdm. */
+    void stopStrategies() throws IOException {
+        for (final String name : List.of("maker-btc-usdm", "taker-btc-usdm", "maker-btc-spot", "maker-eth-spot")) {
+            you.ask("fetch('/v1/strategies/" + name
+                    + "/commands', { method: 'POST', body: '{\"action\": \"STOP\"}' })");
+        }
+        you.await(api("orders?shard=1&state=open") + ".then((open) => open.length === 0)");
+    }
+
+    private void openTicket(String type) throws IOException {
+        you.go("market");
+        you.click("BTCUSDT.usdm");
+        you.await("document.querySelector('section[aria-label=\"BTCUSDT.usdm\"] canvas')");
+        you.fill("type", type);
+    }
+
+    private String priceTimes(String factor) {
+        return you.ask(api("books/1") + ".then((book) => Math.round(book.bid * " + factor + "))");
+    }
+
+    void shouldSendOneOrderForADoubleClick() throws IOException {
+        openTicket("LIMIT");
+        you.fill("quantity", "0.003");
+        you.fill("price", "0");
+        you.awaitText("price must be positive");
+        you.fill("type", "MARKET");
+        you.awaitText("Would pass all");
+        you.await(
+                "/Order value\\s+[\\d\\s.]+USDT\\s+Est. fee.*\\s.*\\s+Balance\\s+[\\d\\s.]+USDT/.test(document.querySelector('.estimate').innerText)");
+        you.ask("document.querySelector('.range button').click()");
+        look("ticket");
+        you.await("document.querySelector('button.send').getBoundingClientRect().bottom + scrollY < innerHeight - 60");
+        final int before = Integer.parseInt(you.ask(MANUAL_ORDERS + ".then((all) => all.length)"));
+        you.page().point("button.send", 2);
+        you.awaitText("placed: buy 0.003 BTC at market");
+        you.await(MANUAL_ORDERS + ".then((all) => all[0].state === 'FILLED')");
+        assertThat(you.ask(MANUAL_ORDERS + ".then((all) => all.length)")).isEqualTo(Integer.toString(before + 1));
+    }
+
+    void shouldCloseThePosition() throws IOException {
+        you.go("overview");
+        final String close = "document.querySelector('button[aria-label=\"Close position BTCUSDT.usdm#1\"]:enabled')";
+        you.await(close + " && document.querySelector('.curve')");
+        look("overview");
+        you.ask(close + ".click()");
+        you.confirm("Close the position in BTCUSDT.usdm, account 1?");
+        you.await(POSITION + ".then((quantity) => quantity === 0)");
+    }
+
+    private void send() throws IOException {
+        you.await("document.querySelector('button.send:enabled')");
+        you.page().point("button.send", 1);
+    }
+
+    void shouldShowAndAmendAStop() throws IOException {
+        openTicket("STOP_MARKET");
+        you.fill("quantity", "0.002");
+        you.fill("stop", priceTimes("1.2"));
+        send();
+        you.await("document.querySelector('" + OPEN_ORDERS + " .price small')?.textContent.startsWith('trigger')");
+        you.page().point(OPEN_ORDERS + " .more", 1);
+        you.await("document.querySelector('button[aria-label^=\"Trigger price\"]')");
+        you.page().point("button[aria-label^=\"Trigger price\"]", 1);
+        you.fill("value", "99000");
+        you.click("Set");
+        you.awaitText("trigger 99\\u202f000");
+        look("stop");
+    }
+
+    void shouldPlaceABracketAndCancelAll() throws IOException {
+        you.fill("type", "LIMIT");
+        you.fill("extra", "bracket");
+        you.fill("quantity", "0.003");
+        you.fill("price", priceTimes("0.98"));
+        you.fill("bracketTakeProfit", priceTimes("1.02"));
+        you.fill("bracketStop", priceTimes("0.96"));
+        send();
+        you.awaitText(", stop-loss ");
+        final String open = api("orders?shard=1&state=open") + ".then((all) => all.length)";
+        you.await(open + ".then((count) => count === 4)");
+        you.go("orders");
+        you.await("document.querySelector('" + OPEN_ORDERS + " tbody tr')");
+        look("orders");
+        you.click("Cancel all");
+        you.awaitText("Cancel all open orders?");
+        assertThat(you.ask(open)).isEqualTo("4");
+        you.confirm("Cancel all open orders?");
+        you.await(open + ".then((count) => count === 0)");
+    }
+
+    void shouldFilterAndExportTheHistory() throws IOException {
+        you.go("history");
+        you.click("All fills");
+        you.fill("strategy", "by hand");
+        final String rows = "[...document.querySelectorAll('.fills tbody tr')]";
+        you.await(rows + ".length > 0 && " + rows + ".every((row) => row.textContent.includes('Manual'))");
+        look("history");
+        final List<String> csv = you.ask("fetch(document.querySelector('a[download]').href).then((r) => r.text())")
+                .lines()
+                .toList();
+        assertThat(csv).hasSize(Integer.parseInt(you.ask(rows + ".length")) + 1);
+        assertThat(csv.getLast()).contains(",BTCUSDT.usdm#1,by hand,", ",BUY,");
+        you.click("All orders");
+        you.awaitText("Stop market");
+    }
+
+    void shouldAddALimit() throws IOException {
+        you.go("risk");
+        you.fill("scope", "account " + (width > 1000 ? 0 : 1));
+        you.fill("limit", "DUPLICATE_WINDOW_NS");
+        you.awaitText("Enter a duration");
+        you.fill("amount", "0.002s");
+        you.click("Add limit");
+        you.await("document.querySelector('button[aria-label=\"Duplicate window of account " + (width > 1000 ? 0 : 1)
+                + ": 2 ms\"]')");
+        look("risk");
+    }
+
+    void shouldEditADurationWithItsUnit() throws IOException {
+        you.go("strategies");
+        final String interval = "button[aria-label^=\"requoteIntervalNs: ";
+        you.await("document.querySelector('" + interval + "\"]')");
+        you.page().point(interval + "\"]", 1);
+        you.awaitText("Minimum time between two reprices");
+        assertThat(you.ask("document.querySelector('[name=value]').value")).endsWith("ms");
+        look("parameter");
+        you.fill("value", Integer.toString(width));
+        you.click("Set");
+        you.awaitText("has no unit, so " + width + " is read as " + width + " ms");
+    }
+
+    void shouldCreateAndRevokeAKey() throws IOException {
+        you.go("keys");
+        you.fill("name", "my-bot");
+        you.click("Create key");
+        you.await("document.querySelector('.secret')");
+        final String status = "fetch('/v1/positions', { headers: { Authorization: 'Bearer "
+                + you.ask("document.querySelector('.secret').textContent") + "' } }).then((r) => r.status)";
+        assertThat(you.ask(status)).isEqualTo("200");
+        look("keys");
+        you.click("Revoke");
+        you.confirm("Revoke the API key my-bot?");
+        you.awaitText("You have no API keys.");
+        assertThat(you.ask(status)).isEqualTo("401");
+    }
+
+    void shouldConfirmAHaltAndShowItEverywhere() throws IOException {
+        you.go("risk");
+        final String states = "section[aria-label=\"Trading states\"]";
+        you.await("document.querySelector('" + states + " button.danger')");
+        you.ask("document.querySelector('" + states + " button.danger').click()");
+        you.confirm("Halt all trading?");
+        you.await(Dashboard.shows("Halted by cell") + " && !document.querySelector('" + states + " .state.good')");
+        look("halted");
+        you.go("strategies");
+        you.await("document.querySelector('.card .state.bad') && !document.querySelector('.card .state.good')");
+    }
+}
