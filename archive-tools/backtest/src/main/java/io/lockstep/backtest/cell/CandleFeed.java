@@ -23,6 +23,8 @@ final class CandleFeed {
     private final DeferredOrders deferred;
     private final CandleInputs engine;
     private final Slots<PricePath> paths = new Slots<>();
+    private final Slots<SimulatedInstrument> instruments;
+    private boolean hasBars;
     private long ambiguousCandles;
 
     /** @param settle delivers all pending requests and reports */
@@ -37,6 +39,7 @@ final class CandleFeed {
         this.venue = venue;
         this.latency = latency;
         this.deferred = deferred;
+        this.instruments = instruments;
         engine = log.engine().candles();
         for (int id = 0; id < instruments.end(); id++) {
             final SimulatedInstrument instrument = instruments.find(id);
@@ -44,6 +47,11 @@ final class CandleFeed {
                 paths.put(id, new PricePath(instrument, log, venue, settle));
             }
         }
+    }
+
+    /** To be called after the strategies have been defined. */
+    void start() {
+        hasBars = engine.hasBars();
     }
 
     long ambiguousCandles() {
@@ -70,7 +78,7 @@ final class CandleFeed {
             if (candle.movesPrice()) {
                 quoteClose(candle);
             }
-            if (!step.isOpening() && candle.volumeLots() > 0) {
+            if (hasBars && candle.volumeLots() > 0) {
                 addToBars(candle);
             }
         }
@@ -108,7 +116,7 @@ final class CandleFeed {
     }
 
     private SimulatedInstrument instrument(TickCandle candle) {
-        return paths.get(candle.instrumentId()).instrument();
+        return instruments.get(candle.instrumentId());
     }
 
     /** The bid is the close, and the ask is one price step above it. */
@@ -153,7 +161,7 @@ final class CandleFeed {
             final TickCandle candle = candles.get(i);
             final Book book = instrument(candle).engineBook();
             if (candle.movesPrice()) {
-                engine.setPrice(book, book.bidTicks(), book.askTicks(), book.bidLots()); // the price is of this instant
+                book.onTrade(log.nowNs(), book.bidTicks(), book.bidLots()); // dates the price to this instant
             }
         }
         for (int i = 0; i < candles.size(); i++) {

@@ -7,6 +7,7 @@ import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back orders that would execute at a candle price which the strategy could not have traded at: a price on the assumed path
- * within a candle, the last close during a gap, or a close that is older than the price of the strategy's other leg.
+ * within a candle, the last close during a gap, or a close that is older than a mark price or than the price of the
+ * strategy's other leg.
  */
 final class DeferredOrders {
     private static final long NO_CANDLE = 0;
@@ -95,9 +97,11 @@ final class DeferredOrders {
         if (firstOrderId != NO_CANDLE) {
             return !followsThePath(order);
         }
-        final long pricedNs = shard.book().updatedNs();
+        final Book book = shard.book();
+        final long pricedNs = book.updatedNs();
         final StrategySlot strategy = engine.strategies().find(order.strategyId());
         return engine.clock().nowNs() - pricedNs >= instrument.candleLengthNs()
+                || (book.markedNs() > pricedNs && book.markTicks() != book.bidTicks())
                 || (strategy != null
                         && (isNewer(strategy.context().shard(), pricedNs)
                                 || isNewer(strategy.context().otherShard(), pricedNs)));

@@ -45,9 +45,6 @@ public final class PaperCell implements Cell {
             Latency latency,
             Map<String, Long> startUnits) {}
 
-    /** Gateways react to requests and events at once. Polling only serves their timers, of which this is the shortest. */
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
-
     /** What has no answer by then never gets one: the log answers at once. */
     private static final long ANSWERED_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -65,12 +62,8 @@ public final class PaperCell implements Cell {
     private final DeferredOrders deferred;
     private final CandleFeed candles;
     private final Map<Listing, Long> liquidatedNs = new HashMap<>();
-    private long polledNs;
     private long trimmedAtOrders;
     private long liquidations;
-
-    /** Between candles nothing changes at the venue, so from the first candle on gateways are polled only on demand. */
-    private boolean pollsRegularly = true;
 
     /** @throws IOException where the cell's settings are refused, with the reason */
     public PaperCell(long startNs, Settings settings, StrategyFactory strategies) throws IOException {
@@ -101,6 +94,7 @@ public final class PaperCell implements Cell {
             gateways.forEach(each -> each.session().onFunding(account, income));
         });
         gateways.forEach(PaperGateway::start);
+        candles.start();
     }
 
     private void define(Listing listing) {
@@ -148,9 +142,6 @@ public final class PaperCell implements Cell {
     public void advance(long nowNs) {
         deferred.release();
         runUntil(nowNs);
-        if (pollsRegularly && nowNs - polledNs >= POLL_NS) {
-            pollGateways();
-        }
         if (venue.orders().receivedCount() - trimmedAtOrders >= HISTORY) {
             trimmedAtOrders = venue.orders().receivedCount();
             venueDesk.trimHistory(HISTORY);
@@ -159,7 +150,6 @@ public final class PaperCell implements Cell {
 
     @Override
     public void trade(CandleStep step) throws IOException {
-        pollsRegularly = false;
         for (int i = 0; step.isOpening() && i < step.candles().size(); i++) {
             feed.feedState(step.candles().get(i).instrumentId(), FeedState.SYNCED);
         }
@@ -199,13 +189,6 @@ public final class PaperCell implements Cell {
             if (engineNs <= stepNs) {
                 log.tick();
             }
-        }
-    }
-
-    private void pollGateways() {
-        polledNs = log.nowNs();
-        for (int i = 0; i < gateways.size(); i++) {
-            gateways.get(i).work();
         }
     }
 

@@ -22,6 +22,7 @@ import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.PaperVenue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,12 @@ final class PaperGateway {
     interface DirectEvent extends Runnable {}
 
     static final int CELL = 1;
+
+    /** A gateway reacts to requests and events at once. Polling only serves its timers, of which this is the shortest. */
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** After this long without input, all its retries and comparisons are over and it is no longer polled. */
+    private static final long BUSY_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int GATEWAY = 1;
     private static final int FIRST_SOURCE = 10;
@@ -61,6 +68,8 @@ final class PaperGateway {
     private int shardsToCome;
     private long epoch;
     private boolean hasWork;
+    private long nextPollNs = Long.MAX_VALUE;
+    private long busyUntilNs;
 
     PaperGateway(
             int accountId,
@@ -127,18 +136,23 @@ final class PaperGateway {
             event.run();
         }
         flush();
+        if (log.nowNs() >= nextPollNs) {
+            work();
+        }
     }
 
     private void flush() {
         if (hasWork) {
+            busyUntilNs = log.nowNs() + BUSY_NS;
             work();
         }
     }
 
     /** Does all that can be done now. */
-    void work() {
+    private void work() {
         hasWork = false;
         final long nowNs = log.nowNs();
+        nextPollNs = nowNs < busyUntilNs ? nowNs + POLL_NS : Long.MAX_VALUE;
         gateway.poll(nowNs);
         while (writer.poll(nowNs, ingress) > 0) {
             log.deliver();
@@ -167,7 +181,7 @@ final class PaperGateway {
         }
     }
 
-    /** On candles the gateway is not polled regularly, so it first reads the balances that its risk gate compares with. */
+    /** An idle gateway is not polled, so it first reads the balances that its risk gate compares with. */
     void send(PlaceRequest request) {
         hasWork = true;
         margins.revalue();

@@ -9,6 +9,7 @@ final class SimulatedInstrument {
     private final Book engineBook;
     private final MarginMonitor.Contract margin;
     private final long engineTicksPerTick;
+    private final long maxVenueTicks;
     private long candleLengthNs;
 
     SimulatedInstrument(PaperBook venueBook, Book engineBook, MarginMonitor.Contract margin) {
@@ -19,6 +20,7 @@ final class SimulatedInstrument {
                 10L,
                 venueBook.listing().rules().priceExponent()
                         - engineBook.instrument().priceExponent());
+        maxVenueTicks = Long.MAX_VALUE / engineTicksPerTick;
     }
 
     PaperBook venueBook() {
@@ -35,7 +37,7 @@ final class SimulatedInstrument {
 
     /** A price that is too large for the engine's ticks becomes one that the engine rejects. */
     long toEngine(long venueTicks) {
-        return Math.multiplyHigh(venueTicks, engineTicksPerTick) == 0 ? venueTicks * engineTicksPerTick : -1;
+        return venueTicks >= 0 && venueTicks <= maxVenueTicks ? venueTicks * engineTicksPerTick : -1;
     }
 
     /** @param direction 1 rounds up, -1 rounds down */

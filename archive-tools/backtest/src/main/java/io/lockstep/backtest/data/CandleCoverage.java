@@ -1,7 +1,6 @@
 package io.lockstep.backtest.data;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 
 /** What finer data has already shown of one instrument's price, for each length of candle that the files contain. */
 final class CandleCoverage {
@@ -29,31 +28,31 @@ final class CandleCoverage {
         }
     }
 
-    /** Candles of calendar months, or of days with a change to summer time, differ in length by less than this factor. */
-    private static final double SAME_LENGTH = 1.25;
+    /** Candles of calendar months, or of days with a change to summer time, differ in length by at most an eighth. */
+    private static final int SAME_LENGTH_DIVISOR = 8;
 
     /** The first covers all data so far. */
-    private final List<Range> ranges = new ArrayList<>(List.of(new Range(0)));
+    private Range[] ranges = {new Range(0)};
 
     void add(long lowTicks, long highTicks) {
-        for (int i = 0; i < ranges.size(); i++) {
-            final Range range = ranges.get(i);
+        for (final Range range : ranges) {
             range.low = Math.min(range.low, lowTicks);
             range.high = Math.max(range.high, highTicks);
         }
     }
 
     Range sincePrevious(long lengthNs) {
-        for (int i = 1; i < ranges.size(); i++) {
-            final Range range = ranges.get(i);
-            if (range.lengthNs < lengthNs * SAME_LENGTH && lengthNs < range.lengthNs * SAME_LENGTH) {
+        for (int i = 1; i < ranges.length; i++) {
+            final Range range = ranges[i];
+            if (Math.abs(range.lengthNs - lengthNs) <= lengthNs / SAME_LENGTH_DIVISOR) {
                 return range;
             }
         }
         final Range range = new Range(lengthNs);
-        range.low = ranges.getFirst().low;
-        range.high = ranges.getFirst().high;
-        ranges.add(range);
+        range.low = ranges[0].low;
+        range.high = ranges[0].high;
+        ranges = Arrays.copyOf(ranges, ranges.length + 1);
+        ranges[ranges.length - 1] = range;
         return range;
     }
 }

@@ -153,6 +153,7 @@ final class TableInstrument {
     }
 
     void onCandleClose(long ticks) {
+        isSynced = true; // the cell marks the book as synchronised when the first candle opens
         lastTicks = ticks;
         worthTicks = ticks;
     }

@@ -23,7 +23,7 @@ final class TablePlayback implements Playback {
     private final Queue<CandleStep> pending = new ArrayDeque<>();
 
     /** The instruments that have a candle in the step that is being collected. */
-    private final List<TableInstrument> closing = new ArrayList<>();
+    private final List<TableCandles> closing = new ArrayList<>();
 
     private @Nullable CandleStep step;
 
@@ -45,34 +45,38 @@ final class TablePlayback implements Playback {
                 return false;
             }
             isAhead = false;
-            if (source.event().kind() != MarketEvent.Kind.CANDLE) {
-                nowNs = Math.max(nowNs, source.timeNs());
+            final MarketEvent event = source.event();
+            if (event.kind() != MarketEvent.Kind.CANDLE) {
+                nowNs = Math.max(nowNs, event.timeNs());
                 return true;
             }
-            step = collect(source.timeNs());
+            step = collect(event);
         }
         nowNs = Math.max(nowNs, step.isOpening() ? step.candles().getFirst().openNs() : step.closeNs() - 1);
         return true;
     }
 
     /** Reads all candles that close at a time, and returns the first step that they give, if any. */
-    private @Nullable CandleStep collect(long closeNs) throws IOException {
+    private @Nullable CandleStep collect(MarketEvent first) throws IOException {
+        final long closeNs = first.timeNs();
+        MarketEvent event = first;
         closing.clear();
         do {
-            final TableInstrument instrument = events.instrument(source.event().instrument());
-            if (instrument != null && instrument.candles().add(source.event())) {
-                closing.add(instrument);
+            final TableInstrument instrument = events.instrument(event.instrument());
+            if (instrument != null && instrument.candles().add(event)) {
+                closing.add(instrument.candles());
             }
             isAhead = source.next();
-        } while (isAhead && source.event().kind() == MarketEvent.Kind.CANDLE && source.timeNs() == closeNs);
+            event = isAhead ? source.event() : event;
+        } while (isAhead && event.kind() == MarketEvent.Kind.CANDLE && event.timeNs() == closeNs);
         if (closing.isEmpty()) {
             return null;
         }
         final TickCandle[] candles = new TickCandle[closing.size()];
         boolean hasOpenings = false;
         for (int i = 0; i < candles.length; i++) {
-            candles[i] = closing.get(i).candles().current();
-            hasOpenings |= closing.get(i).candles().isAfterGap();
+            candles[i] = closing.get(i).current();
+            hasOpenings |= closing.get(i).isAfterGap();
         }
         final CandleStep closes = new CandleStep(List.of(candles), false);
         if (!hasOpenings) {
@@ -86,7 +90,6 @@ final class TablePlayback implements Playback {
     /** Instruments that open at the same time share a step, so that a strategy sees both of its legs open together. */
     private void addOpenings() {
         closing.stream()
-                .map(TableInstrument::candles)
                 .filter(TableCandles::isAfterGap)
                 .map(TableCandles::opening)
                 .collect(Collectors.groupingBy(TickCandle::openNs, TreeMap::new, Collectors.toUnmodifiableList()))

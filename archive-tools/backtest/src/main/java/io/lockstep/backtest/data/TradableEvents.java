@@ -48,6 +48,8 @@ final class TradableEvents implements EventSource {
     private final Defect noPrice = new Defect("skipped trades or candles with a price of 0 or less");
     private final Defect outOfRange = new Defect("widened candles whose open or close is outside their high-low range");
 
+    private MarketEvent current = new MarketEvent();
+
     /** @param onClose receives the warnings */
     TradableEvents(EventSource source, Consumer<List<String>> onClose) {
         this.source = source;
@@ -64,6 +66,7 @@ final class TradableEvents implements EventSource {
                 case QUOTE, DEPTH, MARK, FUNDING -> true;
             };
             if (hasPrice) {
+                current = event;
                 return true;
             }
             noPrice.add(event);
@@ -98,7 +101,7 @@ final class TradableEvents implements EventSource {
 
     @Override
     public MarketEvent event() {
-        return source.event();
+        return current;
     }
 
     @Override

@@ -32,10 +32,31 @@ public final class Funnel {
     public static final class Activity {
         private final int shardId;
         private final Map<String, Reason> reasons = new LinkedHashMap<>();
+
+        /** Names are nearly always literals, which are found faster by identity than in the map. */
+        private final String[] firstNames = new String[8];
+
+        private final Reason[] firstReasons = new Reason[8];
         private long wanted;
 
         private Activity(int shardId) {
             this.shardId = shardId;
+        }
+
+        @SuppressWarnings("ReferenceEquality")
+        private Reason reason(String name) {
+            for (int i = 0; i < firstNames.length; i++) {
+                if (firstNames[i] == name) {
+                    return firstReasons[i];
+                }
+            }
+            final int index = reasons.size();
+            final Reason reason = reasons.computeIfAbsent(name, _ -> new Reason());
+            if (index < reasons.size() && index < firstNames.length) {
+                firstNames[index] = name;
+                firstReasons[index] = reason;
+            }
+            return reason;
         }
 
         /** The strategy's first shard. */
@@ -76,11 +97,7 @@ public final class Funnel {
     }
 
     void onReason(int strategyId, String name, long value, long threshold) {
-        strategies
-                .get(strategyId)
-                .reasons
-                .computeIfAbsent(name, _ -> new Reason())
-                .on(value, threshold);
+        strategies.get(strategyId).reason(name).on(value, threshold);
     }
 
     void onWanted(int strategyId, long timeNs, RejectReason refusal) {

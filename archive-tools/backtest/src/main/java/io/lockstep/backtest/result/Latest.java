@@ -1,15 +1,37 @@
 package io.lockstep.backtest.result;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** A map by order id that keeps only the latest 10,000 orders. */
-final class Latest<V> extends LinkedHashMap<Long, V> {
-    private static final long serialVersionUID = 1;
-    private static final int MAX_SIZE = 10_000;
+/** A map by order id in constant memory. Ids are consecutive, so an entry is replaced after 16,384 further orders. */
+final class Latest<V> {
+    private static final int SIZE = 1 << 14;
 
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<Long, V> eldest) {
-        return size() > MAX_SIZE;
+    private final long[] orderIds = new long[SIZE];
+    private final @Nullable Object[] values = new @Nullable Object[SIZE];
+
+    void put(long orderId, V value) {
+        orderIds[slot(orderId)] = orderId;
+        values[slot(orderId)] = value;
+    }
+
+    @SuppressWarnings("unchecked")
+    @Nullable
+    V get(long orderId) {
+        return orderIds[slot(orderId)] == orderId ? (V) values[slot(orderId)] : null;
+    }
+
+    void remove(long orderId) {
+        if (orderIds[slot(orderId)] == orderId) {
+            values[slot(orderId)] = null;
+        }
+    }
+
+    V getOrDefault(long orderId, V absent) {
+        final V value = get(orderId);
+        return value == null ? absent : value;
+    }
+
+    private static int slot(long orderId) {
+        return (int) orderId & (SIZE - 1);
     }
 }

@@ -182,6 +182,16 @@ final class Recorder implements EventSink, StrategyTrace {
             of.isFilled = true;
             funnel.onFilled();
         }
+        if (state == OrderState.FILLED && isComplete(changed.orderId())) {
+            // Entries that outlive their orders would be copied by every garbage collection.
+            sent.remove(changed.orderId());
+            reasons.remove(changed.orderId());
+        }
+    }
+
+    private boolean isComplete(long orderId) {
+        final SyntheticOrder order = engine.orders().find(orderId);
+        return order == null || (order.leavesLots() <= 0 && order.goal() != SyntheticOrder.Goal.REPLACE);
     }
 
     private void onFill(FillAppliedDecoder applied) {

@@ -28,7 +28,7 @@ public final class Returns {
     /** The last equity of each period counts. */
     void on(long timeNs, double newEquity) {
         if (timeNs - period * periodNs >= periodNs) {
-            final long now = timeNs / periodNs;
+            final long now = timeNs - period * periodNs < 2 * periodNs ? period + 1 : timeNs / periodNs;
             add(latest / equity - 1);
             count += now - period - 1;
             equity = latest;

@@ -18,8 +18,11 @@ public final class Series {
     public void add(long timeNs, double value) {
         if (size > 0 && inLast < merged) {
             final int last = size - 1;
-            lows[last] = Math.min(lows[last], value);
-            highs[last] = Math.max(highs[last], value);
+            if (value < lows[last]) {
+                lows[last] = value;
+            } else if (value > highs[last]) {
+                highs[last] = value;
+            }
             lasts[last] = value;
             timesNs[last] = timeNs;
             inLast++;

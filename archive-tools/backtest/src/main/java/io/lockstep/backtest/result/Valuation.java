@@ -19,15 +19,39 @@ import org.jspecify.annotations.Nullable;
  * asset is converted at the mid price of an instrument that trades it for the reporting asset.
  */
 final class Valuation {
-    /** @param rate the book that prices the shard's settlement asset; null if that is the reporting asset */
-    private record Part(Shard shard, @Nullable Book rate) {
+    private static final class Part {
+        private final Shard shard;
+        private final @Nullable Book rate;
+
+        // PnL and exposure both need the position's value at every sample, and it takes a division.
+        private long valuedTicks;
+        private long valuedUnits;
+        private long valueUnits;
+
+        /** @param rate the book that prices the shard's settlement asset; null if that is the reporting asset */
+        Part(Shard shard, @Nullable Book rate) {
+            this.shard = shard;
+            this.rate = rate;
+        }
+
+        private long valueUnits() {
+            final long ticks = midTicks(shard.book());
+            final long units = shard.position().units();
+            if (ticks != valuedTicks || units != valuedUnits) {
+                valuedTicks = ticks;
+                valuedUnits = units;
+                valueUnits = units == 0 ? 0 : shard.instrument().valueUnits(ticks, units);
+            }
+            return valueUnits;
+        }
+
         long convert(long units) {
             return rate == null || units == 0 ? units : rate.instrument().valueUnits(midTicks(rate), units);
         }
 
         long unrealisedUnits() {
             final Position position = shard.position();
-            return position.units() == 0 ? 0 : position.unrealisedUnits(shard.instrument(), midTicks(shard.book()));
+            return position.units() == 0 ? 0 : valueUnits() - position.costUnits();
         }
 
         long profitUnits() {
@@ -37,8 +61,7 @@ final class Valuation {
         }
 
         long exposureUnits() {
-            final long units = shard.position().units();
-            return units == 0 ? 0 : Math.abs(convert(shard.instrument().valueUnits(midTicks(shard.book()), units)));
+            return Math.abs(convert(valueUnits()));
         }
 
         Result.Money money() {

@@ -351,6 +351,21 @@ final class CandleModelTest {
         assertThat(fills).singleElement().asString().startsWith("BUY 110.0");
     }
 
+    @Test
+    void shouldNotFillAtACloseThatIsOlderThanAMarkPrice() throws IOException {
+        run.hourly("XYZUSDT", FLAT, "100 110 100 110", FLAT);
+        Files.writeString(folder.resolve("XYZUSDT-marks.csv"), "time,mark_price\n2024-01-01 01:30,109\n");
+
+        run.play(context -> new Script(context, fills, _ -> {}) {
+            @Override
+            public void onMark(Shard shard) {
+                order(BUY, 1).market();
+            }
+        });
+
+        assertThat(fills).singleElement().asString().startsWith("BUY 110.0");
+    }
+
     @ParameterizedTest
     @CsvSource({"BUY, 103", "SELL, 97"})
     void shouldNotFillAtAQuoteThatIsOlderThanATrade(Side side, int price) throws IOException {

@@ -9,15 +9,19 @@ import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.strategy.Bars;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.venue.exchange.Holding;
+import io.lockstep.venue.exchange.PaperVenue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The short way of market and IOC orders gives the same events as the gateway. A long latency sends every order through the
@@ -56,6 +60,26 @@ final class DirectOrdersTest {
 
         assertThat(direct).isEqualTo(byGateway).contains("FILLED", "PARTIALLY_FILLED", "EXPIRED");
         assertThat(first.money()).isEqualTo(second.money());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {SHORT_NS, LONG_NS})
+    void shouldKeepOnlyTheLatestHistoryAtTheVenue(long latencyNs) throws IOException {
+        final CandleRun run = new CandleRun(folder)
+                .hourly(
+                        "XYZUSDT",
+                        Collections.nCopies(5_000, "1001 1020 980 1000").toArray(String[]::new));
+        run.capitalUnits *= 100;
+        run.latencyNs = latencyNs;
+
+        run.play(context -> new Taker(context, new ArrayList<>(), 1));
+
+        final PaperVenue venue = ((PaperCell) run.cell()).venue();
+        final Holding holding =
+                venue.account("account-1").holdingOf(venue.listings().all().getFirst());
+        assertThat(venue.orders().tradeCount()).isGreaterThan(2_500);
+        assertThat(holding.trades()).hasSizeBetween(1_024, 2_048);
+        assertThat(holding.all()).hasSizeLessThanOrEqualTo(2_048);
     }
 
     /** Sends one market or IOC order at each bar: some too large for the book, some not marketable, some reduce-only. */

@@ -56,11 +56,25 @@ final class BlockReader {
         }
         event.begin(kind, timeNs, instrument);
         Tag.read(tag, event);
-        if (kind == Kind.DEPTH) {
+        if (kind == Kind.QUOTE) {
+            readQuote(event, ofEvent);
+        } else if (kind == Kind.DEPTH) {
             readLevels(event, ofEvent);
         } else {
             readValues(event, ofEvent);
         }
+    }
+
+    /** The same as {@link #readValues}, unrolled for the most frequent kind of event. */
+    private void readQuote(MarketEvent event, Series ofEvent) {
+        final long pricePower = Series.power(ofEvent.priceZeros);
+        final long quantityPower = Series.power(ofEvent.quantityZeros);
+        final long bid = ofEvent.price + read() * pricePower;
+        event.setValue(0, bid);
+        event.setValue(1, read() * quantityPower);
+        ofEvent.price = bid + read() * pricePower;
+        event.setValue(2, ofEvent.price);
+        event.setValue(3, read() * quantityPower);
     }
 
     private void readValues(MarketEvent event, Series ofEvent) {
@@ -96,12 +110,14 @@ final class BlockReader {
     }
 
     private long read() {
-        int next = bytes[at++];
+        int position = at;
+        int next = bytes[position++];
         long number = next & 0x7F;
         for (int shift = 7; next < 0; shift += 7) {
-            next = bytes[at++];
+            next = bytes[position++];
             number |= (next & 0x7FL) << shift;
         }
+        at = position;
         return number >>> 1 ^ -(number & 1);
     }
 }

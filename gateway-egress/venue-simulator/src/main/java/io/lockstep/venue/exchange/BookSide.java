@@ -84,7 +84,9 @@ final class BookSide {
         if (rank == quoteRank && lots == quoteLots) {
             return;
         }
-        if (!takenByRank.isEmpty()) {
+        if (lotsByRank.isEmpty()) {
+            restoreLiquidity(); // without depth only the quote can be taken, and it is new
+        } else {
             takenByRank.remove(rank);
         }
         quoteRank = rank;

@@ -60,7 +60,7 @@ public final class ImmediateOrders {
     private boolean isCertainlyAccepted(PaperAccount account, Holding holding, PaperBook book, OrderTerms terms) {
         final Listing listing = book.listing();
         final long bestTicks = book.referenceTicks(terms.side());
-        if (bestTicks == 0 || holding.open().size() >= VenueLimits.OPEN_ORDERS) {
+        if (bestTicks == 0 || holding.open().size() >= listing.caps().orders()) {
             return false;
         }
         try {
@@ -68,6 +68,8 @@ public final class ImmediateOrders {
             entry.checkFilters(listing, terms, bestTicks);
             if (listing.market() == Market.USDM) {
                 Reductions.check(account, holding, terms);
+            } else {
+                Filters.checkPosition(account, holding, terms);
             }
         } catch (Refusal refusal) {
             return false;

@@ -28,6 +28,10 @@ final class BarList {
         return false;
     }
 
+    boolean isEmpty() {
+        return all.end() == 0;
+    }
+
     void begin() {
         for (int i = 0; i < all.end(); i++) {
             all.get(i).begin(clock.nowNs());

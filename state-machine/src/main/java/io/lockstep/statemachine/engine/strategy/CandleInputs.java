@@ -44,6 +44,17 @@ public final class CandleInputs {
         }
     }
 
+    /** Whether any strategy has declared bars, which strategies do when they are defined. */
+    public boolean hasBars() {
+        for (int id = 0; id < strategies.end(); id++) {
+            final StrategySlot slot = strategies.find(id);
+            if (slot != null && !slot.context().bars().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
      * Adds a candle to the bars of running strategies. To be called in the candle's last nanosecond.
      *

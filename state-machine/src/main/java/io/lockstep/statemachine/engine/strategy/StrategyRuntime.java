@@ -328,7 +328,9 @@ public final class StrategyRuntime implements OrderListener {
         final Subscriptions subscriptions = byInstrument.find(instrumentId);
         for (int i = 0; subscriptions != null && i < subscriptions.size(); i++) {
             final StrategySlot slot = subscriptions.strategy(i);
-            traces.market(slot, subscriptions.shard(i));
+            if (!MarketEvent.CLOSING_TRADE.equals(event)) { // a candle is one event, traced with its quote
+                traces.market(slot, subscriptions.shard(i));
+            }
             if (slot.isActive()) {
                 try {
                     event.tell(slot, subscriptions.shard(i), side, priceTicks, quantityLots);
