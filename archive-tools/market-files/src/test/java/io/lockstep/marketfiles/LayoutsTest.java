@@ -75,7 +75,7 @@ final class LayoutsTest {
     @ValueSource(
             strings = {
                 "Price,Close,High,Low,Open,Volume~Ticker,ETH-USDT,ETH-USDT,ETH-USDT,ETH-USDT,ETH-USDT~Datetime,,,,,",
-                "Ticker,ETH-USDT,ETH-USDT,ETH-USDT,ETH-USDT,ETH-USDT~Price,Close,High,Low,Open,Volume~Date,,,,,",
+                "sep=,~Ticker,ETH-USDT,ETH-USDT,ETH-USDT,ETH-USDT,ETH-USDT~Price,Close,High,Low,Open,Volume~Date,,,,,",
                 "Date,`('Close', 'ETH-USDT')`,`('High', 'ETH-USDT')`,`('Low', 'ETH-USDT')`,`('Open', 'ETH-USDT')`,`('Volume', 'ETH-USDT')`"
             })
     void shouldReadTheHeadersOfYfinance(String header) throws IOException {
@@ -109,6 +109,7 @@ final class LayoutsTest {
             value = {
                 "1704067200,90.540000,0.05 | 0.05@90.54",
                 "1704067200.0,90.54,0.05,s,l,,77 | SELL 0.05@90.54 #77",
+                "1704067200,90.54,0.05, | 0.05@90.54",
                 "90.54,0.05,1704067200.0,b,m,,77 | BUY 0.05@90.54 #77",
                 "1704067200.000000, 215782675, 90.54, 0.05, 1 | SELL 0.05@90.54 #215782675",
                 "1704067200.000000, 215782675, 90.54, 0.05, 2 | BUY 0.05@90.54 #215782675",
@@ -134,6 +135,16 @@ final class LayoutsTest {
         final Path file = file("x.csv", text);
 
         assertThatThrownBy(() -> Told.by(file)).hasMessageContaining("--columns");
+    }
+
+    @Test
+    void shouldReadHeaderlessTablesDespiteAnOddFirstRowOrMissingVolumes() throws IOException {
+        assertThat(Told.by(file("a.csv", "1704067200,n/a,1~1704067201,90.5,2~1704067202,90.6,3")))
+                .hasSize(2);
+        assertThat(Told.by(file("b.csv", "Export,,~1704067201,90.5,2~1704067202,90.6,3")))
+                .hasSize(2);
+        assertThat(Told.by(file("c.json", "[[1704067200,2,3,1,2,null],[1704067260,2,3,1,2,7]]")))
+                .hasSize(2);
     }
 
     @Test

@@ -50,7 +50,7 @@ public final class ReportFolder {
         Files.writeString(folder.resolve("search.json"), SearchJson.of(search, command) + "\n");
         final List<List<String>> rows = new ArrayList<>();
         rows.add(SearchSummary.headings(search));
-        search.trials().forEach(trial -> rows.add(SearchSummary.cells(search, trial)));
+        search.trials().forEach(trial -> rows.add(SearchSummary.plainCells(search, trial)));
         table(folder.resolve("search.csv"), rows);
         return Files.writeString(folder.resolve("search.html"), SearchPage.of(search, command));
     }

@@ -79,6 +79,15 @@ public final class SearchSummary {
         return cells;
     }
 
+    /** The same figures for a spreadsheet: plain numbers, percentages without their sign, and empty unless finite. */
+    public static List<String> plainCells(Search search, Trial trial) {
+        final List<String> cells = new ArrayList<>(trial.values().values());
+        for (final Metric metric : columns(search)) {
+            cells.add(text(metric, trial).replace('−', '-').replaceAll("[,+ %–∞]", ""));
+        }
+        return cells;
+    }
+
     public static String text(Metric metric, Trial trial) {
         final double value = trial.metric(metric);
         return switch (metric) {

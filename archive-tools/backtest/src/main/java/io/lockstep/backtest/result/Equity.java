@@ -112,11 +112,6 @@ public final class Equity {
         return deepest;
     }
 
-    /** The maximum drawdown as a fraction of its peak. */
-    public double fallPart() {
-        return deepest.part;
-    }
-
     /** Compound annual growth rate, for a year of 365 days; NaN for a test that is shorter than a day. */
     public double cagr() {
         return endNs - startNs < DAY_NS

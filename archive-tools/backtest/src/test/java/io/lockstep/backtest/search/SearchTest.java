@@ -7,6 +7,7 @@ import io.lockstep.archivetools.grid.Grid;
 import io.lockstep.backtest.data.Playback;
 import io.lockstep.backtest.page.SearchPage;
 import io.lockstep.backtest.report.SearchJson;
+import io.lockstep.backtest.report.SearchSummary;
 import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.run.Backtest;
@@ -53,6 +54,9 @@ final class SearchTest {
             assertThat(trial.partUnits().stream().mapToLong(each -> each).sum()).isEqualTo(trial.profitUnits());
         }
         assertThat(SearchPage.of(search, "again")).contains("Profit by halfSpread", "4 combinations");
+        assertThat(SearchSummary.plainCells(search, search.trials().getLast()))
+                .hasSize(6)
+                .allMatch(cell -> cell.matches("-?[0-9.]*"));
     }
 
     @Test

@@ -23,7 +23,11 @@ final class Advice {
         this.file = file;
         this.options = options;
         first = rows.getFirst();
-        data = rows.get(Math.min(1, rows.size() - 1));
+        data = rows.stream()
+                .filter(row ->
+                        row.filled() >= first.filled() && row.fields().stream().anyMatch(Advice::isNumber))
+                .findFirst()
+                .orElse(first);
     }
 
     static String forTable(TextFile file, TextOptions options, List<SampleRow> rows) {
@@ -35,7 +39,10 @@ final class Advice {
         }
         final Advice advice = new Advice(file, options, rows);
         try {
-            return advice.explain(Columns.named(advice.first.fields(), options.columns()));
+            final List<String> names = advice.first.fields().stream()
+                    .map(name -> name.isEmpty() ? "unnamed" : name)
+                    .toList();
+            return advice.explain(Columns.named(names, options.columns()));
         } catch (IllegalArgumentException e) {
             return String.valueOf(e.getMessage());
         }
@@ -67,9 +74,7 @@ final class Advice {
 
     /** The kind of which most columns are present; without any, the kind that the number of numeric columns suggests. */
     private TableKind closestKind(Columns columns) {
-        final long numbers = data.fields().stream()
-                .filter(field -> isNumber(field) && !isUnixTime(field))
-                .count();
+        final long numbers = data.fields().stream().filter(Advice::isAmount).count();
         final TableKind likely = numbers >= TableKind.CANDLES.needed().size() ? TableKind.CANDLES : TableKind.TRADES;
         return List.of(likely, TableKind.TRADES, TableKind.CANDLES, TableKind.QUOTES).stream()
                 .max(Comparator.comparingLong(
@@ -87,7 +92,7 @@ final class Advice {
         final List<String> pairs = new ArrayList<>();
         for (final Column column : missing) {
             free.stream()
-                    .filter(place -> column == Column.TIME ? isTime(data.field(place)) : isNumber(data.field(place)))
+                    .filter(place -> column == Column.TIME ? isTime(data.field(place)) : isAmount(data.field(place)))
                     .findFirst()
                     .ifPresent(place -> {
                         free.remove(/* element */ place);
@@ -102,6 +107,10 @@ final class Advice {
     private static boolean isNumber(String text) {
         return !Double.isNaN(new NumberText(false).approximate(text))
                 || !Double.isNaN(new NumberText(true).approximate(text));
+    }
+
+    private static boolean isAmount(String text) {
+        return isNumber(text) && !isUnixTime(text);
     }
 
     private static boolean isUnixTime(String text) {

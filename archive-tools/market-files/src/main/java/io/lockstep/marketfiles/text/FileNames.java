@@ -26,7 +26,7 @@ final class FileNames {
 
     /** Freqtrade's names: BTC_USDT-1h.feather is spot, BTC_USDT_USDT-1h-futures.feather has a settlement asset and a type. */
     private static final Pattern FREQTRADE = Pattern.compile(
-            "([A-Z0-9]+)_([A-Z0-9]+)(_[A-Z0-9]+)?-(?:trades|\\d+(?:[smhdw]|Mo))(-\\w+)?\\.(?:feather|parquet|json|json\\.gz)");
+            "([A-Z0-9]+)_([A-Z0-9]+)(_[A-Z0-9]+)?-(?:trades|\\d+(?:[smhdw]|Mo))(-\\w+)?\\.(?i:feather|parquet|json|json\\.gz)");
 
     private static final Pattern TARDIS_SPOT = Pattern.compile(
             ".*-spot|binance|binance-us|bitfinex|bitstamp|coinbase|gate-io|gemini|huobi|kraken|kucoin|okex|upbit");

@@ -55,15 +55,14 @@ final class LayoutFinder {
 
     private List<Found> findByHeader(List<SampleRow> rows) {
         final List<Found> found = new ArrayList<>();
-        TickerHeader.find(rows)
-                .ifPresent(header -> header.names()
-                        .forEach((ticker, names) ->
-                                named(names, header.rows(), ticker).ifPresent(found::add)));
         for (int i = 0; found.isEmpty() && i < Math.min(MAX_TITLE_ROWS, rows.size()); i++) {
             final SampleRow row = rows.get(i);
-            if (widest.isEmpty()
-                    || row.fields().size() > widest.getFirst().fields().size()) {
+            if (widest.isEmpty() || row.filled() > widest.getFirst().filled()) {
                 widest = rows.subList(i, rows.size());
+            }
+            found.addAll(findByTickers(rows, i));
+            if (!found.isEmpty()) {
+                break;
             }
             // If the user assigned columns by number, the first row may already be data.
             final boolean isData = columns(row.fields())
@@ -71,6 +70,15 @@ final class LayoutFinder {
                     .isPresent();
             named(row.fields(), isData ? i : i + 1, null).ifPresent(found::add);
         }
+        return found;
+    }
+
+    private List<Found> findByTickers(List<SampleRow> rows, int headerRow) {
+        final List<Found> found = new ArrayList<>();
+        TickerHeader.find(rows.subList(headerRow, rows.size()))
+                .ifPresent(header -> header.names()
+                        .forEach((ticker, names) ->
+                                named(names, headerRow + header.rows(), ticker).ifPresent(found::add)));
         return found;
     }
 

@@ -37,6 +37,9 @@ final class OtherFormats {
                     "Python pickles are not supported: export the table as Feather, Parquet or CSV"),
             new Known("SQLite format", "SQLite databases are not supported: export the table as CSV"),
             new Known(
+                    "[^\\n\\[{]*\\n\\s*\\[\\s*(?:\\[\\s*\"?\\d|\\{\\s*\")",
+                    "the JSON is preceded by other text: remove the first line"),
+            new Known(
                     "[^\\n]*\\{\"",
                     "this looks like a WebSocket recording; recordings are supported for Binance spot and USD-M,"
                             + " under names such as spot_btcusdt_20240808.gz or usdm_btcusdt_20240808.gz"),

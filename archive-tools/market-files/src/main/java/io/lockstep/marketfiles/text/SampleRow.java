@@ -14,6 +14,16 @@ record SampleRow(long line, List<String> fields) {
         return place < fields.size() ? fields.get(place) : "";
     }
 
+    /** The number of fields that are not empty. */
+    long filled() {
+        return fields.stream().filter(field -> !field.isEmpty()).count();
+    }
+
+    /** Whether the row has exactly this many columns, apart from empty ones at its end. */
+    boolean hasWidth(int columns) {
+        return fields.size() >= columns && fields.stream().skip(columns).allMatch(String::isEmpty);
+    }
+
     static List<SampleRow> of(TextFile file, char separator) throws IOException {
         final List<SampleRow> sample = new ArrayList<>();
         try (Rows rows = new Rows(file, separator)) {

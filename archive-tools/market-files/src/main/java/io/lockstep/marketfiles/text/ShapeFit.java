@@ -75,7 +75,10 @@ record ShapeFit(Shapes.Shape shape, List<SampleRow> rows, List<SampleRow> fittin
                 || WHOLE_NUMBER
                         .matcher(first.field(columns.place(Column.TRADE_ID)))
                         .matches();
-        return first.equals(rows.getFirst())
+        final boolean hasHeader = rows.stream()
+                .takeWhile(row -> !row.equals(first))
+                .anyMatch(row -> row.filled() >= first.filled() && timeNs(columns, row) == TimeText.NONE);
+        return !hasHeader
                 && hasPlausibleId
                 && firstNs >= FIRST_TRADE_NS
                 && firstNs < LAST_TRADE_NS
@@ -84,11 +87,14 @@ record ShapeFit(Shapes.Shape shape, List<SampleRow> rows, List<SampleRow> fittin
     }
 
     private static boolean isPossible(Columns columns, SampleRow row) {
-        if (row.fields().size() != columns.count() || timeNs(columns, row) == TimeText.NONE) {
+        if (!row.hasWidth(columns.count()) || timeNs(columns, row) == TimeText.NONE) {
             return false;
         }
         for (final Column column : Column.NUMBERS) {
-            if (columns.has(column) && Double.isNaN(number(columns, column, row))) {
+            final boolean isNeeded = columns.has(column)
+                    && (column != Column.VOLUME
+                            || !row.field(columns.place(column)).isEmpty());
+            if (isNeeded && Double.isNaN(number(columns, column, row))) {
                 return false;
             }
         }

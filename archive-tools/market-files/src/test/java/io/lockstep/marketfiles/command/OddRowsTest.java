@@ -117,6 +117,7 @@ final class OddRowsTest {
             value = {
                 "Datum,Open,High,Low,Schluss,Info~2024-01-01,2,3,1,2,x~2024-01-02,2,3,1,2,x | lack time, close for candles | time=Datum,close=Schluss",
                 "Zeit;Kurs;Menge~2024-01-01 10:00;42000,5;2 | lack time, price, quantity for trades | time=Zeit,price=Kurs,quantity=Menge",
+                "Report;;~Zeit;Kurs;Menge~;EUR;BTC~2024-01-01 10:00;42000,5;2 | columns Zeit, Kurs, Menge lack | time=Zeit,price=Kurs,quantity=Menge",
                 "x,1704067200,5.5,2,y~x,1704067201,5.5,2,y | no header, and its 5 columns | time=2,price=3,quantity=4",
                 "[{\"when\":1704067200,\"price\":5,\"size\":1}] | the JSON fields when, price, size lack time | time=when"
             })
@@ -124,7 +125,7 @@ final class OddRowsTest {
         final Path file = file(text);
 
         assertThat(Cli.run("check", file).err()).contains(problem).endsWith("--columns " + columns + "\n");
-        assertThat(Cli.run("check", file, "--columns", columns).exitCode()).isZero();
+        assertThat(Cli.run("check", file, "--columns", columns).out()).contains(" of DATA, 2024-01-01");
     }
 
     @ParameterizedTest
@@ -136,6 +137,7 @@ final class OddRowsTest {
                 "{\"code\":-1121,\"msg\":\"Invalid symbol.\"} | the JSON contains no array of records",
                 "[{\"time\":1704067200,\"price\":\"x\",\"size\":1}] | record 1: price: x is not a number",
                 "version https://git-lfs.github.com/spec/v1 | run git lfs pull",
+                "// saved~[[1704067200,1,1,1,1,1]] | the JSON is preceded by other text",
                 "<!DOCTYPE html> | check the download URL",
                 "time price size~1704067200 5 1 | found no column separator",
                 "time,price,size~1.70407E+12,5,1 | export the column with all its digits",
