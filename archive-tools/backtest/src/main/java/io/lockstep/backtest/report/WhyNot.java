@@ -68,7 +68,7 @@ public final class WhyNot {
     /** What the options of a backtest can do about a rejection. */
     private static String remedy(RejectReason reason) {
         return switch (reason) {
-            case BALANCE -> ". A purchase may need more --capital; a short sale needs a perpetual (--market usdm)";
+            case BALANCE -> ". A purchase may need more --capital; a short sale needs a perpetual (--market linear)";
             case MARGIN -> ". Reduce the order size, or raise --capital";
             case STALE_BOOK -> ". In a cell file, stale-after must cover the interval of the data";
             default -> "";

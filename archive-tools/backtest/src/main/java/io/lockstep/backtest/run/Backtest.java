@@ -38,11 +38,6 @@ public final class Backtest {
         public long dataFromNs() {
             return fromNs == Long.MIN_VALUE ? fromNs : fromNs - warmUpNs;
         }
-
-        /** When trading begins, for data that begins at this time. */
-        long tradingFromNs(long firstDataNs) {
-            return fromNs == Long.MIN_VALUE && warmUpNs > 0 ? firstDataNs + warmUpNs : fromNs;
-        }
     }
 
     private static final int TELL_EVERY = 1 << 14;

@@ -34,7 +34,7 @@ final class Run {
     private static final long LONG_GAP_NS = TimeUnit.HOURS.toNanos(12);
 
     private final long dataFromNs;
-    private final long fromNs;
+    private final long warmUpNs;
     private final long longGapNs;
     private final Cell cell;
     private final Parameters parameters;
@@ -43,6 +43,10 @@ final class Run {
     private final List<String> notes = new ArrayList<>();
     private final List<Parameters.Of> toStart = new ArrayList<>();
     private final Supplier<List<String>> warnings;
+
+    /** When the warm-up ends. Without {@code --from}, this is known only once a strategy has started. */
+    private long warmUpEndNs;
+
     private boolean isWarmingUp;
     private boolean isStopped;
 
@@ -59,7 +63,8 @@ final class Run {
     Run(long startNs, Backtest.Span span, PastMarket market, Cell.Opener cells, Plan plan, Consumer<Trade> trades)
             throws IOException {
         dataFromNs = span.dataFromNs();
-        fromNs = span.tradingFromNs(startNs);
+        warmUpNs = span.warmUpNs();
+        warmUpEndNs = span.fromNs() == Long.MIN_VALUE ? Long.MAX_VALUE : span.fromNs();
         longGapNs = Math.max(LONG_GAP_NS, 2 * market.pauseNs());
         notes.addAll(market.notes());
         warnings = market::warnings;
@@ -155,7 +160,7 @@ final class Run {
     }
 
     private void moveTo(long newNowNs) throws IOException {
-        if (isWarmingUp && newNowNs >= fromNs) {
+        if (isWarmingUp && newNowNs >= warmUpEndNs) {
             endWarmUp(newNowNs);
         }
         nowNs = newNowNs;
@@ -165,7 +170,7 @@ final class Run {
     /** Trading resumes just before the period, so that the bar that closes at its start can be traded. */
     private void endWarmUp(long firstEventNs) throws IOException {
         isWarmingUp = false;
-        cell.advance(Math.max(nowNs, fromNs - 1));
+        cell.advance(Math.max(nowNs, warmUpEndNs - 1));
         cell.resume();
         if (startedNs == 0) {
             notes.add("--warm-up had no effect, because there is no data before --from");
@@ -182,7 +187,10 @@ final class Run {
             if (hasPrice(strategy.context().shard()) && (other == null || hasPrice(other))) {
                 toStart.remove(strategy);
                 parameters.fit(strategy, measurements.cashUnits());
-                startedNs = startedNs == 0 ? nowNs : startedNs;
+                if (startedNs == 0) {
+                    startedNs = nowNs;
+                    warmUpEndNs = warmUpEndNs == Long.MAX_VALUE ? nowNs + warmUpNs : warmUpEndNs;
+                }
                 if (!isWarmingUp && !measurements.hasBegun()) {
                     tradingNs = nowNs;
                     measurements.begin(tradingNs);

@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.strategy.arbitrage.PairStrategy;
 import io.lockstep.strategies.KeptStrategies;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ public final class PairAudit {
      * Replays a log up to a position.
      *
      * @param archive a member's archive directory
-     * @return of each strategy with two legs, by its number
+     * @return for each included pair strategy, by id. The legs of a user's strategy need not hedge each other
      */
     public static List<PairExposure> read(Path archive, long untilPosition) throws IOException {
         final PairAudit audit = new PairAudit();
@@ -61,7 +62,7 @@ public final class PairAudit {
         for (int id = 0; id < state.strategies().end(); id++) {
             final StrategySlot slot = state.strategies().find(id);
             final Shard otherShard = slot == null ? null : slot.context().otherShard();
-            if (slot != null && otherShard != null) {
+            if (slot != null && otherShard != null && PairStrategy.isKind(slot.kind())) {
                 final Shard shard = slot.context().shard();
                 pairs.computeIfAbsent(id, key -> new PairExposure(slot.name()))
                         .observe(
