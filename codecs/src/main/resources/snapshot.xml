@@ -48,6 +48,7 @@
         <field name="reportingAssetId" id="9" type="AssetId" description="65535 is none yet."/>
         <field name="heartbeatRunning" id="10" type="uint8" description="Whether the cluster timer that moves time on is scheduled."/>
         <field name="level" id="11" type="Level" sinceVersion="2" description="Which decisions are in force."/>
+        <field name="cellIdentity" id="12" type="Hash" sinceVersion="3" description="0 until the cell has one."/>
     </sbe:message>
 
     <sbe:message name="MemberRow" id="25" sinceVersion="2" description="A member, as far as the log has heard of it.">

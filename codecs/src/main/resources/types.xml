@@ -200,6 +200,7 @@
         <validValue name="GATEWAY">2</validValue>
         <validValue name="OPERATOR">3</validValue>
         <validValue name="MEMBER">4</validValue>
+        <validValue name="READER" description="Reads the log from an archive, and writes nothing.">5</validValue>
     </enum>
     <enum name="OrderState" encodingType="uint8" description="The life of an attempt, and of the synthetic order it works.">
         <validValue name="PENDING" description="Committed; no answer yet.">1</validValue>

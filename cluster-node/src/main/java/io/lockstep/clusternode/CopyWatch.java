@@ -8,6 +8,7 @@ import io.aeron.cluster.codecs.EventCode;
 import io.aeron.exceptions.TimeoutException;
 import io.lockstep.clusternode.aeron.AfterPowerCut;
 import io.lockstep.process.FreeSpace;
+import io.lockstep.process.log.DifferentCellException;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.IOException;
 import java.util.List;
@@ -161,6 +162,9 @@ final class CopyWatch implements ClusterBackupEventsListener {
     void onError(Throwable error) {
         if (isClosed || hasEnded || error instanceof TimeoutException) {
             return;
+        }
+        if (error instanceof DifferentCellException) {
+            misfit = new CopySource.Misfit("this copy is of another cell: " + error.getMessage());
         }
         trouble = error instanceof NotNow ? String.valueOf(error.getMessage()) : error.toString();
         if (error instanceof Error || error instanceof AgentTerminationException) {

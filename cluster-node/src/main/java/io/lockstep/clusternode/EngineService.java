@@ -10,6 +10,7 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
+import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.process.ProcessClock;
@@ -23,6 +24,7 @@ import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.SnapshotReader;
 import io.lockstep.statemachine.wire.SnapshotWriter;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,8 @@ public final class EngineService implements ClusteredService {
     private final StrategyFactory strategies;
     private final EngineHost.CheckpointListener checkpoints;
     private final NodeState nodeState;
+    private Predicate<byte[]> isRevoked = _ -> false;
+    private long revocationCheckNs;
     private final Heartbeat heartbeat = new Heartbeat();
     private final long startedNs = ProcessClock.epochNs();
     private @Nullable Cluster cluster;
@@ -50,6 +54,13 @@ public final class EngineService implements ClusteredService {
         this.strategies = strategies;
         this.checkpoints = checkpoints;
         this.nodeState = nodeState;
+        nodeState.awaitFirstTerm();
+    }
+
+    /** While this member leads, it closes the sessions of revoked secrets. To be called before the service starts. */
+    EngineService closing(Predicate<byte[]> isRevokedPrincipal) {
+        isRevoked = isRevokedPrincipal;
+        return this;
     }
 
     @Override
@@ -64,6 +75,7 @@ public final class EngineService implements ClusteredService {
                     new EngineHost(strategies, alertLog, new HashGuard(memberId, ProcessClock.epochNs()), checkpoints);
             if (snapshotImage != null) {
                 load(startedCluster, engine, snapshotImage);
+                nodeState.identified(engine.cellIdentity());
             }
             host = engine;
         });
@@ -112,11 +124,32 @@ public final class EngineService implements ClusteredService {
                 heartbeat.fired();
             }
             host().onTimer(cluster().logPosition(), timestamp);
+            identifyCell(timestamp);
+            closeRevokedSessions(timestamp);
             tellDisks(host().state());
             if (nodeState.diskOfCell() == DiskSpace.HARDLY_ANY && cluster().role() == Cluster.Role.LEADER) {
                 closeFeeds();
             }
         });
+    }
+
+    private void identifyCell(long timestamp) {
+        host().identifyCell(timestamp);
+        nodeState.identified(host().cellIdentity());
+    }
+
+    private void closeRevokedSessions(long timestamp) {
+        if (timestamp < revocationCheckNs
+                || cluster().role() != Cluster.Role.LEADER
+                || host().cellIdentity() == CellIdentity.NONE) {
+            return;
+        }
+        revocationCheckNs = timestamp + TimeUnit.SECONDS.toNanos(1);
+        for (ClientSession session : cluster().clientSessions()) {
+            if (!session.isClosing() && isRevoked.test(session.encodedPrincipal())) {
+                session.close();
+            }
+        }
     }
 
     /** What a leader closes, everybody learns from the log; and it lets no feed in as long as there is no room. */
@@ -140,7 +173,10 @@ public final class EngineService implements ClusteredService {
             int appVersion) {
         final EngineHost engine = host;
         if (engine != null) { // the newest behaviour level that the leader knows is its version for Aeron
-            guard(() -> engine.onNewTerm(leaderMemberId, appVersion));
+            guard(() -> {
+                engine.onNewTerm(leaderMemberId, appVersion);
+                identifyCell(timestamp);
+            });
         }
         nodeState.reached(logPosition);
     }

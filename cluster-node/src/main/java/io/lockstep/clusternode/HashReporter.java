@@ -3,12 +3,11 @@ package io.lockstep.clusternode;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.exceptions.AeronException;
-import io.lockstep.codecs.Principals;
+import io.aeron.security.CredentialsSupplier;
 import io.lockstep.codecs.log.DiskReportEncoder;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.log.StateReportEncoder;
 import io.lockstep.process.ProcessClock;
-import io.lockstep.process.log.Login;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -41,7 +40,7 @@ final class HashReporter implements EngineHost.CheckpointListener, AutoCloseable
     private record Checkpoint(long position, long hash) {}
 
     private final NodeConfig config;
-    private final Principals.Principal principal;
+
     private final OneToOneConcurrentArrayQueue<Checkpoint> checkpoints = new OneToOneConcurrentArrayQueue<>(QUEUE);
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
     private final NodeState state;
@@ -49,14 +48,13 @@ final class HashReporter implements EngineHost.CheckpointListener, AutoCloseable
     private volatile @Nullable Thread thread;
     private volatile boolean running = true;
 
-    HashReporter(NodeConfig config, Principals.Principal principal, NodeState state) {
+    HashReporter(NodeConfig config, NodeState state) {
         this.state = state;
         this.config = config;
-        this.principal = principal;
     }
 
-    void start(String aeronDirectory) {
-        final Thread started = new Thread(() -> run(aeronDirectory), "hash-reporter");
+    void start(String aeronDirectory, CredentialsSupplier login) {
+        final Thread started = new Thread(() -> run(aeronDirectory, login), "hash-reporter");
         started.setDaemon(true);
         started.start();
         thread = started;
@@ -77,7 +75,7 @@ final class HashReporter implements EngineHost.CheckpointListener, AutoCloseable
     }
 
     /** Polls, and never waits within Aeron: a member that stops must not wait for a cluster that does not answer. */
-    private void run(String aeronDirectory) {
+    private void run(String aeronDirectory, CredentialsSupplier login) {
         while (running) {
             try (Aeron aeron = Aeron.connect(new Aeron.Context()
                     .aeronDirectoryName(aeronDirectory)
@@ -86,7 +84,7 @@ final class HashReporter implements EngineHost.CheckpointListener, AutoCloseable
                     .useConductorAgentInvoker(true)
                     .errorHandler(error -> LOG.debug("aeron: {}", error.toString())))) {
                 while (running && !aeron.isClosed()) {
-                    session(aeron);
+                    session(aeron, login);
                     if (running) {
                         LockSupport.parkNanos(RETRY_NS);
                     }
@@ -98,8 +96,9 @@ final class HashReporter implements EngineHost.CheckpointListener, AutoCloseable
         }
     }
 
-    private void session(Aeron aeron) {
-        try (AeronCluster.AsyncConnect connect = AeronCluster.asyncConnect(context(aeron))) {
+    private void session(Aeron aeron, CredentialsSupplier login) {
+        try (AeronCluster.AsyncConnect connect =
+                AeronCluster.asyncConnect(context(aeron).credentialsSupplier(login))) {
             AeronCluster cluster = null;
             while (running && cluster == null) {
                 pause(aeron, SLEEP_NS);
@@ -127,8 +126,7 @@ final class HashReporter implements EngineHost.CheckpointListener, AutoCloseable
                 .ingressChannel("aeron:udp?term-length=64k")
                 .ingressEndpoints(config.members().ingressEndpoints())
                 .egressChannel("aeron:udp?term-length=64k|endpoint="
-                        + config.members().get(config.id()).host() + ":0")
-                .credentialsSupplier(new Login(principal));
+                        + config.members().get(config.id()).host() + ":0");
     }
 
     private void report(Aeron aeron, AeronCluster cluster) {

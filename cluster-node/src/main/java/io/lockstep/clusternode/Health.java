@@ -1,5 +1,6 @@
 package io.lockstep.clusternode;
 
+import io.aeron.cluster.service.Cluster;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
@@ -21,6 +22,7 @@ final class Health implements AutoCloseable {
     private final Thread thread;
     private volatile boolean running = true;
     private volatile boolean stalled;
+    private volatile boolean isLogStalled;
 
     Health(NodeState state, NodeCounters counters, long stallTimeoutNs, Runnable onStall) {
         this.state = state;
@@ -32,9 +34,9 @@ final class Health implements AutoCloseable {
         thread.start();
     }
 
-    /** Whether the engine is up, and not behind for long. */
+    /** False if a restart would help: the engine has failed or hangs, or this member leads a log that does not grow. */
     boolean isAlive() {
-        return !stalled && state.failure() == null && !state.isTerminated();
+        return !stalled && !isLogStalled && state.failure() == null && !state.isTerminated();
     }
 
     /** Whether its member takes part, too. */
@@ -44,8 +46,10 @@ final class Health implements AutoCloseable {
 
     private void watch() {
         final Standstill standstill = new Standstill(System.nanoTime());
+        final Standstill logStandstill = new Standstill(System.nanoTime());
         while (running) {
             LockSupport.parkNanos(PERIOD_NS);
+            watchLog(logStandstill);
             final long position = state.reached();
             final boolean isBehind = counters.commitPosition() > position && !counters.waitsForOthers();
             if (!isBehind && counters.takesPart()) {
@@ -60,6 +64,20 @@ final class Health implements AutoCloseable {
                 return;
             }
         }
+    }
+
+    /** Timer entries make a healthy log grow ten times a second. */
+    private void watchLog(Standstill standstill) {
+        final long position = counters.commitPosition();
+        final boolean isLeader = state.role() == Cluster.Role.LEADER && counters.takesPart();
+        final boolean isStalled = standstill.lastsNs(System.nanoTime(), position, isLeader) > stallTimeoutNs;
+        if (isStalled && !isLogStalled) {
+            LOG.error(
+                    "this member leads, but has committed nothing after position {} for {} ms. Check the followers' disks and network; restart this member to force an election",
+                    position,
+                    TimeUnit.NANOSECONDS.toMillis(stallTimeoutNs));
+        }
+        isLogStalled = isStalled;
     }
 
     @Override

@@ -6,9 +6,11 @@ import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.log.CellPin;
 import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.process.log.Login;
 import java.io.IOException;
@@ -39,6 +41,7 @@ final class LiveCopy implements AutoCloseable {
     private final Members.Address own;
     private final DataDirectory data;
     private final CopyWatch watch;
+    private final Principals.Principal principal;
     private final RuntimeDirectory runtime;
     private final MediaDriver driver;
     private final Archive archive;
@@ -54,7 +57,14 @@ final class LiveCopy implements AutoCloseable {
         this.own = own;
         this.data = data;
         this.watch = watch;
-        final Login login = new Login(Principals.read(config.principals()).require("member-" + config.id()));
+        principal = Principals.read(config.principals()).require("member-" + config.id());
+        final CellPin cell = CellPin.storedIn(data.path(), config.cellIdentity());
+        final Login login = new Login(principal, identity -> {
+            if (identity
+                    != CellIdentity.NONE) { // a follower may not have replayed that far; CopySource compares its log
+                cell.check(identity);
+            }
+        });
         Ports.checkUdp(own.host(), own.copiesPort());
         final int segmentLength = watch.source().segmentLength();
         runtime = new RuntimeDirectory("backup");
@@ -84,6 +94,7 @@ final class LiveCopy implements AutoCloseable {
         return new AeronArchive.Context()
                 .controlRequestChannel("aeron:udp?term-length=64k")
                 .controlResponseChannel("aeron:udp?term-length=64k|endpoint=" + anyPort())
+                .credentialsSupplier(new Login(principal))
                 .messageTimeoutNs(ANSWER_NS);
     }
 

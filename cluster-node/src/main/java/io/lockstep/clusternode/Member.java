@@ -1,9 +1,8 @@
 package io.lockstep.clusternode;
 
 import io.aeron.AeronCounters;
-import io.aeron.cluster.service.ClusteredService;
 import io.lockstep.clusternode.aeron.LogSync;
-import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.StatusServer;
 import io.lockstep.strategies.KeptStrategies;
@@ -41,20 +40,24 @@ public final class Member implements AutoCloseable {
     /** One that is shown other surroundings than the machine's. */
     public Member(NodeConfig config, Surroundings surroundings) throws IOException {
         this.config = config;
-        final Principals.Principal principal =
-                Principals.read(config.principals()).require("member-" + config.id());
-        reporter = new HashReporter(config, principal, state);
+
+        reporter = new HashReporter(config, state);
         strategies = new StrategyFolder(config.strategies(), new KeptStrategies(config.dataDir()), LOG::warn);
-        final ClusteredService engine =
-                surroundings.around(new EngineService(config.id(), strategies, reporter, state), state);
-        node = new Node(config, engine, stopped::countDown, surroundings, state);
+        final EngineService engine = new EngineService(config.id(), strategies, reporter, state);
+        node = new Node(
+                config,
+                principals -> surroundings.around(engine.closing(principals::isRevoked), state),
+                stopped::countDown,
+                surroundings,
+                state);
         counters = new NodeCounters(node.aeronDirectory());
         logSync = new LogSync(
                 node.data().archive(),
                 node.data().forcedLog(),
                 counters.reader(),
                 config.durability() == NodeConfig.Durability.FORCED ? 0 : config.syncIntervalNs());
-        reporter.start(node.aeronDirectory());
+        reporter.start(node.aeronDirectory(), node.login());
+        node.peers().start(counters::takesPart, stopped::countDown);
         health = new Health(state, counters, config.stallTimeoutNs(), stopped::countDown);
         final FreeSpace free =
                 surroundings.disk(config.dataDir(), config.upkeep().warnBelow());
@@ -74,6 +77,9 @@ public final class Member implements AutoCloseable {
                 this::statusJson,
                 health::isHealthy);
         statusServer.watch(free);
+        statusServer.warnOf(() -> String.join("\n", node.peers().differences()));
+        statusServer.route(ReaderPositions.ROUTE, upkeep.readers()::handle);
+        statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogSample.ROUTE, position -> LogSample.answer(position, node.data()));
         statusServer.show(LogLayout.ROUTE, _ -> LogLayout.of(node.data()).text());
@@ -84,12 +90,13 @@ public final class Member implements AutoCloseable {
     /** Numbers and plain names only, so no library: hashes as hex, because JSON numbers do not hold 64 bits everywhere. */
     private String statusJson() {
         return String.format(
-                "{\"id\":%d,\"role\":\"%s\",\"commitPosition\":%d,\"commitPositionCounterId\":%d,"
+                "{\"id\":%d,\"cellIdentity\":\"%s\",\"role\":\"%s\",\"commitPosition\":%d,\"commitPositionCounterId\":%d,"
                         + "\"leadershipTerm\":%d,\"electionState\":%d,\"position\":%d,\"inputs\":%d,"
                         + "\"stateHash\":\"%016x\",\"openOrders\":%d,\"hashReportsAgreed\":%d,"
                         + "\"hashReportsContradicted\":%d,\"snapshots\":%d,\"snapshotPosition\":%d,\"logBegin\":%d,"
                         + "\"disksOfCell\":\"%s\",\"failed\":%b,\"strategies\":[%s]}",
                 config.id(),
+                CellIdentity.format(state.cellIdentity()),
                 counters.takesPart() ? state.role() : "JOINING",
                 counters.commitPosition(),
                 counters.id(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID),

@@ -42,6 +42,11 @@ public record Members(List<Address> addresses) {
             return basePort + 7;
         }
 
+        /** UDP: where other members request its profile. */
+        int profilePort() {
+            return basePort + 8;
+        }
+
         /** @param setting where it stands */
         static Address parse(String setting, String text) {
             final HostPort address = HostPort.parse(setting, text);

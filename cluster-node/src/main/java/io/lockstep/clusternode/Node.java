@@ -7,28 +7,29 @@ import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
-import io.aeron.cluster.codecs.BackupQueryDecoder;
 import io.aeron.cluster.service.ClusterClock;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.aeron.security.CredentialsSupplier;
+import io.lockstep.clusternode.access.PrincipalsFile;
 import io.lockstep.clusternode.aeron.AeronVersionCheck;
 import io.lockstep.clusternode.aeron.AfterPowerCut;
 import io.lockstep.clusternode.aeron.ArchivingDriver;
 import io.lockstep.clusternode.aeron.ElectionGuards;
 import io.lockstep.clusternode.aeron.Recording;
-import io.lockstep.codecs.Principals;
-import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.process.PatientAeron;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.driver.PacketCheck;
 import io.lockstep.process.wake.Bell;
 import io.lockstep.statemachine.engine.Levels;
-import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.File;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
@@ -63,7 +64,9 @@ public final class Node implements AutoCloseable {
     private static final long CLEAR_AWAY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final NodeConfig config;
-    private final NodeState state;
+    private final PrincipalsFile principals;
+    private final MemberAccess access;
+    private final PeerWatch peers;
     private final ErrorHandler errors;
     private final RuntimeDirectory runtime;
     private final DataDirectory data;
@@ -85,37 +88,45 @@ public final class Node implements AutoCloseable {
      * @param onTermination called when a part stops by itself: the member must be closed then
      */
     public Node(NodeConfig config, ClusteredService service, Runnable onTermination) throws IOException {
-        this(config, service, onTermination, Surroundings.REAL, new NodeState());
+        this(config, _ -> service, onTermination, Surroundings.REAL, new NodeState());
     }
 
     Node(
             NodeConfig config,
-            ClusteredService service,
+            Function<PrincipalsFile, ClusteredService> service,
             Runnable onTermination,
             Surroundings surroundings,
             NodeState state)
             throws IOException {
         this.config = config;
-        this.state = state;
+
         errors = error -> onError(error, surroundings, onTermination);
-        final Principals principals = Principals.read(config.principals());
-        data = new DataDirectory(config.dataDir());
-        final ElectionGuards guards = prepare();
-        runtime = new RuntimeDirectory("node-" + config.id());
-        final PacketCheck check = guards.packetCheck();
-        driver = ArchivingDriver.launch(
-                config.threads() == Threads.MANY,
-                bell,
-                check,
-                surroundings.network(driverContext(), check),
-                archiveContext());
+        final Deque<AutoCloseable> opened = new ArrayDeque<>();
         try {
-            consensusModule = ConsensusModule.launch(
-                    driver.driveWith(consensusContext(principals, surroundings.clock(), onTermination), engineBell));
+            principals = new PrincipalsFile(config.principals(), config.id());
+            opened.push(principals);
+            data = new DataDirectory(config.dataDir());
+            opened.push(data);
+            final ElectionGuards guards = prepare();
+            peers = new PeerWatch(config, state, principals, data);
+            opened.push(peers);
+            runtime = new RuntimeDirectory("node-" + config.id());
+            opened.push(runtime);
+            access = new MemberAccess(config, state, principals);
+            final PacketCheck check = guards.packetCheck();
+            driver = ArchivingDriver.launch(
+                    config.threads() == Threads.MANY,
+                    bell,
+                    check,
+                    surroundings.network(driverContext(), check),
+                    access.protect(archiveContext()));
+            opened.push(driver);
+            consensusModule = ConsensusModule.launch(driver.driveWith(
+                    access.protect(consensusContext(surroundings.clock(), onTermination)), engineBell));
             guards.watch(consensusModule.context());
-            container = ClusteredServiceContainer.launch(serviceContext(service, onTermination));
-        } catch (RuntimeException e) {
-            CloseHelper.quietCloseAll(driver, runtime, data);
+            container = ClusteredServiceContainer.launch(serviceContext(service.apply(principals), onTermination));
+        } catch (IOException | RuntimeException e) {
+            CloseHelper.quietCloseAll(opened);
             throw e;
         }
     }
@@ -132,21 +143,13 @@ public final class Node implements AutoCloseable {
     }
 
     private ElectionGuards prepare() throws IOException {
-        try {
-            AeronVersionCheck.requireSupported();
-            Ports.check(config);
-            data.checkWhole();
-            AfterPowerCut.repair(
-                    data.archive(),
-                    data.cluster(),
-                    data.forcedLog(),
-                    config.durability() == NodeConfig.Durability.FORCED);
-            warnOfLengths();
-            return new ElectionGuards(data.cluster());
-        } catch (IOException e) {
-            data.close();
-            throw e;
-        }
+        AeronVersionCheck.requireSupported();
+        Ports.check(config);
+        data.checkWhole();
+        AfterPowerCut.repair(
+                data.archive(), data.cluster(), data.forcedLog(), config.durability() == NodeConfig.Durability.FORCED);
+        warnOfLengths();
+        return new ElectionGuards(data.cluster());
     }
 
     private void warnOfLengths() throws IOException {
@@ -161,6 +164,8 @@ public final class Node implements AutoCloseable {
         return PatientAeron.driver()
                 .aeronDirectoryName(aeronDirectory())
                 .sharedIdleStrategy(config.idle().strategy())
+                .mtuLength(config.mtu())
+                .ipcMtuLength(config.mtu())
                 .termBufferSparseFile(true)
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
@@ -200,8 +205,7 @@ public final class Node implements AutoCloseable {
                 .errorHandler(errors);
     }
 
-    private ConsensusModule.Context consensusContext(
-            Principals principals, ClusterClock clock, Runnable onTermination) {
+    private ConsensusModule.Context consensusContext(ClusterClock clock, Runnable onTermination) {
         final String host = config.members().get(config.id()).host();
         return new ConsensusModule.Context()
                 .aeronDirectoryName(aeronDirectory())
@@ -210,8 +214,7 @@ public final class Node implements AutoCloseable {
                 .clusterMembers(config.members().clusterMembers())
                 .clusterDir(data.cluster())
                 .markFileDir(runtime.file("cluster-mark"))
-                .archiveContext(localArchive(aeronDirectory())
-                        .idleStrategy(config.idle().strategy()))
+                .archiveContext(ownArchive().idleStrategy(config.idle().strategy()))
                 .ingressChannel("aeron:udp?term-length=256k")
                 .isIpcIngressAllowed(true)
                 .ingressFragmentLimit(BATCH)
@@ -230,8 +233,6 @@ public final class Node implements AutoCloseable {
                 .sessionTimeoutNs(config.sessionTimeoutNs())
                 .maxConcurrentSessions(config.maxSessions())
                 .fileSyncLevel(ALWAYS_FSYNC)
-                .authenticatorSupplier(() -> new Authentication(principals, config.sessionTimeoutNs(), this::mayEnter))
-                .authorisationServiceSupplier(() -> this::mayAdminister)
                 .idleStrategySupplier(config.idle()::strategy)
                 .terminationHook(onTermination)
                 .errorHandler(errors);
@@ -243,7 +244,7 @@ public final class Node implements AutoCloseable {
                 .epochClock(ProcessClock::epochMs)
                 .clusterDir(data.cluster())
                 .markFileDir(runtime.file("cluster-mark"))
-                .archiveContext(localArchive(aeronDirectory()).idleStrategy(engineIdle()))
+                .archiveContext(ownArchive().idleStrategy(engineIdle()))
                 .aeron(engineClient())
                 .ownsAeronClient(true)
                 .clusteredService(service)
@@ -274,26 +275,14 @@ public final class Node implements AutoCloseable {
                 .controlResponseChannel(LOCAL_CONTROL);
     }
 
+    private AeronArchive.Context ownArchive() {
+        return localArchive(aeronDirectory()).credentialsSupplier(access.localCredentials());
+    }
+
     private IdleStrategy engineIdle() {
         return config.threads() == Threads.FEW
                 ? engineBell.sleeper(bell)
                 : config.idle().strategy();
-    }
-
-    /**
-     * A member's principal may ask for a copy. Only an operator asks for snapshots and the like, and none is taken that may not fit on
-     * the disks.
-     */
-    private boolean mayAdminister(int protocolId, int actionId, Object type, byte[] encodedPrincipal) {
-        if (actionId == BackupQueryDecoder.TEMPLATE_ID && Principals.role(encodedPrincipal) == Role.MEMBER) {
-            return true;
-        }
-        return Principals.role(encodedPrincipal) == Role.OPERATOR && state.diskOfCell() != DiskSpace.HARDLY_ANY;
-    }
-
-    /** Feeds wait until there is room for what they say. */
-    private boolean mayEnter(byte[] encodedPrincipal) {
-        return Principals.role(encodedPrincipal) != Role.FEED || state.diskOfCell() != DiskSpace.HARDLY_ANY;
     }
 
     public String aeronDirectory() {
@@ -306,7 +295,16 @@ public final class Node implements AutoCloseable {
 
     /** Another client of the member's archive, to be closed by the caller. */
     AeronArchive connectToArchive() {
-        return AeronArchive.connect(localArchive(aeronDirectory()).idleStrategy(new SleepingMillisIdleStrategy()));
+        return AeronArchive.connect(ownArchive().idleStrategy(new SleepingMillisIdleStrategy()));
+    }
+
+    /** For sessions that this member opens with the cluster. */
+    CredentialsSupplier login() {
+        return access.login();
+    }
+
+    PeerWatch peers() {
+        return peers;
     }
 
     DataDirectory data() {
@@ -318,6 +316,6 @@ public final class Node implements AutoCloseable {
     public void close() {
         CloseHelper.quietClose(consensusModule);
         driver.driveOn();
-        CloseHelper.quietCloseAll(container, driver, runtime, data);
+        CloseHelper.quietCloseAll(container, driver, runtime, peers, data, principals);
     }
 }

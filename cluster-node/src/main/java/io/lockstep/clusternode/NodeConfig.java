@@ -2,6 +2,7 @@ package io.lockstep.clusternode;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.ConfigFiles;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ public record NodeConfig(
         int id,
         Members members,
         Members.@Nullable Address backup,
+        long cellIdentity,
         Path dataDir,
         Path principals,
         String strategies,
@@ -30,6 +32,9 @@ public record NodeConfig(
         long startupCanvassTimeoutNs,
         long sessionTimeoutNs,
         int maxSessions,
+        int maxReaders,
+        boolean allowsAnonymousReaders,
+        int mtu,
         int logTermLength,
         int segmentLength,
         Idle idle,
@@ -68,6 +73,10 @@ public record NodeConfig(
         check(
                 leaderHeartbeatTimeoutNs >= 2 * leaderHeartbeatIntervalNs,
                 "leader-heartbeat-timeout must be at least twice leader-heartbeat-interval");
+        check(maxReaders >= 0, "max-readers must not be negative");
+        check(
+                mtu >= 1_024 && mtu <= 8_192 && mtu % 32 == 0,
+                "mtu must be a multiple of 32 from 1024 to 8192, but is " + mtu);
         check(syncIntervalNs >= 0, "sync-interval must not be negative; 0 disables the background fsync");
         check(Integer.bitCount(logTermLength) == 1 && logTermLength >= 64 * 1024, "log-term-length: a power of two");
         check(
@@ -92,6 +101,7 @@ public record NodeConfig(
                 config.getInt("id"),
                 Members.parse(config.getStringList("members")),
                 backup.isEmpty() ? null : Members.Address.parse("backup", backup),
+                CellIdentity.parse(config.getString("cell-identity")),
                 Path.of(config.getString("data-dir")),
                 Path.of(config.getString("principals")),
                 config.getString("strategies"),
@@ -104,6 +114,9 @@ public record NodeConfig(
                 nanos(config, "startup-canvass-timeout"),
                 nanos(config, "session-timeout"),
                 config.getInt("max-sessions"),
+                config.getInt("max-readers"),
+                config.getBoolean("anonymous-readers"),
+                config.getInt("mtu"),
                 ConfigFiles.length(config, "log-term-length"),
                 ConfigFiles.length(config, "segment-length"),
                 idle,

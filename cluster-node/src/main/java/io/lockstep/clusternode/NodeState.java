@@ -1,6 +1,7 @@
 package io.lockstep.clusternode;
 
 import io.aeron.cluster.service.Cluster;
+import io.lockstep.codecs.CellIdentity;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,6 +26,8 @@ public final class NodeState {
     private volatile @Nullable DiskSpace diskHeard;
     private final TradingMetrics tradingMetrics = new TradingMetrics();
     private volatile boolean caughtUp;
+    private volatile long cellIdentity = CellIdentity.NONE;
+    private volatile boolean awaitsFirstTerm;
     private volatile boolean terminated;
     private volatile @Nullable Throwable failure;
 
@@ -83,6 +86,24 @@ public final class NodeState {
 
     void role(Cluster.Role newRole) {
         role = newRole;
+    }
+
+    /** Until the next call of {@link #identified}, the cell may have an identity that this member does not know. */
+    void awaitFirstTerm() {
+        awaitsFirstTerm = true;
+    }
+
+    boolean awaitsFirstTerm() {
+        return awaitsFirstTerm;
+    }
+
+    void identified(long identity) {
+        cellIdentity = identity;
+        awaitsFirstTerm = false;
+    }
+
+    public long cellIdentity() {
+        return cellIdentity;
     }
 
     void snapshotTaken() {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -65,6 +66,17 @@ final class Snapshots implements AutoCloseable {
         return true;
     }
 
+    /** The response of {@code /snapshots}: log position and recording id of each complete snapshot of the engine, one on a line. */
+    static String list(File cluster) {
+        try (RecordingLog log = new RecordingLog(cluster, false)) {
+            return log.entries().stream()
+                    .filter(entry ->
+                            entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.serviceId == 0)
+                    .map(entry -> entry.logPosition + " " + entry.recordingId + "\n")
+                    .collect(Collectors.joining());
+        }
+    }
+
     /** Which recordings hold the last one. */
     LongStream recordings() {
         return Stream.of(ConsensusModule.Configuration.SERVICE_ID, 0)
@@ -75,7 +87,18 @@ final class Snapshots implements AutoCloseable {
 
     /** All before the last so many. */
     Old old(int retained) {
-        final long floor = floor(retained);
+        return old(retained, Long.MAX_VALUE);
+    }
+
+    /** The same, but keeps the last snapshot at or before a reader's position. */
+    Old old(int retained, long readerPosition) {
+        final long readerFloor = log.entries().stream()
+                .filter(Snapshots::isWhole)
+                .mapToLong(entry -> entry.logPosition)
+                .filter(position -> position <= readerPosition)
+                .max()
+                .orElse(0);
+        final long floor = Math.min(floor(retained), readerFloor);
         return new Old(floor, recordingsBefore(floor), logRecording());
     }
 

@@ -43,6 +43,7 @@ final class Upkeep implements AutoCloseable {
     private final DiskWatch disk;
     private final Snapshots snapshots;
     private final int retainedSnapshots;
+    private final ReaderPositions readers;
     private final Thread thread;
 
     /** Lets old log go. The place for it may not answer for hours: meanwhile the member must know how full its disk is. */
@@ -74,6 +75,7 @@ final class Upkeep implements AutoCloseable {
         this.data = data;
         segmentLength = config.segmentLength();
         retainedSnapshots = config.upkeep().retainSnapshots();
+        readers = new ReaderPositions(config.upkeep().readers(), config.upkeep().readerLagBytes());
         snapshots = new Snapshots(data.cluster(), config.upkeep());
         thread = daemon("upkeep", this::run);
         thread.start();
@@ -88,6 +90,10 @@ final class Upkeep implements AutoCloseable {
     /** The last snapshot that this member has whole. */
     Snapshots.Taken latestSnapshot() {
         return snapshots.latest();
+    }
+
+    ReaderPositions readers() {
+        return readers;
     }
 
     /** Position where the log begins that this member has on its own disk. */
@@ -146,7 +152,7 @@ final class Upkeep implements AutoCloseable {
         if (System.nanoTime() - tidiedNs > TIDY_EVERY_NS && !isTidying) {
             tidiedNs = System.nanoTime();
             isTidying = true;
-            final Snapshots.Old old = snapshots.old(retainedSnapshots);
+            final Snapshots.Old old = snapshots.old(retainedSnapshots, readers.needed(counters.commitPosition()));
             tidying.execute(() -> attempt(() -> letGo(old)));
         }
     }

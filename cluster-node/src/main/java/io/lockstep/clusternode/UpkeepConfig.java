@@ -1,6 +1,7 @@
 package io.lockstep.clusternode;
 
 import com.typesafe.config.Config;
+import java.util.List;
 
 /**
  * What a member does beside its work, so that it can run for years; {@code ops/config/node.conf} says what each setting means.
@@ -17,7 +18,9 @@ public record UpkeepConfig(
         long stopBelow,
         String coldDir,
         int retainDays,
-        int retainSnapshots) {
+        int retainSnapshots,
+        List<String> readers,
+        long readerLagBytes) {
     public UpkeepConfig {
         if (retainDays < 0 || retainSnapshots < 1) {
             throw new IllegalArgumentException("retain: no days below 0, and one snapshot at least");
@@ -33,6 +36,8 @@ public record UpkeepConfig(
                 node.getBytes("disk.stop-below"),
                 node.getString("retain.cold-dir"),
                 node.getInt("retain.days"),
-                node.getInt("retain.snapshots"));
+                node.getInt("retain.snapshots"),
+                node.getStringList("retain.readers"),
+                node.getBytes("retain.reader-lag"));
     }
 }

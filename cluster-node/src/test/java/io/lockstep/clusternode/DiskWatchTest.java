@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +18,8 @@ final class DiskWatchTest {
     @Test
     void shouldBeWellAgainALittleLater() {
         final DiskWatch watch = new DiskWatch(
-                new FreeSpace(directory, 4_000, () -> left), new UpkeepConfig(0, 0, 4_000, 1_000, 200, "", 0, 1));
+                new FreeSpace(directory, 4_000, () -> left),
+                new UpkeepConfig(0, 0, 4_000, 1_000, 200, "", 0, 1, List.of(), 0));
         final long[] steps = {5_000, 1_000, 999, 1_000, 1_099, 1_100, 199, 219, 220, 1_099, 2_000};
         final DiskSpace enough = DiskSpace.ENOUGH;
         final DiskSpace little = DiskSpace.LITTLE;

@@ -6,6 +6,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.process.ProcessClock;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,8 +21,8 @@ final class SnapshotsTest {
     @Test
     void shouldBeDueByTimeAndByLength() {
         try (RecordingLog log = new RecordingLog(cluster.toFile(), true);
-                Snapshots snapshots =
-                        new Snapshots(cluster.toFile(), new UpkeepConfig(HOUR_NS, 1_000, 0, 0, 0, "", 0, 1))) {
+                Snapshots snapshots = new Snapshots(
+                        cluster.toFile(), new UpkeepConfig(HOUR_NS, 1_000, 0, 0, 0, "", 0, 1, List.of(), 0))) {
             snapshots.look(0);
             assertThat(snapshots.isDue(BEGIN_NS, 999)).isFalse();
             log.appendTerm(5, 0, 0, BEGIN_NS);
@@ -51,8 +52,8 @@ final class SnapshotsTest {
     @Test
     void shouldBeDueByTimeInACopyOverTheNetwork() {
         try (RecordingLog log = new RecordingLog(cluster.toFile(), true);
-                Snapshots snapshots =
-                        new Snapshots(cluster.toFile(), new UpkeepConfig(HOUR_NS, 0, 0, 0, 0, "", 0, 1))) {
+                Snapshots snapshots = new Snapshots(
+                        cluster.toFile(), new UpkeepConfig(HOUR_NS, 0, 0, 0, 0, "", 0, 1, List.of(), 0))) {
             log.appendTerm(0, 0, 0, -1);
             snapshots.look(0);
             assertThat(snapshots.isDue(ProcessClock.epochNs(), 999)).isFalse();

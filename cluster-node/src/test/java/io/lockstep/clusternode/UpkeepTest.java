@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
-import io.lockstep.codecs.Principals;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
@@ -44,8 +43,7 @@ final class UpkeepTest {
     /** As where the place for it is on a machine that does not answer. */
     @Test
     void shouldWatchTheDiskWhileOldLogCannotGo() throws Exception {
-        final Path principals = directory.resolve("principals");
-        Principals.create(principals, List.of("member-0"));
+
         final NodeConfig config = NodeConfig.load(
                 null,
                 List.of(
@@ -70,7 +68,7 @@ final class UpkeepTest {
                     data,
                     state,
                     counters,
-                    new HashReporter(config, Principals.read(principals).require("member-0"), state),
+                    new HashReporter(config, state),
                     new FreeSpace(directory, 0, looks::incrementAndGet),
                     retention)) {
                 assertThat(isAsked.await(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();

@@ -1,5 +1,6 @@
 package io.lockstep.codecs;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -25,6 +26,21 @@ public final class Handshake {
 
     public static String name(byte[] hello) {
         return new String(hello, StandardCharsets.US_ASCII);
+    }
+
+    /** Appends the cell's identity to the random bytes. Clients of older builds ignore it. */
+    public static byte[] challenge(byte[] random, long cellIdentity) {
+        return ByteBuffer.allocate(CHALLENGE_LENGTH + Long.BYTES)
+                .put(random)
+                .putLong(cellIdentity)
+                .array();
+    }
+
+    /** {@link CellIdentity#NONE} for the challenge of an older build. */
+    public static long cellIdentity(byte[] challenge) {
+        return challenge.length < CHALLENGE_LENGTH + Long.BYTES
+                ? CellIdentity.NONE
+                : ByteBuffer.wrap(challenge).getLong(CHALLENGE_LENGTH);
     }
 
     /** The proof: for the name, of the secret, with this challenge. */

@@ -4,22 +4,20 @@ import io.lockstep.codecs.snapshot.Role;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may speak to the cluster: a file with one line each, {@code <name> <role> <secret in hex>}, that only its owner may
- * read. The members have all lines, a gateway needs only its own.
+ * The identities that may connect to a cell: a private file with one line each, {@code <name> <role> <secret in hex>}. Members have
+ * all lines; a client needs only its own. During a rotation a name has several lines, and the last is the newest.
  */
 public final class Principals {
     /** One who may speak. The secret is shared, not copied: nobody changes it. */
@@ -29,15 +27,27 @@ public final class Principals {
         public byte[] encoded() {
             return (role + ":" + name).getBytes(StandardCharsets.US_ASCII);
         }
+
+        /** Identifies the secret without revealing it. */
+        public String fingerprint() {
+            return HexFormat.of()
+                    .formatHex(
+                            Handshake.answer(role + ":" + name, secret, FINGERPRINT_CHALLENGE), 0, FINGERPRINT_LENGTH);
+        }
+
+        /** Lets members find the sessions of a revoked secret. Names contain no space. */
+        public byte[] encodedWithFingerprint() {
+            return (role + ":" + name + " " + fingerprint()).getBytes(StandardCharsets.US_ASCII);
+        }
     }
 
     private static final int MIN_SECRET_LENGTH = 16;
     private static final int SECRET_LENGTH = 32;
     private static final int MAX_NAME_LENGTH = 32;
-    private static final Set<PosixFilePermission> OWNER_ONLY =
-            Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+    private static final int FINGERPRINT_LENGTH = 4;
+    private static final byte[] FINGERPRINT_CHALLENGE = {};
 
-    private final Map<String, Principal> byName = new TreeMap<>();
+    private final Map<String, List<Principal>> byName = new TreeMap<>();
 
     private Principals() {}
 
@@ -52,7 +62,7 @@ public final class Principals {
                     + ": copy it from another member, or for a new cell make one with" + " ./lockstep principals "
                     + file);
         }
-        checkPermissions(file);
+        SecretFiles.requirePrivate(file, "600");
         final Principals principals = new Principals();
         int lineNumber = 0;
         for (String line : lines(file)) {
@@ -72,14 +82,6 @@ public final class Principals {
         }
     }
 
-    private static void checkPermissions(Path file) throws IOException {
-        final boolean isPosix =
-                FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
-        if (isPosix && !OWNER_ONLY.containsAll(Files.getPosixFilePermissions(file))) {
-            throw new IOException(file + " may be read by others: chmod 600 " + file);
-        }
-    }
-
     private void add(String[] words, String where) throws IOException {
         try {
             final Principal principal = new Principal(
@@ -87,7 +89,7 @@ public final class Principals {
             if (principal.secret().length < MIN_SECRET_LENGTH) {
                 throw new IOException(where + ": the secret is too short");
             }
-            byName.put(principal.name(), principal);
+            byName.computeIfAbsent(principal.name(), _ -> new ArrayList<>()).add(principal);
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
             throw new IOException(where + ": not <name> <role> <secret in hex>");
         }
@@ -95,20 +97,21 @@ public final class Principals {
 
     /** Writes a file with new secrets for these names; the role follows the name. */
     public static void create(Path file, List<String> names) throws IOException {
-        final SecureRandom random = new SecureRandom();
+
         final List<String> lines = new ArrayList<>();
-        lines.add("# <name> <role> <secret in hex>: who may speak to the cluster. Keep it to yourself.");
+        lines.add(
+                "# <name> <role> <secret in hex>: the identities that may connect to the cell. Keep this file private.");
         for (String name : names) {
-            final byte[] secret = new byte[SECRET_LENGTH];
-            random.nextBytes(secret);
-            lines.add(name + " " + roleOf(name) + " " + HexFormat.of().formatHex(secret));
+            lines.add(lineWithNewSecret(name, roleOf(name)));
         }
-        Files.deleteIfExists(file);
-        Files.createFile(file);
-        if (FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(file, OWNER_ONLY);
-        }
+        SecretFiles.createPrivate(file);
         Files.write(file, lines);
+    }
+
+    static String lineWithNewSecret(String name, Role role) {
+        final byte[] secret = new byte[SECRET_LENGTH];
+        new SecureRandom().nextBytes(secret);
+        return name + " " + role + " " + HexFormat.of().formatHex(secret);
     }
 
     private static Role roleOf(String name) {
@@ -125,14 +128,30 @@ public final class Principals {
         return List.copyOf(byName.keySet());
     }
 
-    /** @return null for a name that is not in the file */
+    /** One entry for each secret. */
+    public List<Principal> all() {
+        return byName.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** With its newest secret; null for a name that is not in the file. */
     public @Nullable Principal find(String name) {
-        return byName.get(name);
+        final List<Principal> secrets = byName.get(name);
+        return secrets == null ? null : secrets.getLast();
+    }
+
+    /** Whether the file has the secret of a principal that was encoded with its fingerprint. */
+    public boolean accepts(byte[] encodedPrincipal) {
+        return all().stream()
+                .anyMatch(principal -> Arrays.equals(principal.encodedWithFingerprint(), encodedPrincipal));
+    }
+
+    public static boolean hasFingerprint(byte[] encodedPrincipal) {
+        return new String(encodedPrincipal, StandardCharsets.US_ASCII).contains(" ");
     }
 
     /** @throws IOException for a name that is not in the file */
     public Principal require(String name) throws IOException {
-        final Principal principal = byName.get(name);
+        final Principal principal = find(name);
         if (principal == null) {
             throw new IOException("no principal " + name + " in the principals file, only " + byName.keySet());
         }
@@ -154,7 +173,7 @@ public final class Principals {
     /** The name in a principal as the log has it; cut to what a message has room for. */
     public static String name(byte[] encodedPrincipal) {
         final String text = new String(encodedPrincipal, StandardCharsets.US_ASCII);
-        final String name = text.substring(text.indexOf(':') + 1);
+        final String name = text.substring(text.indexOf(':') + 1).split(" ", -1)[0];
         return name.substring(0, Math.min(MAX_NAME_LENGTH, name.length()));
     }
 }

@@ -168,7 +168,7 @@ public record GatewayConfig(
                 config.getInt("id"),
                 config.getInt("cell"),
                 Path.of(config.getString("data-dir")),
-                new ClusterAddress(config.getStringList("members"), config.getString("egress-host")),
+                ClusterAddress.of(config),
                 Path.of(config.getString("principals")),
                 config.getString("principal"),
                 config.getInt("source-id"),

@@ -21,6 +21,7 @@ import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.StatusServer;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.WriterId;
+import io.lockstep.process.log.CellPin;
 import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.process.log.LoopDriver;
@@ -95,6 +96,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     public OrderGateway(GatewayConfig config) throws IOException {
         final Principals.Principal principal =
                 Principals.read(config.principals()).require(config.principal());
+        final CellPin cell = CellPin.storedIn(config.dataDir(), config.cluster().cellIdentity());
         journal = new SendJournal(config.dataDir(), config.id());
         final FreeSpace free = FreeSpace.of(config.dataDir());
         disk = new GatewayDisk(free);
@@ -111,7 +113,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         for (GatewayConfig.Account account : config.accounts()) {
             accounts.add(open(config, account, sessions));
         }
-        link = new ClusterLink(config.cluster(), principal, driver, this);
+        link = new ClusterLink(config.cluster(), principal, cell, driver, this);
         statusServer = new StatusServer(
                 config.httpHost(),
                 config.httpPort(),

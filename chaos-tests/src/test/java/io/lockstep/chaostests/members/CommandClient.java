@@ -64,6 +64,7 @@ final class CommandClient implements AutoCloseable {
     private volatile long acknowledged;
     private volatile long sessions;
     private volatile long snapshots;
+    private volatile boolean isConnected;
     private volatile boolean isLoadOn;
     private volatile boolean running = true;
     private volatile @Nullable Throwable failure;
@@ -94,6 +95,7 @@ final class CommandClient implements AutoCloseable {
                 work();
                 acknowledged = operator.writer().acknowledged() - before;
                 sessions = operator.sessions();
+                isConnected = operator.link().isConnected();
                 snapshots = desk.agreed();
                 LockSupport.parkNanos(PAUSE_NS);
             }
@@ -175,6 +177,19 @@ final class CommandClient implements AutoCloseable {
     /** Sends something else than a command, of any length. */
     void offer(DirectBuffer buffer, int length) {
         tasks.add(() -> operator.link().offer(buffer, 0, length));
+    }
+
+    boolean isConnected() {
+        return isConnected;
+    }
+
+    /** Waits for the failure that a test has provoked, and clears it so that the cluster's waits go on. */
+    @Nullable
+    Throwable takeFailure(long limitNs) throws InterruptedException {
+        thread.join(TimeUnit.NANOSECONDS.toMillis(limitNs));
+        final Throwable taken = failure;
+        failure = null;
+        return taken;
     }
 
     boolean isReady() {

@@ -119,10 +119,11 @@ final class DiskScenarios {
     }
 
     private static void lostDisk(MemberCluster cluster) throws IOException {
+        cluster.awaitAcquaintance();
         final MemberUnderTest follower = killFollower(cluster);
         IoUtil.delete(follower.directory().toFile(), false);
-        follower.start();
-        cluster.awaitOrders(SOME_ORDERS);
+        assertThatThrownBy(follower::start).hasMessageContaining("./lockstep replace --id " + follower.id());
+        replace(cluster, follower);
     }
 
     /** Of a member that runs, while it takes a snapshot. */

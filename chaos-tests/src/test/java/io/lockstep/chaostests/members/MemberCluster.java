@@ -1,6 +1,5 @@
 package io.lockstep.chaostests.members;
 
-import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.log.ClusterAddress;
 import java.io.IOException;
@@ -52,7 +51,7 @@ final class MemberCluster implements AutoCloseable {
     MemberCluster(Path directory, long seed, String... settings) throws IOException {
         this.directory = directory;
         final Path secrets = directory.resolve("principals");
-        Principals.create(secrets, List.of("member-0", "member-1", "member-2", "feed", "operator"));
+        Principals.create(secrets, List.of("member-0", "member-1", "member-2", "feed", "operator", "reader"));
         final Ports ports = Ports.find();
         network = new FaultyNetwork(ports, seed);
         final List<String> addresses = IntStream.range(0, MEMBERS)
@@ -69,7 +68,7 @@ final class MemberCluster implements AutoCloseable {
         await("the client's first inputs", client::isReady);
     }
 
-    private NodeConfig config(int id, List<String> addresses, Path secrets, String... more) {
+    private List<String> config(int id, List<String> addresses, Path secrets, String... more) {
         final List<String> settings = new ArrayList<>(List.of(
                 "id=" + id,
                 "members=[\"" + String.join("\",\"", addresses) + "\"]",
@@ -85,7 +84,7 @@ final class MemberCluster implements AutoCloseable {
                 "log-term-length=" + TERM_LENGTH,
                 "segment-length=" + TERM_LENGTH));
         settings.addAll(List.of(more));
-        return NodeConfig.load(null, settings);
+        return settings;
     }
 
     FaultyNetwork network() {
@@ -149,6 +148,11 @@ final class MemberCluster implements AutoCloseable {
 
     List<MemberUnderTest> followersOf(MemberUnderTest leader) {
         return members.stream().filter(member -> member != leader).toList();
+    }
+
+    /** Waits until each member has recorded that all others have the log. */
+    void awaitAcquaintance() {
+        await("members that have seen each other", () -> members.stream().allMatch(MemberUnderTest::hasSeenAllOthers));
     }
 
     /** So many more orders are acknowledged than were. */

@@ -33,6 +33,7 @@ final class MemberUnderTest implements Surroundings, AutoCloseable {
     /** What was sent has arrived by then. */
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    private final List<String> settings;
     private final NodeConfig config;
     private final FaultyNetwork network;
     private final Witness witness;
@@ -41,8 +42,9 @@ final class MemberUnderTest implements Surroundings, AutoCloseable {
     private final WatchedEngine.EngineThread engineThread = new WatchedEngine.EngineThread();
     private @Nullable Member member;
 
-    MemberUnderTest(NodeConfig config, FaultyNetwork network, Witness witness, Errors errors) {
-        this.config = config;
+    MemberUnderTest(List<String> settings, FaultyNetwork network, Witness witness, Errors errors) {
+        this.settings = settings;
+        config = NodeConfig.load(null, settings);
         this.network = network;
         this.witness = witness;
         this.errors = errors;
@@ -94,6 +96,24 @@ final class MemberUnderTest implements Surroundings, AutoCloseable {
                 .setErr(new PrintWriter(text))
                 .execute(all.toArray(String[]::new));
         return new Answer(exitCode, text.toString());
+    }
+
+    boolean hasSeenAllOthers() {
+        try {
+            final long seen = Long.parseLong(
+                    Files.readString(directory().resolve("members-seen")).strip());
+            return Long.bitCount(seen | 1L << id()) >= MemberCluster.MEMBERS;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Restarts it with other settings. */
+    void startWith(String... settings) throws IOException {
+        stop();
+        final List<String> all = new ArrayList<>(this.settings);
+        all.addAll(List.of(settings));
+        member = new Member(NodeConfig.load(null, all), this);
     }
 
     boolean isUp() {
@@ -164,6 +184,14 @@ final class MemberUnderTest implements Surroundings, AutoCloseable {
 
     long term() {
         return running().counter(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID);
+    }
+
+    long replays() {
+        return running().counter(AeronCounters.ARCHIVE_REPLAY_SESSION_COUNT_TYPE_ID);
+    }
+
+    long snapshotPosition() {
+        return running().snapshotPosition();
     }
 
     long commitPosition() {

@@ -153,8 +153,10 @@ final class ReplacementTest {
                     cluster.followersOf(cluster.awaitLeader()).getFirst();
             member.stop();
             IoUtil.delete(member.directory().toFile(), false);
+            assertThat(new CommandLine(new BackupMain()).execute("--from=" + old, "--to=" + member.directory()))
+                    .isZero();
             member.start();
-            cluster.await("the empty member to give up", member::hasStoppedItself);
+            cluster.await("the outdated member to give up", member::hasStoppedItself);
             member.stop();
             refuses(member, "is too old", "--from=" + old);
 

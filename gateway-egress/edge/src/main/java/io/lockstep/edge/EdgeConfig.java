@@ -62,7 +62,7 @@ public record EdgeConfig(
     public static EdgeConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("edge", file, settings);
         return new EdgeConfig(
-                new ClusterAddress(config.getStringList("members"), config.getString("egress-host")),
+                ClusterAddress.of(config),
                 config.getString("host"),
                 config.getInt("port"),
                 path(config, "certificate"),

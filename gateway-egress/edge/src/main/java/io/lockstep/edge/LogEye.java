@@ -2,12 +2,14 @@ package io.lockstep.edge;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.edge.view.CellHistory;
+import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.agrona.CloseHelper;
@@ -18,13 +20,16 @@ import org.slf4j.LoggerFactory;
 final class LogEye implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogEye.class);
 
-    private final RuntimeDirectory runtime = new RuntimeDirectory("edge");
-    private final MediaDriver driver = EmbeddedDriver.launchCalm(runtime);
+    private final RuntimeDirectory runtime;
+    private final MediaDriver driver;
     private final Observer observer;
 
-    LogEye(EdgeConfig config, CellHistory history) {
+    LogEye(EdgeConfig config, CellHistory history) throws IOException {
+        final ObservedLog source = ObservedLog.of(config.cluster(), config.principals());
+        runtime = new RuntimeDirectory("edge");
+        driver = EmbeddedDriver.launchCalm(runtime);
         observer = new Observer(
-                config.cluster(),
+                source,
                 driver.aeronDirectoryName(),
                 strategies(config),
                 history,

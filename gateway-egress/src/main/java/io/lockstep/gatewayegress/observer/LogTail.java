@@ -6,9 +6,11 @@ import io.aeron.Image;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ReplayParams;
 import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.security.CredentialsSupplier;
 import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogListener;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -50,6 +52,7 @@ final class LogTail implements AutoCloseable {
             Aeron aeron,
             ClusterAddress cluster,
             int memberId,
+            CredentialsSupplier credentials,
             long patienceNs,
             Begin from,
             Supplier<LogListener> listener)
@@ -58,11 +61,12 @@ final class LogTail implements AutoCloseable {
         archive = AeronArchive.connect(new AeronArchive.Context()
                 .aeron(aeron)
                 .ownsAeronClient(false)
+                .credentialsSupplier(credentials)
                 .messageTimeoutNs(patienceNs)
                 .controlRequestChannel("aeron:udp?term-length=64k|endpoint=" + cluster.archive(memberId))
                 .controlResponseChannel("aeron:udp?term-length=64k|endpoint=" + cluster.egressHost() + ":0"));
         try {
-            final Recordings recordings = Recordings.ask(archive);
+            final Recordings recordings = Recordings.ask(archive, StatusPages.ask(cluster, memberId, "/snapshots"));
             received = new RemoteReplay(
                     aeron,
                     archive,

@@ -2,16 +2,25 @@ package io.lockstep.gatewayegress.observer;
 
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
 import io.aeron.exceptions.AeronException;
+import io.aeron.security.CredentialsSupplier;
+import io.aeron.security.NullCredentialsSupplier;
 import io.lockstep.archivetools.Replay;
 import io.lockstep.archivetools.log.DelegatingListener;
+import io.lockstep.codecs.Principals;
+import io.lockstep.process.ErrorLines;
 import io.lockstep.process.ProcessClock;
+import io.lockstep.process.log.CellPin;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.log.DifferentCellException;
+import io.lockstep.process.log.Login;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.CorruptSnapshotException;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.OutputSink;
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -37,6 +46,7 @@ public final class Observer implements AutoCloseable {
     private static final long LEAST_PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int MOST_DOUBLINGS = 3;
+    private static final int NO_MEMBER = -1;
 
     /** Told, on the observer's thread, when it has come up with the log for now; the engine may be looked at. */
     public interface Listener {
@@ -53,14 +63,28 @@ public final class Observer implements AutoCloseable {
 
         /** The log no longer has what would be next: the engine is another, from a snapshot, and what led to it is not told. */
         default void onBegunFromSnapshot(EngineHost host) {}
+
+        /** Retention has removed the entries after {@code from} up to {@code to}; their outputs are never delivered. */
+        default void onGap(long from, long to) {}
     }
 
     /** Is told all that can be told: what the engine says, and where it stands. */
     public interface Follower extends Listener, OutputSink {}
 
     private static final long SLEEP_MS = 8;
+    private static final Map<Integer, String> REFUSALS = Map.of(
+            ArchiveException.AUTHENTICATION_REJECTED,
+            " requires authentication: check the setting principals",
+            ArchiveException.UNAUTHORISED_ACTION,
+            " has no room for another reader: stop one, or raise its setting max-readers");
+
+    /** A healthy member's log grows ten times a second; one that is cut off from its peers keeps the replay open and sends nothing. */
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final ClusterAddress cluster;
+    private final long startPosition;
+    private final CredentialsSupplier credentials;
+    private final ErrorLines refusals = new ErrorLines(line -> LOG.error("cannot read the log: {}", line));
     private final Listener listener;
     private final String aeronDirectory;
     private final Supplier<Replay> replays;
@@ -82,20 +106,37 @@ public final class Observer implements AutoCloseable {
      * @param sink takes what the engine says, on the observer's thread
      */
     public Observer(
-            ClusterAddress cluster,
+            ObservedLog source,
             String aeronDirectory,
             StrategyFactory strategies,
             OutputSink sink,
             EngineHost.CheckpointListener checkpoints,
             Listener listener) {
-        this.cluster = cluster;
+        cluster = source.cluster();
+        startPosition = source.startPosition();
+        final Principals.Principal principal = source.principal();
+        credentials = principal == null
+                ? new NullCredentialsSupplier()
+                : new Login(principal, CellPin.inMemory(cluster.cellIdentity())::check);
         this.listener = listener;
         this.aeronDirectory = aeronDirectory;
-        replays = () -> new Replay(strategies, sink, checkpoints);
+        replays = () -> new Replay(
+                strategies,
+                (session, buffer, offset, length) -> {
+                    if (hasStarted()) {
+                        sink.onOutput(session, buffer, offset, length);
+                    }
+                },
+                checkpoints);
         replay = replays.get();
         thread = new Thread(this::run, "observer");
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /** Entries up to the start position only rebuild the engine's state. */
+    private boolean hasStarted() {
+        return position >= startPosition;
     }
 
     /** Of the log, behind the last entry seen. */
@@ -118,8 +159,8 @@ public final class Observer implements AutoCloseable {
 
     /** With another Aeron client where one has closed, which does not work again. */
     private void run() {
-        int tries = 0;
-        int failures = 0;
+        int failedRounds = 0;
+        int followed = NO_MEMBER;
         while (running) {
             try (Aeron aeron = Aeron.connect(new Aeron.Context()
                     .aeronDirectoryName(aeronDirectory)
@@ -127,15 +168,24 @@ public final class Observer implements AutoCloseable {
                     .clientName("observer")
                     .errorHandler(error -> LOG.debug("aeron: {}", error.toString())))) {
                 while (running && !aeron.isClosed()) {
-                    final int members = cluster.members().size();
-                    final long patienceNs = LEAST_PATIENCE_NS << Math.min(failures / members, MOST_DOUBLINGS);
-                    failures = follow(aeron, tries++ % members, patienceNs) ? 0 : failures + 1;
+                    followed = followAny(aeron, followed, LEAST_PATIENCE_NS << Math.min(failedRounds, MOST_DOUBLINGS));
+                    failedRounds = followed == NO_MEMBER ? failedRounds + 1 : 0;
                 }
             } catch (AeronException e) {
                 LOG.warn("no connection to the media driver: {}", e.toString());
                 LockSupport.parkNanos(RETRY_NS);
             }
         }
+    }
+
+    /** Returns the member that was followed, when it has ended or fallen silent. */
+    private int followAny(Aeron aeron, int previous, long timeoutNs) {
+        for (int memberId : MemberOrder.of(cluster, previous)) {
+            if (running && follow(aeron, memberId, timeoutNs)) {
+                return memberId;
+            }
+        }
+        return NO_MEMBER;
     }
 
     /** @return whether the member could be followed for a while */
@@ -145,53 +195,77 @@ public final class Observer implements AutoCloseable {
                 aeron,
                 cluster,
                 memberId,
+                credentials,
                 patienceNs,
                 (archive, recordings) -> begin(aeron, archive, recordings),
                 Applier::new)) {
             LOG.info("following member {} from position {}", memberId, position);
             isFollowed = true;
             follow(tail);
+        } catch (DifferentCellException e) {
+            refusals.onError(e);
         } catch (IOException | AeronException | CorruptSnapshotException e) {
+            if (e instanceof ArchiveException refusal && REFUSALS.containsKey(refusal.errorCode())) {
+                refusals.onError(new IOException("member " + memberId + REFUSALS.get(refusal.errorCode())));
+            }
             LOG.debug("member {} cannot be followed: {}", memberId, e.toString());
         }
         LockSupport.parkNanos(RETRY_NS);
         return isFollowed;
     }
 
-    /** Goes on where it was; from the last snapshot where the log begins behind that. */
+    /** Resumes at the current position, unless a snapshot is closer to the start position or the log no longer has the next entry. */
     private long begin(Aeron aeron, AeronArchive archive, Recordings recordings) throws IOException {
-        if (position >= recordings.logBegin()) {
-            return position;
+        final long wanted = Math.max(position, startPosition);
+        final Map.Entry<Long, Long> before = recordings.snapshots().floorEntry(wanted);
+        if (before != null && before.getKey() > position && before.getKey() >= recordings.logBegin()) {
+            load(aeron, archive, before.getValue(), before.getKey(), wanted);
+        } else if (position < recordings.logBegin()) {
+            load(aeron, archive, recordings.requireSnapshot(), recordings.logBegin(), wanted);
         }
+        return position;
+    }
+
+    /** @param minPosition the snapshot was taken here or later */
+    private void load(Aeron aeron, AeronArchive archive, long recordingId, long minPosition, long wanted)
+            throws IOException {
         final Replay fromSnapshot = replays.get();
-        RemoteSnapshot.load(aeron, archive, cluster, recordings.requireSnapshot(), fromSnapshot);
+        RemoteSnapshot.load(aeron, archive, cluster, recordingId, fromSnapshot);
         turn.lock();
         try {
             replay = fromSnapshot;
-            position = Math.max(fromSnapshot.host().position(), recordings.logBegin());
+            position = Math.max(fromSnapshot.host().position(), minPosition);
+            if (position > wanted) {
+                LOG.warn(
+                        "the member no longer has the log from position {}: resuming at its snapshot at {}",
+                        wanted,
+                        position);
+                listener.onGap(wanted, position);
+            }
             listener.onBegunFromSnapshot(fromSnapshot.host());
         } finally {
             turn.unlock();
         }
-        LOG.info("the log begins at {}: begun from a snapshot", recordings.logBegin());
-        return position;
     }
 
     private void follow(LogTail tail) {
         final IdleStrategy idle = new SleepingMillisIdleStrategy(SLEEP_MS);
         boolean told = false;
+        long heardNs = System.nanoTime();
         while (running) {
             final int frames;
             turn.lock();
             try {
                 frames = tail.poll();
-                if (frames == 0 && !told) {
+                if (frames == 0 && !told && hasStarted()) {
                     listener.onCaughtUp(replay.host());
                 }
             } finally {
                 turn.unlock();
             }
-            if (frames < 0) {
+            if (frames > 0) {
+                heardNs = System.nanoTime();
+            } else if (frames < 0 || System.nanoTime() - heardNs > SILENCE_NS) {
                 return;
             }
             told = frames == 0;
@@ -206,8 +280,11 @@ public final class Observer implements AutoCloseable {
         }
 
         private void applied(long newPosition) {
+            final boolean isDelivered = hasStarted();
             position = newPosition;
-            listener.onApplied(replay.host());
+            if (isDelivered) {
+                listener.onApplied(replay.host());
+            }
         }
 
         @Override
@@ -239,7 +316,9 @@ public final class Observer implements AutoCloseable {
         @Override
         public void onNewTerm(long newPosition, long timeNs, long termId, int leaderMemberId, int newestLevel) {
             super.onNewTerm(newPosition, timeNs, termId, leaderMemberId, newestLevel);
-            listener.onNewTerm(newPosition, timeNs, termId, leaderMemberId);
+            if (hasStarted()) {
+                listener.onNewTerm(newPosition, timeNs, termId, leaderMemberId);
+            }
             position = newPosition;
         }
 

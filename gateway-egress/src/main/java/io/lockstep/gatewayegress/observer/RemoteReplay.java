@@ -26,7 +26,7 @@ final class RemoteReplay implements AutoCloseable {
         patienceNs = archive.context().messageTimeoutNs();
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + cluster.egressHost() + ":0", STREAM);
         try {
-            archive.startReplay(recordingId, awaitChannel() + "|term-length=256k", STREAM, params);
+            archive.startReplay(recordingId, awaitChannel(), STREAM, params);
             image = awaitImage();
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietClose(subscription);

@@ -30,6 +30,9 @@ public final class PatientAeron {
         }
     }
 
+    /** Fits IPv6's minimum MTU, so clients' datagrams pass any tunnel unfragmented. Members have a setting instead. */
+    private static final int PORTABLE_MTU = 1_216;
+
     private PatientAeron() {}
 
     /** How such a driver is to be launched. */
@@ -37,6 +40,7 @@ public final class PatientAeron {
         return new MediaDriver.Context()
                 .epochClock(ProcessClock::epochMs)
                 .asyncExecutorIdleStrategy(new BackoffIdleStrategy(1, 1, EXECUTOR_SLEEP_NS, EXECUTOR_LONGEST_SLEEP_NS))
+                .mtuLength(PORTABLE_MTU)
                 .clientLivenessTimeoutNs(PATIENCE_NS)
                 .publicationUnblockTimeoutNs(2 * PATIENCE_NS);
     }

@@ -1,6 +1,7 @@
 package io.lockstep.process;
 
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -52,6 +53,7 @@ public final class SettingsOptions {
 
     /** @return the process's exit code; 2 where the settings are wrong, after saying how */
     public int run(Preparation preparation) {
+        cacheHostNamesBriefly();
         final IntSupplier process;
         try {
             process = preparation.prepare(file, settings);
@@ -60,5 +62,11 @@ public final class SettingsOptions {
             return WRONG_SETTINGS;
         }
         return process.getAsInt();
+    }
+
+    /** A restarted container returns under its name at a new address. The JVM reads these properties at its first lookup. */
+    private static void cacheHostNamesBriefly() {
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
     }
 }

@@ -90,7 +90,13 @@ public final class StatusServer implements AutoCloseable {
     /** From now on it also shows how much room there is. A process whose disk is nearly full is healthy, and says so. */
     public void watch(FreeSpace space) {
         registry.register(space);
-        warning = space::warning;
+        warnOf(space::warning);
+    }
+
+    /** Adds a line to {@code /health} whenever the text is not empty. It does not change the status code. */
+    public void warnOf(Supplier<String> text) {
+        final Supplier<String> earlier = warning;
+        warning = () -> (earlier.get() + "\n" + text.get()).strip();
     }
 
     /** Decides on {@code /health/live}: no where a restart would help, yes also while the process waits for others. */

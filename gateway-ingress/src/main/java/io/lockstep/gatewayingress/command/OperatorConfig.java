@@ -13,7 +13,7 @@ public record OperatorConfig(ClusterAddress cluster, Path principals, String pri
     public static OperatorConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("operator", file, settings);
         return new OperatorConfig(
-                new ClusterAddress(config.getStringList("members"), config.getString("egress-host")),
+                ClusterAddress.of(config),
                 Path.of(config.getString("principals")),
                 config.getString("principal"),
                 config.getInt("source-id"),

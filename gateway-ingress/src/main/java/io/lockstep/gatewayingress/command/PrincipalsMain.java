@@ -2,11 +2,13 @@ package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.Release;
+import io.lockstep.codecs.SecretRotation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,8 +19,9 @@ import picocli.CommandLine.Parameters;
         name = "lockstep principals",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "Creates the principals file, with a new secret for each name. Only its owner can read it.",
-        footer = {"", "Exit codes: 0 created, 2 it exists already or cannot be written."})
+        description =
+                "Creates the principals file, with a new secret for each name. Only its owner can read it. Also rotates secrets.",
+        footer = {"", "Exit codes: 0 written, 2 the file already exists, lacks the name, or cannot be written."})
 public final class PrincipalsMain implements Callable<Integer> {
     /** The processes of a cell of three members. */
     public static final List<String> STANDARD =
@@ -35,11 +38,24 @@ public final class PrincipalsMain implements Callable<Integer> {
             split = ",",
             paramLabel = "NAME",
             description =
-                    "Names, each beginning with its role: member, feed, gateway or operator (default: ${DEFAULT-VALUE}).")
+                    "Names, each beginning with its role: member, feed, gateway, operator or reader (default: ${DEFAULT-VALUE}).")
     private List<String> names = STANDARD;
 
     @Option(names = "--force", description = "Replace an existing file. All processes then need the new one.")
     private boolean force;
+
+    @Option(
+            names = "--rotate",
+            paramLabel = "NAME",
+            description = "Add a new secret for this name to an existing file. Members accept the old and the new one.")
+    private @Nullable String rotated;
+
+    @Option(
+            names = "--revoke-old",
+            paramLabel = "NAME",
+            description =
+                    "Remove all but the newest secret of this name. The leader closes sessions that used an old one.")
+    private @Nullable String revoked;
 
     public static void main(String[] args) {
         System.exit(new CommandLine(new PrincipalsMain()).execute(args));
@@ -48,6 +64,18 @@ public final class PrincipalsMain implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
+            if (rotated != null) {
+                SecretRotation.addSecret(file, rotated);
+                System.out.println("added a new secret for " + rotated + ". Copy " + file + " to all members, restart "
+                        + rotated + " with it, then run --revoke-old " + rotated);
+            }
+            if (revoked != null) {
+                System.out.println("removed " + SecretRotation.revokeOldSecrets(file, revoked) + " old secret(s) of "
+                        + revoked + ". Copy " + file + " to all members");
+            }
+            if (rotated != null || revoked != null) {
+                return 0;
+            }
             if (Files.exists(file) && !force) {
                 throw new IOException(file + " exists already: --force replaces it, and locks out who has the old one");
             }

@@ -28,7 +28,7 @@ public record FeedConfig(
     public static FeedConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("feed", file, settings);
         return new FeedConfig(
-                new ClusterAddress(config.getStringList("members"), config.getString("egress-host")),
+                ClusterAddress.of(config),
                 Path.of(config.getString("principals")),
                 config.getString("principal"),
                 config.getInt("source-id"),

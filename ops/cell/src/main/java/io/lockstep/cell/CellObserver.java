@@ -13,8 +13,8 @@ import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
 import io.lockstep.codecs.outbox.StrategyChangedDecoder;
 import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
+import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.gatewayegress.observer.Observer;
-import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
@@ -87,7 +87,7 @@ public final class CellObserver implements Observer.Listener, AutoCloseable {
      * @param also is told all that this is told; null is nobody
      */
     CellObserver(
-            ClusterAddress cluster,
+            ObservedLog source,
             String aeronDirectory,
             StrategyFactory strategies,
             int cell,
@@ -95,7 +95,7 @@ public final class CellObserver implements Observer.Listener, AutoCloseable {
         this.cell = cell;
         this.also = also;
         observer =
-                new Observer(cluster, aeronDirectory, strategies, this::onOutput, (position, timeNs, hash) -> {}, this);
+                new Observer(source, aeronDirectory, strategies, this::onOutput, (position, timeNs, hash) -> {}, this);
     }
 
     public CellView view() {

@@ -2,6 +2,7 @@ package io.lockstep.cell;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.codecs.log.StrategyAction;
+import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
@@ -115,7 +116,12 @@ public final class TradingCell implements AutoCloseable {
                     + (cell.feeds().size() == 1 ? "the feed and " : "two feeds and ")
                     + (cell.gateways().size() == 1 ? "the order gateway …" : "two order gateways …"));
             cell.start();
-            observer = new CellObserver(cell.address(), driver.aeronDirectoryName(), cell.strategies(), CELL, follower);
+            observer = new CellObserver(
+                    ObservedLog.of(cell.address(), cell.principals()),
+                    driver.aeronDirectoryName(),
+                    cell.strategies(),
+                    CELL,
+                    follower);
             watcher.onObserver(observer, driver.aeronDirectoryName());
             events.accept("bringing the cell into the log: shards, risk limits, strategies …");
             desk = new OperatorDesk(

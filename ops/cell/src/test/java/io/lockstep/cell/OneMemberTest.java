@@ -15,6 +15,7 @@ import io.lockstep.edge.desk.Command;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Outcomes.Outcome;
 import io.lockstep.edge.view.Replica;
+import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
@@ -231,7 +232,7 @@ final class OneMemberTest {
     }
 
     /** An observer comes to the members' hashes without the beginning of the log. */
-    private static void beginFromSnapshot(MediaDriver driver, Client client) {
+    private static void beginFromSnapshot(MediaDriver driver, Client client) throws IOException {
         final Observer.Listener nobody = new Observer.Listener() {
             @Override
             public void onCaughtUp(EngineHost host) {}
@@ -240,7 +241,7 @@ final class OneMemberTest {
             public void onNewTerm(long position, long timeNs, long termId, int leaderMemberId) {}
         };
         try (Observer observer = new Observer(
-                new ClusterAddress(List.of(here), "127.0.0.1"),
+                source(new ClusterAddress(List.of(here), "127.0.0.1")),
                 driver.aeronDirectoryName(),
                 Strategies::create,
                 (session, buffer, offset, length) -> {},
@@ -325,9 +326,14 @@ final class OneMemberTest {
         return new ClusterDesk(cluster, driver.aeronDirectoryName(), history, replica, directory.resolve("principals"));
     }
 
-    private static Observer observer(ClusterAddress cluster, MediaDriver driver, CellHistory history) {
+    private static ObservedLog source(ClusterAddress cluster) throws IOException {
+        return ObservedLog.of(cluster, directory.resolve("principals"));
+    }
+
+    private static Observer observer(ClusterAddress cluster, MediaDriver driver, CellHistory history)
+            throws IOException {
         return new Observer(
-                cluster,
+                source(cluster),
                 driver.aeronDirectoryName(),
                 Strategies::create,
                 history,

@@ -152,7 +152,11 @@ public enum Behaviour {
     UNSENT_ORDERS(
             6,
             "An order that ends NOT_SENT has the cause as its reason. A strategy's order is first retried for up to 30 s, while it passes the risk checks.",
-            "An entry that a failover kept from the venue was dropped without a cause.");
+            "An entry that a failover kept from the venue was dropped without a cause."),
+    CELL_IDENTITY(
+            6,
+            "The cell has an identity, the log records a fingerprint of each session's secret, and archives require authentication.",
+            "Clients can refuse a different cell, and revoking a secret closes its sessions.");
 
     private final int level;
     private final String what;

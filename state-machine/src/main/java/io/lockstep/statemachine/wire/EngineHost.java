@@ -1,6 +1,8 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Engine;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.risk.RiskTrace;
@@ -34,6 +36,7 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
     private long position;
     private long inputCount;
     private long checkpointIndex;
+    private long cellIdentity = CellIdentity.NONE;
     private boolean checkpointRequested;
 
     public EngineHost(
@@ -94,6 +97,21 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
     @Override
     public void onCheckpointRequest() {
         checkpointRequested = true;
+    }
+
+    /** Members call this at each term and timer entry. The first such entry at level 6 gives the cell its identity. */
+    public void identifyCell(long timeNs) {
+        if (cellIdentity == CellIdentity.NONE && state.levels().has(Behaviour.CELL_IDENTITY)) {
+            cellIdentity = CellIdentity.at(timeNs);
+        }
+    }
+
+    public long cellIdentity() {
+        return cellIdentity;
+    }
+
+    void restoreCellIdentity(long identity) {
+        cellIdentity = identity;
     }
 
     /** When the engine must be told the time at the latest; {@link Long#MAX_VALUE} where nothing is to be done. */

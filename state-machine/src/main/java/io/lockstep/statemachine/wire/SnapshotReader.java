@@ -2,6 +2,7 @@ package io.lockstep.statemachine.wire;
 
 import static io.lockstep.statemachine.wire.WireEnums.require;
 
+import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.snapshot.AccountRowDecoder;
 import io.lockstep.codecs.snapshot.AssetRowDecoder;
 import io.lockstep.codecs.snapshot.BookingRowDecoder;
@@ -209,6 +210,10 @@ public final class SnapshotReader {
         state.levels().restore(row.level());
         heartbeatRunning = row.heartbeatRunning() != 0;
         host.restore(row.position(), row.inputCount(), row.checkpointIndex(), row.chain());
+        host.restoreCellIdentity(
+                row.actingVersion() < SnapshotBeginDecoder.cellIdentitySinceVersion()
+                        ? CellIdentity.NONE
+                        : row.cellIdentity());
         return row.encodedLength();
     }
 

@@ -80,7 +80,8 @@ public final class SnapshotWriter {
                 .nextChangeId(state.changes().nextChangeId())
                 .reportingAssetId(state.valuation().reportingAssetId())
                 .heartbeatRunning(SnapshotRows.flag(heartbeatRunning))
-                .level(state.levels().current()));
+                .level(state.levels().current())
+                .cellIdentity(host.cellIdentity()));
     }
 
     private void members(EngineState state) {

@@ -2,12 +2,14 @@ package io.lockstep.simulation.exchange;
 
 import io.lockstep.cell.Cell;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Books;
 import io.lockstep.statemachine.engine.market.DepthSide;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.wire.EngineHost;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,10 +35,15 @@ final class BookWatch implements Observer.Listener, AutoCloseable {
     private int unknown;
     private long lookedNs;
 
-    BookWatch(StandIn exchange, Cell cell, String aeronDirectory) {
+    BookWatch(StandIn exchange, Cell cell, String aeronDirectory) throws IOException {
         this.exchange = exchange;
         observer = new Observer(
-                cell.address(), aeronDirectory, cell.strategies(), (_, _, _, _) -> {}, (_, _, _) -> {}, this);
+                ObservedLog.of(cell.address(), cell.principals()),
+                aeronDirectory,
+                cell.strategies(),
+                (_, _, _, _) -> {},
+                (_, _, _) -> {},
+                this);
     }
 
     @Override

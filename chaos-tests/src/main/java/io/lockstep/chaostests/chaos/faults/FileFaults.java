@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  */
 final class FileFaults {
     private static final Duration TO_START = Duration.ofSeconds(5);
+    private static final Duration TO_REFUSE = Duration.ofSeconds(10);
     private static final Duration TO_MOVE_ON = Duration.ofSeconds(4);
     private static final int MAX_CUT = 100_000;
 
@@ -79,14 +80,20 @@ final class FileFaults {
         });
     }
 
-    /** All of it: a new disk. An empty one is no reason to end. */
+    /** The member starts on an empty disk. It must refuse to run, and is then replaced. */
     static Struck lost(ContainerCell cell, SplittableRandom random) throws IOException {
         final ContainerProcess member = killAny(cell, random);
         empty(cell.cell().directory().resolve(member.name()));
         return new Struck(member.name() + ": its disk is lost, and another is empty", () -> {
-            member.start();
-            cell.hold(TO_START);
-        });
+                    member.start();
+                    cell.hold(TO_REFUSE);
+                    if (cell.takeExitsOf(member) == 0) {
+                        throw new IOException(member.name() + " runs on an empty disk");
+                    }
+                    member.kill();
+                    replace(cell, member);
+                })
+                .mayEnd(member);
     }
 
     /** All of it, and the runbook is followed. */

@@ -1,11 +1,10 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
+import io.lockstep.codecs.SecretFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -13,15 +12,14 @@ import java.security.interfaces.RSAKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An account's secret, in a file that its owner may read and nobody else: a private key (Ed25519 or RSA, PEM in PKCS#8),
+ * An account's secret, in a private file: a private key (Ed25519 or RSA, PEM in PKCS#8),
  * or the plain text of an HMAC secret. What is wrong with one is said without showing any of it.
  */
 public final class KeyFile {
-    private static final Set<PosixFilePermission> OWNER_READS = Set.of(PosixFilePermission.OWNER_READ);
+
     private static final long MAX_BYTES = 16_384;
     private static final int MIN_RSA_BITS = 2_048;
     private static final String BEGIN = "-----BEGIN PRIVATE KEY-----";
@@ -51,11 +49,7 @@ public final class KeyFile {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new IOException("cannot read the key file " + file);
         }
-        final boolean isPosix =
-                FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
-        if (isPosix && !OWNER_READS.equals(Files.getPosixFilePermissions(file))) {
-            throw new IOException(file + " must be readable by its owner and otherwise closed: chmod 400 " + file);
-        }
+        SecretFiles.requirePrivate(file, "400");
         if (Files.size(file) > MAX_BYTES) {
             throw new IOException(file + " is too long for a key");
         }

@@ -51,8 +51,16 @@ final class KeyFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rw-------", "r--r-----", "r-----r--", "rwxrwxrwx"})
-    void aFileThatOthersMayReadOrAnybodyMayWriteIsRefused(String permissions) throws IOException {
+    @ValueSource(strings = {"r--------", "rw-------", "r--r-----", "rw-rw----"})
+    void aFileIsAcceptedAsKubernetesMountsIt(String permissions) throws IOException {
+        final Path file = file("topsecret", permissions);
+        assertThat(KeyFile.line(Files.createSymbolicLink(file.resolveSibling("link"), file)))
+                .isEqualTo("topsecret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rw-r--r--", "r-----r--", "r------w-", "rwxrwxrwx"})
+    void aFileThatEveryUserCanAccessIsRefused(String permissions) throws IOException {
         final Path file = file("topsecret", permissions);
         assertThatThrownBy(() -> KeyFile.signer(file))
                 .isInstanceOf(IOException.class)

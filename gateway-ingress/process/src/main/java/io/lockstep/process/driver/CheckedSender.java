@@ -1,5 +1,6 @@
 package io.lockstep.process.driver;
 
+import io.aeron.ChannelUri;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.SendChannelEndpoint;
@@ -7,6 +8,7 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.StatusMessageFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -15,10 +17,14 @@ public class CheckedSender extends SendChannelEndpoint {
     private final PacketCheck check;
     private final UnsafeBuffer packet = new UnsafeBuffer(0, 0);
     private final WaitingSender waiting = new WaitingSender();
+    private final ReceiverWatch receivers = new ReceiverWatch();
+    private final NanoClock clock;
+    private int destinations;
 
     public CheckedSender(UdpChannel channel, AtomicCounter status, MediaDriver.Context driver, PacketCheck check) {
         super(channel, status, driver);
         this.check = check;
+        clock = driver.senderCachedNanoClock();
     }
 
     @Override
@@ -37,6 +43,18 @@ public class CheckedSender extends SendChannelEndpoint {
             InetSocketAddress from,
             DriverConductorProxy conductor) {
         waiting.onStatus(status);
+        receivers.onStatus(status.receiverId(), clock.nanoTime());
         super.onStatusMessage(status, buffer, length, from, conductor);
+    }
+
+    @Override
+    public void addDestination(ChannelUri uri, InetSocketAddress address, long registrationId) {
+        destinations++;
+        super.addDestination(uri, address, registrationId);
+    }
+
+    @Override
+    public void checkForReResolution(long nowNs, DriverConductorProxy conductor) {
+        super.checkForReResolution(receivers.resolutionTimeNs(nowNs, Math.max(1, destinations)), conductor);
     }
 }

@@ -1,5 +1,7 @@
 package io.lockstep.process.log;
 
+import com.typesafe.config.Config;
+import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.HostPort;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -10,9 +12,10 @@ import java.util.stream.IntStream;
  *
  * @param members host and base port each, by member id; the ingress port is the base port + 2, the archive's + 1, the
  *     status server's + 6
- * @param egressHost this client's own address, to which the members answer
+ * @param egressHost this client's own address, to which the members respond
+ * @param cellIdentity the expected cell; {@link CellIdentity#NONE} accepts the first one found
  */
-public record ClusterAddress(List<String> members, String egressHost) {
+public record ClusterAddress(List<String> members, String egressHost, long cellIdentity) {
     private static final int ARCHIVE = 1;
     private static final int INGRESS = 2;
     private static final int STATUS = 6;
@@ -24,6 +27,18 @@ public record ClusterAddress(List<String> members, String egressHost) {
         }
         members.forEach(member -> HostPort.parse("members", member));
         egressHost = HostPort.bracketed(egressHost);
+    }
+
+    public ClusterAddress(List<String> members, String egressHost) {
+        this(members, egressHost, CellIdentity.NONE);
+    }
+
+    /** From a client's settings {@code members}, {@code egress-host} and {@code cell-identity}. */
+    public static ClusterAddress of(Config config) {
+        return new ClusterAddress(
+                config.getStringList("members"),
+                config.getString("egress-host"),
+                CellIdentity.parse(config.getString("cell-identity")));
     }
 
     String ingressEndpoints() {

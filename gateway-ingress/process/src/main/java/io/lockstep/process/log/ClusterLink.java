@@ -50,6 +50,8 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
 
     private final ClusterAddress address;
     private final Principals.Principal principal;
+    private final CellPin cell;
+    private final ConnectionDiagnosis diagnosis;
     private final Listener listener;
     private final String aeronDirectory;
     private final @Nullable AgentInvoker driver;
@@ -63,22 +65,35 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
     /** @param aeronDirectory of a media driver that runs by itself */
     public ClusterLink(
             ClusterAddress address, Principals.Principal principal, String aeronDirectory, Listener listener) {
-        this(address, principal, aeronDirectory, null, listener);
+        this(address, principal, CellPin.inMemory(address.cellIdentity()), aeronDirectory, null, listener);
     }
 
     /** @param driver is driven by this link's polls */
     public ClusterLink(ClusterAddress address, Principals.Principal principal, LoopDriver driver, Listener listener) {
-        this(address, principal, driver.directory(), driver.invoker(), listener);
+        this(address, principal, CellPin.inMemory(address.cellIdentity()), driver, listener);
+    }
+
+    /** For a process that stays bound to its cell across restarts. */
+    public ClusterLink(
+            ClusterAddress address,
+            Principals.Principal principal,
+            CellPin cell,
+            LoopDriver driver,
+            Listener listener) {
+        this(address, principal, cell, driver.directory(), driver.invoker(), listener);
     }
 
     private ClusterLink(
             ClusterAddress address,
             Principals.Principal principal,
+            CellPin cell,
             String aeronDirectory,
             @Nullable AgentInvoker driver,
             Listener listener) {
         this.address = address;
         this.principal = principal;
+        this.cell = cell;
+        diagnosis = new ConnectionDiagnosis(address);
         this.listener = listener;
         this.driver = driver;
         this.aeronDirectory = aeronDirectory;
@@ -99,6 +114,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
      * Does what there is to do.
      *
      * @return number of things done
+     * @throws DifferentCellException if the members belong to another cell
      * @throws RuntimeException what the listener threw
      */
     public int poll(long nowNs) {
@@ -143,6 +159,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
             }
             connecting = null;
             cluster = connected;
+            diagnosis.onConnected();
             keepAliveNs = nowNs;
             LOG.info(
                     "session {} of {} opened, member {} leads",
@@ -157,6 +174,11 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
                     principal.name());
         } catch (AeronException e) {
             LOG.debug("not connected yet: {}", e.toString());
+            final String cause =
+                    diagnosis.onTimeout(nowNs, connect.state() == AeronCluster.AsyncConnect.State.POLL_RESPONSE);
+            if (cause != null) {
+                LOG.warn("{}", cause);
+            }
         }
         connecting = null;
         CloseHelper.quietClose(connect);
@@ -221,7 +243,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
                 .messageTimeoutNs(MESSAGE_TIMEOUT_NS)
                 .newLeaderTimeoutNs(NEW_LEADER_TIMEOUT_NS)
                 .egressListener(new Egress())
-                .credentialsSupplier(new Login(principal));
+                .credentialsSupplier(new Login(principal, cell::check));
     }
 
     private final class Egress implements EgressListener {

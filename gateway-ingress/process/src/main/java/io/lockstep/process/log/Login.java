@@ -3,9 +3,19 @@ package io.lockstep.process.log;
 import io.aeron.security.CredentialsSupplier;
 import io.lockstep.codecs.Handshake;
 import io.lockstep.codecs.Principals;
+import java.util.function.LongConsumer;
 
-/** A client's part of the {@link Handshake}, as Aeron asks for it. */
-public record Login(Principals.Principal principal) implements CredentialsSupplier {
+/**
+ * The client's side of the {@link Handshake} with a cluster or an archive.
+ *
+ * @param cellCheck receives the identity of the cell that sent the challenge, and throws to abort the handshake
+ */
+public record Login(Principals.Principal principal, LongConsumer cellCheck) implements CredentialsSupplier {
+    /** Accepts any cell. */
+    public Login(Principals.Principal principal) {
+        this(principal, _ -> {});
+    }
+
     @Override
     public byte[] encodedCredentials() {
         return Handshake.hello(principal.name());
@@ -13,6 +23,7 @@ public record Login(Principals.Principal principal) implements CredentialsSuppli
 
     @Override
     public byte[] onChallenge(byte[] challenge) {
+        cellCheck.accept(Handshake.cellIdentity(challenge));
         return Handshake.answer(principal.name(), principal.secret(), challenge);
     }
 }

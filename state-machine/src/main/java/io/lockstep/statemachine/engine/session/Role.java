@@ -9,5 +9,7 @@ public enum Role {
     /** Configuration and commands. */
     OPERATOR,
     /** Reports of a member's own state. */
-    MEMBER
+    MEMBER,
+    /** Nothing: it only reads the log from a member's archive. */
+    READER
 }

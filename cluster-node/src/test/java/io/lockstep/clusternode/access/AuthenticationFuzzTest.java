@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,7 +58,7 @@ final class AuthenticationFuzzTest {
     void shouldLetNobodyInWithoutTheSecret(byte[] input) throws IOException {
         final Path file = directory.resolve("principals");
         Principals.create(file, List.of("operator", "gateway-1"));
-        final Authentication authentication = new Authentication(Principals.read(file), 0, principal -> true);
+        final Authentication authentication = new Authentication(new FixedPolicy(Principals.read(file), 7), 0);
         int end = 0;
         while (end < input.length && input[end] != 0) {
             end++;

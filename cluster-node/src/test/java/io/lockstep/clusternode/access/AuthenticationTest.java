@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,7 +88,7 @@ final class AuthenticationTest {
         Principals.create(file, List.of("operator", "member-0", "member-1"));
         principals = Principals.read(file);
         authentication =
-                new Authentication(principals, TimeUnit.MILLISECONDS.toNanos(SESSION_TIMEOUT_MS), principal -> true);
+                new Authentication(new FixedPolicy(principals, 7), TimeUnit.MILLISECONDS.toNanos(SESSION_TIMEOUT_MS));
     }
 
     @Test

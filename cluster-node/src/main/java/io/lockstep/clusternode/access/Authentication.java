@@ -1,4 +1,4 @@
-package io.lockstep.clusternode;
+package io.lockstep.clusternode.access;
 
 import io.aeron.Aeron;
 import io.aeron.security.Authenticator;
@@ -10,7 +10,6 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,9 +17,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets in who can prove a principal's secret: a name, a challenge that was never used before, and its keyed hash. Runs outside
- * the replicated state; what the log has of it is the principal. Clients ask the leader, a {@link LiveCopy} any member.
+ * the replicated state; what the log has of it is the principal. Clients ask the leader, a backup any member.
  */
-final class Authentication implements Authenticator {
+public final class Authentication implements Authenticator {
     private static final Logger LOG = LoggerFactory.getLogger(Authentication.class);
 
     /** Longer than a handshake may last: the leader has given it up by then. */
@@ -47,20 +46,19 @@ final class Authentication implements Authenticator {
         }
     }
 
-    private final Principals principals;
+    private final AccessPolicy policy;
     private final long sessionTimeoutMs;
-    private final Predicate<byte[]> mayEnter;
+
     private final SecureRandom random = new SecureRandom();
     private final Long2ObjectHashMap<Begun> handshakes = new Long2ObjectHashMap<>();
 
     /**
      * @param sessionTimeoutNs after which Aeron drops a session that says nothing
-     * @param mayEnter whether a principal is let in now; who is not has to come again
+     *
      */
-    Authentication(Principals principals, long sessionTimeoutNs, Predicate<byte[]> mayEnter) {
-        this.principals = principals;
+    public Authentication(AccessPolicy policy, long sessionTimeoutNs) {
+        this.policy = policy;
         this.sessionTimeoutMs = TimeUnit.NANOSECONDS.toMillis(sessionTimeoutNs);
-        this.mayEnter = mayEnter;
     }
 
     /** How many are not over: those whose clients went away are forgotten when others come. */
@@ -85,13 +83,16 @@ final class Authentication implements Authenticator {
     /** A name that does not exist is challenged like one that does. */
     @Override
     public void onConnectedSession(SessionProxy sessionProxy, long nowMs) {
+        if (!policy.isReady()) {
+            return;
+        }
         final Begun begun = handshakes.get(sessionProxy.sessionId());
         if (sessionProxy.sessionId() == COPIES) {
             if (begun == null || begun.timeMs < nowMs - sessionTimeoutMs) {
                 challengeNextCopy(sessionProxy, nowMs);
             }
         } else if (begun != null) {
-            sessionProxy.challenge(begun.challenge);
+            sessionProxy.challenge(Handshake.challenge(begun.challenge, policy.cellIdentity()));
         }
     }
 
@@ -100,8 +101,8 @@ final class Authentication implements Authenticator {
      * its answer is checked against every principal.
      */
     private void challengeNextCopy(SessionProxy sessionProxy, long nowMs) {
-        final Begun next = begin(principals.names(), nowMs);
-        if (sessionProxy.challenge(next.challenge)) {
+        final Begun next = begin(policy.principals().names(), nowMs);
+        if (sessionProxy.challenge(Handshake.challenge(next.challenge, policy.cellIdentity()))) {
             handshakes.put(COPIES, next);
         }
     }
@@ -115,13 +116,19 @@ final class Authentication implements Authenticator {
     }
 
     private byte[] proven(Begun begun, byte[] answer) {
-        for (String name : begun.names) {
-            final Principals.@Nullable Principal principal = principals.find(name);
-            if (principal != null && isProof(principal, begun.challenge, answer)) {
-                return principal.encoded();
+        for (Principals.Principal principal : policy.principals().all()) {
+            if (begun.names.contains(principal.name()) && isProof(principal, begun.challenge, answer)) {
+                return policy.encode(principal);
             }
         }
         return NOBODY;
+    }
+
+    /** A client chooses its name, so only a name from the file is logged. */
+    private String claimedName(Begun begun) {
+        return begun.names.size() == 1 && policy.principals().find(begun.names.getFirst()) != null
+                ? begun.names.getFirst()
+                : "an unknown name or a backup";
     }
 
     private static boolean isProof(Principals.Principal principal, byte[] challenge, byte[] answer) {
@@ -132,12 +139,12 @@ final class Authentication implements Authenticator {
     public void onChallengedSession(SessionProxy sessionProxy, long nowMs) {
         final Begun begun = handshakes.get(sessionProxy.sessionId());
         final byte[] principal = begun == null ? null : begun.principal;
-        if (principal == null || (principal.length > 0 && !mayEnter.test(principal))) {
+        if (begun == null || principal == null || (principal.length > 0 && !policy.mayEnter(principal))) {
             return;
         }
         handshakes.remove(sessionProxy.sessionId());
         if (principal.length == 0) {
-            LOG.warn("session {} refused: its secret is not the one in the principals file", sessionProxy.sessionId());
+            LOG.warn("authentication failed for {}: the principals file does not have its secret", claimedName(begun));
             sessionProxy.reject();
         } else {
             sessionProxy.authenticate(Arrays.copyOf(principal, principal.length));

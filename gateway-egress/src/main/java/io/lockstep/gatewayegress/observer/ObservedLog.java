@@ -1,0 +1,36 @@
+package io.lockstep.gatewayegress.observer;
+
+import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.snapshot.Role;
+import io.lockstep.process.log.ClusterAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which log an {@link Observer} reads, and from where.
+ *
+ * @param principal null reads without credentials, which members allow only during an upgrade or by a setting
+ * @param startPosition outputs and callbacks begin with the first entry after this log position
+ */
+public record ObservedLog(ClusterAddress cluster, Principals.@Nullable Principal principal, long startPosition) {
+    private static final List<Role> PREFERENCE =
+            List.of(Role.READER, Role.OPERATOR, Role.FEED, Role.GATEWAY, Role.MEMBER);
+    /** From the beginning of the log, as a reader if the file has one, or anonymously if there is no file. */
+    public static ObservedLog of(ClusterAddress cluster, Path principalsFile) throws IOException {
+        if (Files.notExists(principalsFile)) {
+            return new ObservedLog(cluster, null, 0);
+        }
+        final Principals principals = Principals.read(principalsFile);
+        final Principals.Principal principal = principals.names().stream()
+                .map(principals::find)
+                .filter(Objects::nonNull)
+                .min(Comparator.comparingInt(candidate -> PREFERENCE.indexOf(candidate.role())))
+                .orElse(null);
+        return new ObservedLog(cluster, principal, 0);
+    }
+}
