@@ -71,10 +71,11 @@ final class LoggedMarket implements PastMarket {
             }
         }
         if (defined.isEmpty()) {
-            throw new IOException("the log in " + archive + " has no instrument");
+            throw new IOException("the log in " + archive
+                    + " defines no instrument: use the data directory of a cell that has received market data");
         }
         if (instruments.isEmpty()) {
-            throw new IOException("there is nothing of " + String.join(", ", symbols) + " in the log, only "
+            throw new IOException("no data for " + String.join(", ", symbols) + " in the log: set --symbol to one of "
                     + String.join(", ", defined));
         }
     }
@@ -94,7 +95,8 @@ final class LoggedMarket implements PastMarket {
         final long to =
                 toNs == Long.MAX_VALUE ? history.end() : LogTimes.before(Instant.ofEpochSecond(0, toNs), history);
         if (from >= history.end() || to <= from) {
-            throw new IOException("the log in " + history.archive() + " has nothing of that time");
+            throw new IOException(
+                    "the log in " + history.archive() + " has no data in the selected period: check --from and --to");
         }
         return new LoggedMarket(history, history.at(from, NOBODY), history.at(to, NOBODY), symbols);
     }
@@ -134,7 +136,7 @@ final class LoggedMarket implements PastMarket {
 
     @Override
     public List<String> notes() {
-        return List.of("market data and rules are those of the cell's log in " + archive.getParent());
+        return List.of("market data and trading rules come from the cell's log in " + archive.getParent());
     }
 
     @Override

@@ -47,8 +47,8 @@ public final class RecordedMarket implements PastMarket {
     static RecordedMarket of(List<Path> files, int others, List<String> symbols) throws IOException {
         final RecordedMarket market = new RecordedMarket(new ArrayList<>());
         if (others > 0) {
-            market.notes.add(others + (others == 1 ? " file is" : " files are")
-                    + " no recording of Binance's spot or USD-M market, and left out");
+            market.notes.add("skipped " + others + (others == 1 ? " file" : " files")
+                    + ": recordings of Binance spot or USD-M cannot be combined with other data");
         }
         final List<InstrumentKey> keys = new ArrayList<>();
         for (final Path file : files) {
@@ -66,11 +66,11 @@ public final class RecordedMarket implements PastMarket {
             }
         }
         if (keys.isEmpty()) {
-            throw new IOException("there is nothing of " + String.join(", ", symbols) + " in " + files);
+            throw new IOException("no data for " + String.join(", ", symbols) + " in " + files + ": check --symbol");
         }
         for (final RecordingRules.Found found : RecordingRules.find(files, keys)) {
             market.instruments.add(found.instrument());
-            market.notes.add("rules of " + name(found.instrument()) + ": " + found.origin());
+            market.notes.add("trading rules of " + name(found.instrument()) + ": " + found.origin());
         }
         return market;
     }

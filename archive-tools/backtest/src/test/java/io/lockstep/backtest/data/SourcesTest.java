@@ -24,6 +24,7 @@ final class SourcesTest {
         assertThat(market.instruments())
                 .singleElement()
                 .satisfies(one -> assertThat(one.symbol()).isEqualTo("BTCUSDT"));
-        assertThat(market.notes()).contains("1 file is no recording of Binance's spot or USD-M market, and left out");
+        assertThat(market.notes())
+                .contains("skipped 1 file: recordings of Binance spot or USD-M cannot be combined with other data");
     }
 }

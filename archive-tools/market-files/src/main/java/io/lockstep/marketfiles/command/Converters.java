@@ -34,7 +34,11 @@ final class Converters {
     static final class OfMarket implements ITypeConverter<Market> {
         @Override
         public Market convert(String text) {
-            return find(new Market[] {Market.SPOT, Market.LINEAR, Market.INVERSE}, text);
+            return switch (text.strip().toLowerCase(Locale.ROOT)) {
+                case "usdm", "usd-m", "perp", "perpetual", "futures" -> Market.LINEAR;
+                case "coinm", "coin-m" -> Market.INVERSE;
+                default -> find(new Market[] {Market.SPOT, Market.LINEAR, Market.INVERSE}, text);
+            };
         }
     }
 

@@ -21,7 +21,7 @@ public final class ReadArguments {
             paramLabel = "MARKET",
             converter = Converters.OfMarket.class,
             description =
-                    "Market of the data: spot, linear (USD-M) or inverse (COIN-M) (default: from the file or folder name).")
+                    "Market of the data: spot, linear (also usdm, perpetual) or inverse (also coinm) (default: from the file or folder name).")
     private @Nullable Market market;
 
     @Option(
