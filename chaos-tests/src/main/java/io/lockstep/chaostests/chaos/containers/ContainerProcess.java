@@ -100,7 +100,7 @@ public final class ContainerProcess implements CellProcess {
     }
 
     /** The last line of its log that is not of a stack trace. */
-    String lastWords() throws IOException {
+    public String lastWords() throws IOException {
         return new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> !line.startsWith("\t"))

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class FileFaults {
     private static final Duration TO_START = Duration.ofSeconds(5);
-    private static final Duration TO_REFUSE = Duration.ofSeconds(10);
+    
     private static final Duration TO_MOVE_ON = Duration.ofSeconds(4);
     private static final int MAX_CUT = 100_000;
 
@@ -86,14 +86,7 @@ final class FileFaults {
         empty(cell.cell().directory().resolve(member.name()));
         return new Struck(member.name() + ": its disk is lost, and another is empty", () -> {
                     member.start();
-                    cell.hold(TO_REFUSE);
-                    if (cell.takeExitsOf(member) == 0) {
-                        throw new IOException(member.name() + " runs on an empty disk");
-                    }
-                    member.kill();
-                    replace(cell, member);
-                })
-                .mayEnd(member);
+                    VolumeFaults.awaitRefusal(cell, member); replace(cell, member); });
     }
 
     /** All of it, and the runbook is followed. */

@@ -1,0 +1,66 @@
+package io.lockstep.chaostests.chaos.faults;
+
+import io.lockstep.chaostests.chaos.containers.ContainerCell;
+import io.lockstep.chaostests.chaos.containers.ContainerProcess;
+import io.lockstep.chaostests.chaos.containers.Shell;
+import io.lockstep.chaostests.chaos.faults.Fault.Struck;
+import io.lockstep.process.log.StatusPages;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Members that start on an empty data directory, as after a reboot with an unmounted volume. */
+final class VolumeFaults {
+    private VolumeFaults() {}
+
+    /** All members restart, and a majority of them without its volume. They must not create a new cell. */
+    static Struck majorityUnmounted(ContainerCell cell, SplittableRandom random) throws IOException {
+        cell.awaitWell();
+        final ContainerProcess survivor = Draw.one(cell.members(), random);
+        final List<ContainerProcess> unmounted =
+                cell.members().stream().filter(member -> !member.equals(survivor)).toList();
+        cell.members().forEach(ContainerProcess::kill);
+        for (ContainerProcess member : unmounted) {
+            move(directory(cell, member), volume(cell, member));
+        }
+        survivor.start();
+        cell.await(survivor.name() + " to start", () -> !StatusPages.ask(cell.cell().address()).isEmpty());
+        for (ContainerProcess member : unmounted) { member.start(); }
+        for (ContainerProcess member : unmounted) {
+            awaitRefusal(cell, member);
+        }
+        return new Struck("all members restart, and only " + survivor.name() + " has its volume", () -> {
+            for (ContainerProcess member : unmounted) {
+                move(volume(cell, member), directory(cell, member));
+                member.start();
+            }
+        });
+    }
+
+    /** Waits until a member that was started on an empty directory has exited, and leaves it stopped. */
+    static void awaitRefusal(ContainerCell cell, ContainerProcess member) throws IOException {
+        cell.await(member.name() + " to refuse its empty directory", () -> !member.isAlive());
+        final String output = member.lastWords();
+        member.kill();
+        if (!output.contains("./lockstep replace")) {
+            throw new IOException(member.name() + " exited without naming the replace command: " + output);
+        }
+    }
+
+    private static Path directory(ContainerCell cell, ContainerProcess member) {
+        return cell.cell().directory().resolve(member.name());
+    }
+
+    private static Path volume(ContainerCell cell, ContainerProcess member) {
+        return cell.cell().directory().resolve("volume-of-" + member.name());
+    }
+
+    /** Moves the content only: the directory itself is mounted into a container. */
+    private static void move(Path from, Path to) throws IOException {
+        Shell.run("mkdir", "-p", to.toString());
+        Shell.run("cp", "-a", "--sparse=always", from + "/.", to.toString());
+        Shell.run("find", from.toString(), "-mindepth", "1", "-delete");
+    }
+}
