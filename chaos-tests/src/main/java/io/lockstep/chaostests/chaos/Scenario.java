@@ -1,6 +1,5 @@
 package io.lockstep.chaostests.chaos;
 
-import static io.lockstep.chaostests.chaos.faults.FaultKind.VOLUMES_UNMOUNTED;
 import static io.lockstep.chaostests.chaos.faults.FaultKind.*;
 import static io.lockstep.chaostests.chaos.faults.FaultKind.ALL_DISKS_FULL;
 import static io.lockstep.chaostests.chaos.faults.FaultKind.MEMBER_REPLACED;
@@ -8,6 +7,7 @@ import static io.lockstep.chaostests.chaos.faults.FaultKind.ROLLING_UPGRADE;
 import static io.lockstep.chaostests.chaos.faults.FaultKind.STANDSTILL_OF_ALL;
 import static io.lockstep.chaostests.chaos.faults.FaultKind.STANDSTILL_OF_LEADER;
 import static io.lockstep.chaostests.chaos.faults.FaultKind.STANDSTILL_OF_ONE;
+import static io.lockstep.chaostests.chaos.faults.FaultKind.VOLUMES_UNMOUNTED;
 
 import io.lockstep.chaostests.chaos.faults.FaultKind;
 import java.util.Arrays;
@@ -55,7 +55,7 @@ enum Scenario {
     DISK("disks are full, slow, fail and lie", DISK_FULL, DISK_SLOW, DISK_FAILS, DISK_LIES),
     FILES("a member's files are cut, flipped, rolled back", LOG_TRUNCATED, LOG_FLIPPED, DISK_ROLLED_BACK),
     REPLACEMENT("a member's disk is lost, and it is replaced", MEMBER_REPLACED, DISK_LOST),
-EMPTY_MEMBERS("one member, and then a majority, start on empty directories", DISK_LOST, VOLUMES_UNMOUNTED),
+    EMPTY_MEMBERS("one member, and then a majority, start on empty directories", DISK_LOST, VOLUMES_UNMOUNTED),
     STANDSTILL(
             "all processes, or one, stand still for 15 s and more",
             STANDSTILL_OF_ALL,

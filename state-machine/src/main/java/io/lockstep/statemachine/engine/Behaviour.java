@@ -1,101 +1,91 @@
 package io.lockstep.statemachine.engine;
 
 /**
- * What the engine decides otherwise since a level. A change of any decision, a correction too, needs a line here and asks
- * {@link Levels#has} where it differs: logs of lower levels must replay to what was said live.
+ * The decisions that changed at each behaviour level. Every change, including a correction, needs a constant here and a branch on
+ * {@link Levels#has}, so that logs of lower levels replay to the hashes that their members reported.
  */
 public enum Behaviour {
     REFUSED_HEDGE_AT_ONCE(
             2,
-            "A hedge that the venue refused is due again at once, with a fresh price; only one that is refused again"
-                    + " waits.",
-            "A pair stood on one leg for half a second because an order had come too late."),
+            "A hedge that the venue rejects is resent at once with a fresh price. It backs off only after a"
+                    + " second rejection.",
+            "Shortens the time for which a pair is unhedged."),
     COVERED_BRACKETS(
             2,
-            "A bracket may have one exit. Whatever its entry fills is closed by an exit, also when the other one was"
-                    + " refused, or when the fill is told after the position was closed. An exit that is due takes the"
-                    + " entry off the book, asks for no more than there is, and is tried again where it could not be"
-                    + " sent.",
-            "A refused target, a fee in the asset that was bought, or a gateway that was away when a stop was due left"
-                    + " a position that nobody closed."),
+            "A bracket may have a single exit. Every entry fill is covered by an exit, even if the other exit"
+                    + " was rejected or the fill arrives after the position was closed. A triggered exit cancels the"
+                    + " entry, is capped at the position, and is retried if it cannot be sent.",
+            "A rejected target, a fee in the base asset, or a missing gateway must not leave a position"
+                    + " unprotected."),
     STRATEGY_JARS(
             3,
-            "A strategy may live in a jar of its own, and a stopped one may go on with another version of its jar.",
-            "Older builds know only the strategies that come with the engine."),
+            "A strategy may come from a jar, and a stopped one may resume with another version of its jar.",
+            "Older builds run only the included strategies."),
     FILLS_NUMBERED_APART(
             4,
-            "A fill counts whatever its number at the venue, also one below zero.",
-            "OKX numbers liquidations and deleveraging so. They were refused, and the position differed from the"
-                    + " venue's."),
+            "A fill with a negative trade id is accepted.",
+            "OKX uses negative ids for liquidation and auto-deleveraging."),
     CLOSING_ORDERS(
             4,
-            "An order on a derivative that only closes, at market, IOC or FOK, is reduce-only at the venue. Such"
-                    + " orders, and those that are asked to be reduce-only, may be worth less than the venue's minimum.",
-            "Venues have no minimum for them, and take them while they are overloaded: a small remainder of a position"
-                    + " could not be closed."),
+            "A market, IOC or FOK order that only closes a derivative position is sent as reduce-only. Reduce-"
+                    + " only orders may be below the venue's minimum notional.",
+            "Venues accept them below the minimum and under overload, so a small remainder can be closed."),
     FULL_DISKS(
             4,
-            "While the disks of most members are nearly full, only orders pass that make a position smaller.",
-            "Members with equal disks ended at the same moment, with orders open."),
+            "While the disks of a majority of members are nearly full, only reducing orders are accepted.",
+            "Members with equal disks would otherwise fail together, with orders open."),
     FEEDS_ASK_FOR_UNITS(
             4,
-            "A feed may ask in which ticks and lots the log counts an instrument.",
-            "A venue changed its price step, and the numbers in the log would have changed their meaning."),
+            "A feed may query an instrument's tick and lot size.",
+            "Numbers in the log keep their meaning when a venue changes its price step."),
     PRICES_ON_STEPS(
             4,
-            "A strategy's price that is between two price steps of the venue is moved to the next one, away from the"
-                    + " market.",
-            "Ticks are finer than the step, and the venue may change the step at any time."),
+            "A strategy's price between two of the venue's price steps is rounded away from the market.",
+            "Ticks are finer than the price step, which the venue may change at any time."),
     SEVERAL_FEEDS(
             4,
-            "Several feeds may tell one market: what the venue said counts once, from whoever tells it first, and when"
-                    + " one feed ends the others go on.",
-            "Trades counted twice, and the end of one feed made its instruments stale."),
+            "Several feeds may publish one market. The engine deduplicates their data, and continues when one"
+                    + " feed stops.",
+            "Redundant feeds must not count a trade twice or mark each other's books stale."),
     NAMES_IN_ANY_SCRIPT(
-            4, "Symbols and assets may be written in any script.", "Binance lists contracts with Chinese names."),
+            4, "Symbols and assets may contain non-ASCII characters.", "Binance lists contracts with Chinese names."),
     DUE_STOPS(
             5,
-            "A stop or take-profit that is due and closes something asks for no more than there is. An order of its"
-                    + " owner that is about to close the same leaves the book first. Where it may not be sent, or never"
-                    + " reached the venue, it is tried again.",
-            "A stop was given up because no gateway was there for a moment, because a part of the position had been"
-                    + " sold before, or because a target was on the book."),
+            "A triggered stop or take-profit is capped at the position, cancels its owner's competing closing"
+                    + " order first, and is retried until it is sent.",
+            "A stop must survive a missing gateway, a partly closed position, and a resting target."),
     LATE_ENTRIES(
             5,
-            "What a bracket's entry has filled, and is told after its end, is closed at market where no exit is left.",
-            "An entry was cancelled and its exits with it, then a fill was told: nobody closed the position."),
+            "If a bracket's entry reports a fill after it ended and no exit remains, the engine closes that"
+                    + " quantity at market.",
+            "A fill can arrive after the entry and its exits were cancelled."),
     CLOSING_AT_ANY_VALUE(
             5,
-            "An order that only makes a position smaller may be worth more than the shard's maximum.",
-            "The price had risen since a position was opened: its target, or the stop of a short one, was refused."),
+            "An order that only reduces a position may exceed the shard's maximum notional.",
+            "A price rise must not block an exit."),
     LOSSES_AT_LAST_PRICES(
             5,
-            "Limits on losses go on with the last known price where one is missing or older than a minute.",
-            "While one feed was away, nobody noticed what was lost on the markets of the others."),
+            "Loss limits use the last known price if the current one is missing or older than a minute.",
+            "One stale market must not disable the limit for the others."),
     TIGHTENED_AT_ONCE(
             5,
-            "Of a shard's limits that are set together, those that tighten hold at once, also where others loosen and"
-                    + " wait for a second person.",
-            "One loosened limit kept the others from being tightened."),
+            "When a shard's limits are set together, tighter ones apply at once, even if looser ones wait for"
+                    + " approval.",
+            "A pending approval must not delay a tighter limit."),
     BOTH_LEGS_DEFINED(
-            5,
-            "A strategy that is defined again with another second leg is refused.",
-            "The new leg was ignored, and the pair went on with the old one."),
+            5, "Redefining a strategy with another second leg is rejected.", "The new leg would otherwise be ignored."),
     WHOLE_BOOKS(
             5,
-            "A book keeps all levels that its feed tells, up to the most that DEPTH_LEVELS can be.",
-            "A venue tells a level when it changes. Of the thousand best, a side of BTCUSDT had none left four minutes"
-                    + " later, because the price had moved."),
+            "A book keeps every level that its feed publishes, up to the maximum of DEPTH_LEVELS.",
+            "Venues publish only changed levels, so a truncated book empties when the price moves."),
     GUARDED_POSITIONS(
             5,
-            "A strategy that is stopped or paused, or throws, keeps the stops and targets that close its position.",
-            "They were cancelled with its other orders, and nobody watched over what it left."),
+            "A strategy that is stopped, paused or faulted keeps the stops and targets of its position.",
+            "The remaining position stays protected."),
     ENDLESS_STRATEGIES(
             5,
-            "A strategy of a jar that does more than 100 million steps for one event, or more than 500 calls within"
-                    + " each other, is stopped as one that throws.",
-            "A loop without an end held up every member, and again whenever one replayed its log: nobody could stop"
-                    + " it."),
+            "A jar strategy faults if one event takes more than 100 million steps or 500 nested calls.",
+            "An endless loop would otherwise block every member and every replay."),
     ORDER_FILTERS(
             6,
             "Orders must pass the venue's price bounds and its quantity rules for market orders. The notional bounds apply to"

@@ -72,7 +72,8 @@ public enum FaultKind {
     LOG_TRUNCATED(FileFaults.truncated()),
     LOG_FLIPPED(FileFaults.flipped()),
     DISK_ROLLED_BACK(FileFaults::rolledBack),
-    DISK_LOST(FileFaults::lost), VOLUMES_UNMOUNTED(VolumeFaults::majorityUnmounted),
+    DISK_LOST(FileFaults::lost),
+    VOLUMES_UNMOUNTED(VolumeFaults::majorityUnmounted),
     MEMBER_REPLACED(FileFaults::replaced);
 
     /** What a cell must have so that it can be struck. */

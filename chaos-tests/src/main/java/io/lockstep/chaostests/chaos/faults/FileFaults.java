@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class FileFaults {
     private static final Duration TO_START = Duration.ofSeconds(5);
-    
+
     private static final Duration TO_MOVE_ON = Duration.ofSeconds(4);
     private static final int MAX_CUT = 100_000;
 
@@ -85,8 +85,10 @@ final class FileFaults {
         final ContainerProcess member = killAny(cell, random);
         empty(cell.cell().directory().resolve(member.name()));
         return new Struck(member.name() + ": its disk is lost, and another is empty", () -> {
-                    member.start();
-                    VolumeFaults.awaitRefusal(cell, member); replace(cell, member); });
+            member.start();
+            VolumeFaults.awaitRefusal(cell, member);
+            replace(cell, member);
+        });
     }
 
     /** All of it, and the runbook is followed. */

@@ -7,7 +7,6 @@ import io.lockstep.chaostests.chaos.faults.Fault.Struck;
 import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -19,15 +18,20 @@ final class VolumeFaults {
     static Struck majorityUnmounted(ContainerCell cell, SplittableRandom random) throws IOException {
         cell.awaitWell();
         final ContainerProcess survivor = Draw.one(cell.members(), random);
-        final List<ContainerProcess> unmounted =
-                cell.members().stream().filter(member -> !member.equals(survivor)).toList();
+        final List<ContainerProcess> unmounted = cell.members().stream()
+                .filter(member -> !member.equals(survivor))
+                .toList();
         cell.members().forEach(ContainerProcess::kill);
         for (ContainerProcess member : unmounted) {
             move(directory(cell, member), volume(cell, member));
         }
         survivor.start();
-        cell.await(survivor.name() + " to start", () -> !StatusPages.ask(cell.cell().address()).isEmpty());
-        for (ContainerProcess member : unmounted) { member.start(); }
+        cell.await(
+                survivor.name() + " to start",
+                () -> !StatusPages.ask(cell.cell().address()).isEmpty());
+        for (ContainerProcess member : unmounted) {
+            member.start();
+        }
         for (ContainerProcess member : unmounted) {
             awaitRefusal(cell, member);
         }
