@@ -28,6 +28,11 @@ public final class WideUnits {
         return new BigDecimal(units, DECIMALS).toPlainString();
     }
 
+    /** Without trailing zeros. */
+    public static String plain(BigInteger units) {
+        return new BigDecimal(units, DECIMALS).stripTrailingZeros().toPlainString();
+    }
+
     public static String text(long wraps, long lowUnits) {
         return text(of(wraps, lowUnits));
     }

@@ -1,5 +1,6 @@
 package io.lockstep.edge;
 
+import io.lockstep.edge.api.LedgerRoutes;
 import io.lockstep.edge.api.Api;
 import io.lockstep.edge.api.DemoRoutes;
 import io.lockstep.edge.api.HistoryRoutes;
@@ -74,6 +75,7 @@ public final class Edge implements AutoCloseable {
         routes.addAll(new Reads(replica, history, sections, config.dataDir()).routes());
         routes.addAll(new HistoryRoutes(replica, history).routes());
         routes.addAll(new OrderRoutes(replica, history, desk).routes());
+        routes.addAll(new LedgerRoutes(replica, history, desk).routes());
         routes.addAll(new Writes(replica, history, desk).routes());
         if (demo != null) {
             routes.addAll(new DemoRoutes(demo).routes());

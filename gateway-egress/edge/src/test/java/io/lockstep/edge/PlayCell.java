@@ -1,5 +1,6 @@
 package io.lockstep.edge;
 
+import java.util.function.Consumer;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Side;
@@ -125,6 +126,11 @@ final class PlayCell implements OutputSink, Replica, Desk {
 
     CellHistory history() {
         return history;
+    }
+
+    /** Makes the venue report something. */
+    synchronized void atVenue(Consumer<PlayVenue> report) {
+        report.accept(venue);
     }
 
     long nowNs() {

@@ -1,5 +1,6 @@
 package io.lockstep.edge;
 
+import io.lockstep.codecs.log.BalanceReportEncoder;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
 import io.lockstep.codecs.log.FillOrigin;
@@ -82,6 +83,35 @@ final class PlayVenue {
                     .gatewayId(1)
                     .environment(VenueEnvironment.PAPER));
         }
+        cell.send(writer, ingress);
+    }
+
+    /** Reports a wallet of the spot account. */
+    void balance(String asset, long walletUnits) {
+        writer.commit(writer.begin(new BalanceReportEncoder())
+                .accountId(0)
+                .epoch(epochs.getOrDefault(0, 0L))
+                .walletUnits(walletUnits)
+                .isSettled((short) 1)
+                .asset(asset));
+        cell.send(writer, ingress);
+    }
+
+    /** Reports a purchase on shard 0 by an order that is not the cell's, with its fee in any asset. */
+    void foreignFill(long feeUnits, String feeAsset) {
+        writer.commit(writer.begin(new ExecutionReportEncoder())
+                .shardId(0)
+                .attempt(0)
+                .kind(ExecutionKind.FILL)
+                .side(Side.BUY)
+                .liquidity(Liquidity.TAKER)
+                .orderId(0)
+                .tradeId(++trades)
+                .priceTicks(1)
+                .quantityLots(1)
+                .feeUnits(feeUnits)
+                .fillOrigin(FillOrigin.ORDER)
+                .feeAsset(feeAsset));
         cell.send(writer, ingress);
     }
 

@@ -1,5 +1,7 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.codecs.log.HoldingsSampledDecoder;
+import io.lockstep.codecs.WideUnits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.BalanceReportDecoder;
@@ -165,6 +167,7 @@ abstract class AccountFixture {
     final List<String> all = new ArrayList<>();
     final List<String> reported = new ArrayList<>();
     final List<String> holdings = new ArrayList<>();
+    final List<String> samples = new ArrayList<>();
     final List<String> asked = new ArrayList<>();
     final List<String> gets = new ArrayList<>();
     final List<String> executions = new ArrayList<>();
@@ -296,6 +299,8 @@ abstract class AccountFixture {
             acknowledge(report.origin().sequence());
         } else if (header.templateId() == MarginReportDecoder.TEMPLATE_ID) {
             onMargin(new MarginReportDecoder().wrapAndApplyHeader(copy, 0, header));
+        } else if (header.templateId() == HoldingsSampledDecoder.TEMPLATE_ID) {
+            onSample(new HoldingsSampledDecoder().wrapAndApplyHeader(copy, 0, header));
         } else if (header.templateId() == GateClosedDecoder.TEMPLATE_ID) {
             closed++;
             acknowledge(new GateClosedDecoder()
@@ -326,6 +331,16 @@ abstract class AccountFixture {
         }
         margins.add(line.toString());
         acknowledge(report.origin().sequence());
+    }
+
+    private void onSample(HoldingsSampledDecoder sample) {
+        final StringBuilder text = new StringBuilder(sample.uncertainBookings() + " uncertain");
+        for (final HoldingsSampledDecoder.HoldingsDecoder held : sample.holdings()) {
+            text.append(", ").append(held.asset().isEmpty() ? held.shardId() + ":" : held.asset());
+            text.append(' ').append(WideUnits.of(held.wraps(), held.amount()));
+        }
+        samples.add(text.toString());
+        acknowledge(sample.origin().sequence());
     }
 
     private void acknowledge(long sequence) {

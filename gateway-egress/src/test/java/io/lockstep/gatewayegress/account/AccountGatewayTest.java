@@ -26,7 +26,7 @@ final class AccountGatewayTest extends AccountFixture {
         position = "-0.002";
         run(10);
         assertThat(holdings)
-                .as("a wallet behind a position is not compared")
+                .as("a wallet behind a position is reported as a sample")
                 .hasSize(5)
                 .endsWith("3: -2", "4: 0");
     }

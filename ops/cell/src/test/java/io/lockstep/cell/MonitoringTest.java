@@ -26,13 +26,12 @@ import picocli.CommandLine;
 /** What an operator and Prometheus see of a running cell. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
-final class MonitoringTest {
+final class MonitoringTest extends CellOperator {
     private static final Pattern FAMILY = Pattern.compile("(?m)^# TYPE (lockstep_(?!aeron_)\\w+) ");
     private static final Pattern DOCUMENTED = Pattern.compile("(?m)^\\| `(lockstep_\\w+)` \\|");
     private static final String SHARD_HALTED = "lockstep_trading_state{scope=\"BTCUSDT.spot#0\",state=\"HALTED\",} ";
 
     private Path directory;
-    private TradingCell trading;
 
     /** An account stays restricted throughout, so that the metric for restrictions has a sample. */
     @BeforeAll
@@ -143,51 +142,5 @@ final class MonitoringTest {
                 .map(match -> match.group(1))
                 .distinct()
                 .toList();
-    }
-
-    /** Runs {@code lockstep command}, and returns what it printed. */
-    private String command(int exitCode, String... arguments) {
-        final String members =
-                "members=[\"" + String.join("\",\"", trading.cell().address().members()) + "\"]";
-        final List<String> all = new ArrayList<>(List.of(
-                "--set", members, "--set", "principals=" + trading.cell().principals(), "--set", "timeout=60s"));
-        all.addAll(List.of(arguments));
-        final ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        final PrintStream out = System.out;
-        final PrintStream err = System.err;
-        try (PrintStream capture = new PrintStream(printed, true, StandardCharsets.UTF_8)) {
-            System.setOut(capture);
-            System.setErr(capture);
-            final int actual = new CommandLine(new CommandMain()).execute(all.toArray(String[]::new));
-            assertThat(actual).as(printed.toString(StandardCharsets.UTF_8)).isEqualTo(exitCode);
-        } finally {
-            System.setOut(out);
-            System.setErr(err);
-        }
-        return printed.toString(StandardCharsets.UTF_8);
-    }
-
-    private void awaitLog(String process, String text) throws IOException {
-        trading.await(text, () -> log(process).lines().anyMatch(line -> line.contains("WARN") && line.contains(text)));
-    }
-
-    private String log(String process) throws IOException {
-        return Files.readString(trading.cell().logs().resolve(process + ".log"));
-    }
-
-    private void awaitPage(String process, String path, String text) throws IOException {
-        trading.await(text, () -> page(process, path).contains(text));
-    }
-
-    private String page(String process, String path) throws IOException {
-        final URLConnection connection = Objects.requireNonNull(
-                        trading.cell().statusPages().get(process))
-                .resolve(path)
-                .toURL()
-                .openConnection();
-        connection.setReadTimeout(60_000);
-        try (InputStream body = connection.getInputStream()) {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

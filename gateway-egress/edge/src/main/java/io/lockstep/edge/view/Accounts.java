@@ -41,7 +41,7 @@ public final class Accounts {
                 json.writeStartObject();
                 json.writeNumberField("account", account.ownerId());
                 json.writeStringField("asset", names.asset(account.assetId()));
-                json.writeStringField("balance", Names.balance(account));
+                json.writeStringField("balance", WideUnits.plain(WideUnits.of(account.wraps(), account.lowUnits())));
                 json.writeBooleanField("isConfirmed", account.isOpened());
                 json.writeStringField(
                         "difference", Amounts.money(account.comparison().differenceUnits()));
@@ -66,13 +66,13 @@ public final class Accounts {
             json.writeStringField("meaning", account.kind().meaning());
             json.writeStringField("owner", owner(account.kind(), account.ownerId(), names));
             json.writeStringField("asset", asset);
-            json.writeStringField("balance", Names.balance(account));
+            json.writeStringField("balance", WideUnits.plain(WideUnits.of(account.wraps(), account.lowUnits())));
             json.writeEndObject();
         }
         json.writeEndArray();
         json.writeObjectFieldStart("sums");
         for (final Map.Entry<String, BigInteger> sum : sums.entrySet()) {
-            json.writeStringField(sum.getKey(), WideUnits.text(sum.getValue()));
+            json.writeStringField(sum.getKey(), WideUnits.plain(sum.getValue()));
         }
         json.writeEndObject();
         json.writeEndObject();
