@@ -1,9 +1,9 @@
 package io.lockstep.edge;
 
-import io.lockstep.edge.api.LedgerRoutes;
 import io.lockstep.edge.api.Api;
 import io.lockstep.edge.api.DemoRoutes;
 import io.lockstep.edge.api.HistoryRoutes;
+import io.lockstep.edge.api.LedgerRoutes;
 import io.lockstep.edge.api.OrderRoutes;
 import io.lockstep.edge.api.PeopleRoutes;
 import io.lockstep.edge.api.Reads;

@@ -1,11 +1,12 @@
 package io.lockstep.edge;
 
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.AfterEach;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Corrections, tolerances and third-asset fees through the API. */
 @SuppressWarnings("NullAway.Init")
@@ -36,11 +37,14 @@ final class LedgerApiTest {
     }
 
     /** @param fields of a JSON object, with single quotes */
-    private static Map<String, String> send(Browser who, String method, String path, String fields) throws IOException, InterruptedException {
-        return Browser.fields(who.send(method, path, "{" + fields.replace('\'', '"') + "}").body());
+    private static Map<String, String> send(Browser who, String method, String path, String fields)
+            throws IOException, InterruptedException {
+        return Browser.fields(
+                who.send(method, path, "{" + fields.replace('\'', '"') + "}").body());
     }
 
-    private static Map<String, String> approve(Browser who, Map<String, String> pending) throws IOException, InterruptedException {
+    private static Map<String, String> approve(Browser who, Map<String, String> pending)
+            throws IOException, InterruptedException {
         return send(who, "PUT", "/v1/changes/" + pending.get("change"), "'decision': 'approve'");
     }
 
@@ -52,8 +56,8 @@ final class LedgerApiTest {
     void shouldBookACorrectionAfterASecondPersonApproves() throws IOException, InterruptedException {
         assertThat(get("/v1/balances")).contains("'BNB','balance':'1000','isConfirmed':true,'difference':'-100'");
 
-        final Map<String, String> pending =
-                send(user, "POST", "/v1/corrections", "'account': 0, 'asset': 'BNB', 'amount': '-100', 'reason': '提现 7'");
+        final Map<String, String> pending = send(
+                user, "POST", "/v1/corrections", "'account': 0, 'asset': 'BNB', 'amount': '-100', 'reason': '提现 7'");
 
         assertThat(get("/v1/changes")).contains("the wallet is corrected by -100 BNB. Reason: 提现 7");
         assertThat(approve(user, pending)).containsEntry("reason", "SAME_PERSON");
@@ -64,7 +68,8 @@ final class LedgerApiTest {
     @Test
     void shouldCorrectThePositionOfAHaltedShard() throws IOException, InterruptedException {
         final String position = "'amount': -0.02, 'price': 60000, 'reason': 'sold on the website'";
-        assertThat(send(user, "POST", "/v1/corrections", "'shard': 'BTCUSDT.usdm#1', " + position)).containsEntry("reason", "WRONG_STATE");
+        assertThat(send(user, "POST", "/v1/corrections", "'shard': 'BTCUSDT.usdm#1', " + position))
+                .containsEntry("reason", "WRONG_STATE");
 
         approve(second, send(user, "POST", "/v1/corrections", "'shard': 'BTCUSDT.spot#0', " + position));
 
@@ -93,7 +98,9 @@ final class LedgerApiTest {
                 "'shard': 0, 'amount': 1, 'reason': 'x'", "400",
                 "'shard': 0, 'amount': 1, 'price': 0, 'reason': 'x'", "400");
         for (final Map.Entry<String, String> each : statuses.entrySet()) {
-            assertThat(send(user, "POST", "/v1/corrections", each.getKey())).as(each.getKey()).containsEntry("status", each.getValue());
+            assertThat(send(user, "POST", "/v1/corrections", each.getKey()))
+                    .as(each.getKey())
+                    .containsEntry("status", each.getValue());
         }
     }
 
@@ -110,7 +117,11 @@ final class LedgerApiTest {
     void shouldSubtractFeesThatAnInstrumentPrices() throws IOException, InterruptedException {
         cell.atVenue(venue -> venue.foreignFill(ONE, "ETH"));
 
-        assertThat(get("/v1/positions")).containsPattern("'fees':'(29|30)\\d\\d[.']").doesNotContain("'unpricedFees':{'");
-        assertThat(get("/v1/profit")).containsPattern("'asset':'USDT','profit':'-(29|30)\\d\\d[.']").doesNotContain("'asset':'ETH'");
+        assertThat(get("/v1/positions"))
+                .containsPattern("'fees':'(29|30)\\d\\d[.']")
+                .doesNotContain("'unpricedFees':{'");
+        assertThat(get("/v1/profit"))
+                .containsPattern("'asset':'USDT','profit':'-(29|30)\\d\\d[.']")
+                .doesNotContain("'asset':'ETH'");
     }
 }

@@ -1,6 +1,5 @@
 package io.lockstep.edge;
 
-import java.util.function.Consumer;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Side;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

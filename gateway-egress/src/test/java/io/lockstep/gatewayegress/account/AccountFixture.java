@@ -1,14 +1,14 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.codecs.log.HoldingsSampledDecoder;
-import io.lockstep.codecs.WideUnits;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.WideUnits;
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.GateClosedDecoder;
+import io.lockstep.codecs.log.HoldingsSampledDecoder;
 import io.lockstep.codecs.log.MarginReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.PositionReportDecoder;

@@ -1,7 +1,8 @@
 package io.lockstep.gatewayegress.account;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
 
 /** Holdings that cannot be reported as settled are reported as samples. */
 final class HoldingsSamplesTest extends AccountFixture {
@@ -14,7 +15,10 @@ final class HoldingsSamplesTest extends AccountFixture {
         }
 
         assertThat(holdings).allMatch(each -> each.startsWith("trade"));
-        assertThat(samples).filteredOn(each -> each.contains("USDT")).hasSize(4).allMatch(each -> each.matches("[3-6] uncertain, USDT 100000000000"));
+        assertThat(samples)
+                .filteredOn(each -> each.contains("USDT"))
+                .hasSize(4)
+                .allMatch(each -> each.matches("[3-6] uncertain, USDT 100000000000"));
         assertThat(samples).filteredOn(each -> each.endsWith("3: 0, 4: 0")).hasSize(4);
     }
 

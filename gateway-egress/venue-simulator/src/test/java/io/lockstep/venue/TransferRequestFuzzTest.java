@@ -1,20 +1,34 @@
 package io.lockstep.venue;
 
-import org.junit.jupiter.api.Test;
-import java.nio.charset.StandardCharsets;
-import java.math.BigDecimal;
-import java.util.Random;
-import io.lockstep.venue.exchange.Market;
-import com.code_intelligence.jazzer.junit.FuzzTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.lockstep.venue.exchange.Market;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The query string of a deposit or withdrawal. */
 final class TransferRequestFuzzTest {
     @ParameterizedTest
-    @ValueSource(strings = {"", "asset=A", "amount=0", "amount=-1", "amount=1e3", "amount=0.000000001", "amount=1&amount=1", "amount=1&market=swap", "amount=1&silent=yes", "amount=1&other=1", "amount=%"})
+    @ValueSource(
+            strings = {
+                "",
+                "asset=A",
+                "amount=0",
+                "amount=-1",
+                "amount=1e3",
+                "amount=0.000000001",
+                "amount=1&amount=1",
+                "amount=1&market=swap",
+                "amount=1&silent=yes",
+                "amount=1&other=1",
+                "amount=%"
+            })
     void shouldRejectAnInvalidQuery(String query) {
         assertThatIllegalArgumentException().isThrownBy(() -> TransferRequest.parse(query, false));
     }
@@ -23,7 +37,8 @@ final class TransferRequestFuzzTest {
     void shouldReadEveryAmountExactly() {
         final Random random = new Random(1);
         for (int i = 0; i < 1_000; i++) {
-            final BigDecimal amount = BigDecimal.valueOf(1 + random.nextLong(1_000_000_000_000_000L - 1), random.nextInt(9));
+            final BigDecimal amount =
+                    BigDecimal.valueOf(1 + random.nextLong(1_000_000_000_000_000L - 1), random.nextInt(9));
 
             assertThat(TransferRequest.parse("asset=BTC&account=a%26b&amount=" + amount.toPlainString(), true))
                     .isEqualTo(new TransferRequest("a&b", Market.SPOT, "BTC", amount.negate(), false));

@@ -1,19 +1,20 @@
 package io.lockstep.cell;
 
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.io.IOException;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.ArrayList;
-import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import io.lockstep.venue.VenueMain;
-import picocli.CommandLine;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.AfterEach;
-import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.venue.VenueMain;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** Follows the runbook for a ledger difference on a running cell whose strategies trade. */
 final class LedgerDifferenceTest extends CellOperator {
@@ -39,8 +40,10 @@ final class LedgerDifferenceTest extends CellOperator {
 
         awaitHalt("USDT");
         awaitLedger("\"asset\":\"USDT\"", "\"difference\":\"500\",\"isDifferenceExact\":true");
-        final String change = change(command(1, "correct", "--account", "0", "500", "USDT", "--reason", "deposit 8f3a"));
-        assertThat(command(0, "ledger")).contains("requested by operator: account 0: CORRECTION 500 USDT, reason \"deposit 8f3a\"");
+        final String change =
+                change(command(1, "correct", "--account", "0", "500", "USDT", "--reason", "deposit 8f3a"));
+        assertThat(command(0, "ledger"))
+                .contains("requested by operator: account 0: CORRECTION 500 USDT, reason \"deposit 8f3a\"");
         assertThat(command(0, "show")).contains("CORRECTION 500");
         assertThat(command(1, "approve", change)).contains("SAME_PERSON");
         approve(change);
@@ -54,31 +57,45 @@ final class LedgerDifferenceTest extends CellOperator {
 
         awaitHalt("BTC");
         awaitLedger("\"asset\":\"BTC\"", "\"difference\":\"-2\",\"isDifferenceExact\":true");
-        assertThat(command(0, "ledger", "--json")).containsOnlyOnce("\"difference\":\"-").doesNotContainPattern("\"difference\":\"[1-9]");
+        assertThat(command(0, "ledger", "--json"))
+                .containsOnlyOnce("\"difference\":\"-")
+                .doesNotContainPattern("\"difference\":\"[1-9]");
         assertThat(command(0, "show")).doesNotContainPattern("usdm#1: HALTED");
         checkCommandErrors();
     }
 
     private void checkCommandErrors() {
-        assertThat(command(1, "correct", "--account", "0", "5", "USTD", "--reason", "x")).contains("no reconciled wallet of USTD", "USDT");
-        assertThat(command(1, "correct", "--account", "0", "0", "BTC", "--reason", "x")).contains("must not be 0");
-        assertThat(command(1, "correct", "--account", "0", "-2", "BTC", "--reason", " ")).contains("the reason must have");
-        assertThat(command(1, "correct", "--account", "0", "2", "BTC", "--reason", "x")).contains("a difference of -2 BTC, not 2");
-        assertThat(command(2, "correct", "--account", "0", "-2", "--reason", "x")).contains("Give --account and ASSET");
-        assertThat(command(1, "correct", "--shard", "BTCUSDT.usdm#1", "-0.01", "--price", "60000", "--reason", "x")).contains("while its shard is halted");
+        assertThat(command(1, "correct", "--account", "0", "5", "USTD", "--reason", "x"))
+                .contains("no reconciled wallet of USTD", "USDT");
+        assertThat(command(1, "correct", "--account", "0", "0", "BTC", "--reason", "x"))
+                .contains("must not be 0");
+        assertThat(command(1, "correct", "--account", "0", "-2", "BTC", "--reason", " "))
+                .contains("the reason must have");
+        assertThat(command(1, "correct", "--account", "0", "2", "BTC", "--reason", "x"))
+                .contains("a difference of -2 BTC, not 2");
+        assertThat(command(2, "correct", "--account", "0", "-2", "--reason", "x"))
+                .contains("Give --account and ASSET");
+        assertThat(command(1, "correct", "--shard", "BTCUSDT.usdm#1", "-0.01", "--price", "60000", "--reason", "x"))
+                .contains("while its shard is halted");
         assertThat(command(1, "tolerance", "--account", "0", "3", "BTC")).contains("needs a reason");
-        assertThat(command(1, "tolerance", "--account", "0", "3", "BTC", "--reason", "x")).contains("waits for a second person");
+        assertThat(command(1, "tolerance", "--account", "0", "3", "BTC", "--reason", "x"))
+                .contains("waits for a second person");
         assertThat(command(0, "tolerance", "--account", "0", "0", "BTC")).contains("is in force");
     }
 
     private void transfer(String... arguments) {
         final List<String> all = new ArrayList<>(List.of(arguments));
         all.add("--status-url=" + trading.cell().statusPages().get("venue-simulator"));
-        assertThat(new CommandLine(new VenueMain()).execute(all.toArray(String[]::new))).isZero();
+        assertThat(new CommandLine(new VenueMain()).execute(all.toArray(String[]::new)))
+                .isZero();
     }
 
     private void awaitHalt(String asset) throws IOException {
-        trading.await("a difference in " + asset, () -> log("node-0").lines().anyMatch(line -> line.matches(".*WARN.*ledger difference in wallet of account 0.* " + asset)));
+        trading.await(
+                "a difference in " + asset,
+                () -> log("node-0")
+                        .lines()
+                        .anyMatch(line -> line.matches(".*WARN.*ledger difference in wallet of account 0.* " + asset)));
         for (final String shard : SPOT_SHARDS) {
             awaitLog("node-0", "trading HALTED on " + shard + ", cause DIFFERENCE");
             awaitPage("node", "/metrics", "lockstep_trading_state{scope=\"" + shard + "\",state=\"HALTED\",} 1.0");
@@ -98,7 +115,12 @@ final class LedgerDifferenceTest extends CellOperator {
     }
 
     private String position() throws IOException {
-        return BTC_POSITION.matcher(page("node", "/metrics")).results().findFirst().orElseThrow().group();
+        return BTC_POSITION
+                .matcher(page("node", "/metrics"))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
     }
 
     private void approve(String change) {

@@ -2,18 +2,10 @@ package io.lockstep.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.gatewayingress.command.CommandMain;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -21,7 +13,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** What an operator and Prometheus see of a running cell. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

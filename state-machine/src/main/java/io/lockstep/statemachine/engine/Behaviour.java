@@ -125,7 +125,7 @@ public enum Behaviour {
             "A fee of 1 BNB counted as a loss of 1 USDT."),
     LARGE_BALANCES(
             6,
-            "A wallet can hold more than 92 billion coins.",
+            "A wallet can hold more than 92 billion coins. An order that would take a position beyond that is rejected.",
             "Such a wallet was not compared with the venue, and a fill or deposit that crossed the limit was rejected."),
     RECORDED_HALT_CAUSES(
             6,

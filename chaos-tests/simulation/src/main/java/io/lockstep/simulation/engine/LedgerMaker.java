@@ -75,7 +75,8 @@ final class LedgerMaker {
         }
         final ModelAccount account = model.world().accounts.get(accountId);
         final long epoch = account == null ? 1 : account.epoch;
-        final long uncertain = chance.of(new Long[] {0L, 1L, 3L, 30L, 30L, 2_048L, 2_049L});
+        final long uncertain =
+                chance.oneIn(50) ? chance.between(2_048, 2_049) : chance.of(new Long[] {0L, 1L, 3L, 30L});
         return new Input.Sample(accountId, chance.odd(epoch, epoch), uncertain, venueNs(chance, model), holdings);
     }
 

@@ -270,7 +270,8 @@ final class ModelRisk {
         if ((shard.side == PositionSide.LONG && direction < 0) || (shard.side == PositionSide.SHORT && direction > 0)) {
             return RejectReason.POSITION_SIDE;
         }
-        if (reached.compareTo(whole(shard.scope.limit(RiskLimit.MAX_POSITION_LOTS))) > 0) {
+        if (reached.compareTo(whole(shard.scope.limit(RiskLimit.MAX_POSITION_LOTS))) > 0
+                || shard.instrument.units(reached).compareTo(whole(Long.MAX_VALUE)) > 0) {
             return RejectReason.POSITION_LIMIT;
         }
         if (isDuplicate(wish)) {

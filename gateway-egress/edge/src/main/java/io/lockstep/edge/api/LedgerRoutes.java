@@ -1,24 +1,25 @@
 package io.lockstep.edge.api;
 
-import io.lockstep.statemachine.engine.ledger.Tolerances;
-import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.edge.http.Problem;
-import io.lockstep.codecs.log.ToleranceSetEncoder;
-import io.lockstep.statemachine.wire.Names;
-import io.lockstep.edge.desk.Desk;
-import io.lockstep.statemachine.engine.market.Instrument;
-import io.lockstep.edge.http.Answer;
+import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.ReasonText;
 import io.lockstep.codecs.log.CorrectionRequestedEncoder;
-import java.util.List;
-import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.edge.people.Scope;
+import io.lockstep.codecs.log.ToleranceSetEncoder;
+import io.lockstep.edge.desk.Desk;
+import io.lockstep.edge.http.Answer;
+import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.Trouble;
-import io.lockstep.statemachine.engine.Behaviour;
-import io.lockstep.edge.view.Replica;
+import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.CellHistory;
-import io.lockstep.codecs.Decimals;
+import io.lockstep.edge.view.Replica;
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.ledger.Tolerances;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.wire.Names;
+import java.util.List;
 import java.util.stream.IntStream;
+
 /** Corrections and tolerances of the ledger. They are approved like every other pending change. */
 public final class LedgerRoutes {
     private static final int SINCE_LEVEL = Behaviour.ASSET_TOLERANCES.level();
@@ -43,8 +44,10 @@ public final class LedgerRoutes {
                         this::correct,
                         Field.text("account", "the wallet's account").orNone(),
                         Field.text("asset", "the wallet's asset").orNone(),
-                        Field.text("shard", "instead of a wallet: the position's shard, which must be halted").orNone(),
-                        Field.decimal("price", "a position is corrected as if by a fill at this price").orNone(),
+                        Field.text("shard", "instead of a wallet: the position's shard, which must be halted")
+                                .orNone(),
+                        Field.decimal("price", "a position is corrected as if by a fill at this price")
+                                .orNone(),
                         Field.text("amount", "a signed decimal: venue less ledger"),
                         Field.text("reason", "recorded in the log; at most 160 bytes")),
                 Route.of(
@@ -69,24 +72,28 @@ public final class LedgerRoutes {
             final long lots = amount(fields, shard.instrument().quantityExponent());
             final long priceTicks = fields.positive("price", shard.instrument().priceExponent());
             fields.end();
-            return desk.carryOut(call, writer -> writer.begin(new CorrectionRequestedEncoder())
-                    .accountId(shard.account().accountId())
-                    .shardId(shard.shardId())
-                    .amount(lots)
-                    .priceTicks(priceTicks)
-                    .asset("")
-                    .reason(reason));
+            return desk.carryOut(
+                    call,
+                    writer -> writer.begin(new CorrectionRequestedEncoder())
+                            .accountId(shard.account().accountId())
+                            .shardId(shard.shardId())
+                            .amount(lots)
+                            .priceTicks(priceTicks)
+                            .asset("")
+                            .reason(reason));
         }
         final Wallet wallet = wallet(fields);
         final long units = amount(fields, Instrument.UNIT_EXPONENT);
         fields.end();
-        return desk.carryOut(call, writer -> writer.begin(new CorrectionRequestedEncoder())
-                .accountId(wallet.accountId)
-                .shardId(Shard.NONE)
-                .amount(units)
-                .priceTicks(0)
-                .asset(wallet.asset)
-                .reason(reason));
+        return desk.carryOut(
+                call,
+                writer -> writer.begin(new CorrectionRequestedEncoder())
+                        .accountId(wallet.accountId)
+                        .shardId(Shard.NONE)
+                        .amount(units)
+                        .priceTicks(0)
+                        .asset(wallet.asset)
+                        .reason(reason));
     }
 
     private Answer setTolerance(Call call) {
@@ -94,19 +101,25 @@ public final class LedgerRoutes {
         final Fields fields = call.body();
         final Wallet wallet = wallet(fields);
         final long units = fields.given("amount", Instrument.UNIT_EXPONENT);
-        final String reason = units > wallet.toleranceUnits || fields.has("reason") ? reason(fields.text("reason")) : "";
+        final String reason =
+                units > wallet.toleranceUnits || fields.has("reason") ? reason(fields.text("reason")) : "";
         fields.end();
-        return desk.carryOut(call, writer -> writer.begin(new ToleranceSetEncoder())
-                .accountId(wallet.accountId)
-                .toleranceUnits(units)
-                .asset(wallet.asset)
-                .reason(reason));
+        return desk.carryOut(
+                call,
+                writer -> writer.begin(new ToleranceSetEncoder())
+                        .accountId(wallet.accountId)
+                        .toleranceUnits(units)
+                        .asset(wallet.asset)
+                        .reason(reason));
     }
 
     private void requireLevel() {
         final int level = replica.ask(host -> host.state().levels().current());
         if (level < SINCE_LEVEL) {
-            throw new Problem(Trouble.INVALID_VALUE, "this route needs behaviour level " + SINCE_LEVEL + ", but the cell is at level " + level + ". Run: ./lockstep command upgrade");
+            throw new Problem(
+                    Trouble.INVALID_VALUE,
+                    "this route needs behaviour level " + SINCE_LEVEL + ", but the cell is at level " + level
+                            + ". Run: ./lockstep command upgrade");
         }
     }
 
@@ -121,15 +134,18 @@ public final class LedgerRoutes {
                 .findFirst()
                 .orElseThrow(() -> new Problem(
                         Trouble.NOT_FOUND,
-                        "account " + account + " has no reconciled wallet of " + asset + ". GET /v1/balances lists the wallets"));
+                        "account " + account + " has no reconciled wallet of " + asset
+                                + ". GET /v1/balances lists the wallets"));
     }
 
     private static List<Wallet> wallets(EngineState state, String account) {
         final Tolerances tolerances = new Tolerances(state.levels(), state.scopes(), state.shards());
         return IntStream.range(0, state.ledger().size())
                 .mapToObj(state.ledger()::get)
-                .filter(wallet -> wallet.isOpened() && Integer.toString(wallet.ownerId()).equals(account))
-                .map(wallet -> new Wallet(wallet.ownerId(), new Names(state).asset(wallet.assetId()), tolerances.of(wallet)))
+                .filter(wallet ->
+                        wallet.isOpened() && Integer.toString(wallet.ownerId()).equals(account))
+                .map(wallet ->
+                        new Wallet(wallet.ownerId(), new Names(state).asset(wallet.assetId()), tolerances.of(wallet)))
                 .toList();
     }
 
@@ -140,7 +156,8 @@ public final class LedgerRoutes {
             throw Problem.of(
                     Trouble.INVALID_VALUE,
                     "amount",
-                    "must be a decimal other than 0, in steps of " + Decimals.plain(1, exponent) + ", but is \"" + text + '"');
+                    "must be a decimal other than 0, in steps of " + Decimals.plain(1, exponent) + ", but is \"" + text
+                            + '"');
         }
         return amount;
     }

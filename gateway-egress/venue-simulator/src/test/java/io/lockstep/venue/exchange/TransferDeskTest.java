@@ -1,15 +1,16 @@
 package io.lockstep.venue.exchange;
 
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.io.IOException;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Deposits, withdrawals and large balances at the paper venue. */
 final class TransferDeskTest {
@@ -18,7 +19,10 @@ final class TransferDeskTest {
     private Path directory;
 
     private static String transfer(Floor floor, Market market, String amount, String asset, boolean isReported) {
-        return Decimals.money(floor.venue().accounts().transfers().transfer(floor.account().name(), market, asset, new BigDecimal(amount), isReported));
+        return Decimals.money(floor.venue()
+                .accounts()
+                .transfers()
+                .transfer(floor.account().name(), market, asset, new BigDecimal(amount), isReported));
     }
 
     @Test
@@ -44,7 +48,9 @@ final class TransferDeskTest {
 
             assertThat(floor.wallet()).isEqualTo("1493.00000000");
             assertThat(events).containsExactly(new BigDecimal("500"));
-            assertThat(floor.account().incomes()).extracting(PaperIncome::kind).containsExactly(PaperIncome.Kind.TRANSFER);
+            assertThat(floor.account().incomes())
+                    .extracting(PaperIncome::kind)
+                    .containsExactly(PaperIncome.Kind.TRANSFER);
         }
     }
 
@@ -54,7 +60,8 @@ final class TransferDeskTest {
             floor.book(9_999, 10_000);
             floor.place("a", "BUY", "1", "90");
 
-            assertThatThrownBy(() -> transfer(floor, Market.SPOT, "-911", "USDT", true)).hasMessageContaining("only 910.00000000 is free");
+            assertThatThrownBy(() -> transfer(floor, Market.SPOT, "-911", "USDT", true))
+                    .hasMessageContaining("only 910.00000000 is free");
         }
     }
 

@@ -296,7 +296,10 @@ public final class RiskEngine {
         if (!checks.show(Check.POSITION_SIDE, reached, 0, shard.positionSide().permits(side.sign() * reached))) {
             return RejectReason.POSITION_SIDE;
         }
-        final long most = shard.limit(RiskLimit.MAX_POSITION_LOTS);
+        final long bookableLots = levels.has(Behaviour.LARGE_BALANCES)
+                ? Long.MAX_VALUE / shard.instrument().unitsPerLot()
+                : Long.MAX_VALUE;
+        final long most = Math.min(shard.limit(RiskLimit.MAX_POSITION_LOTS), bookableLots);
         if (!checks.show(Check.POSITION, reached, most, reached != Money.OVERFLOW && reached <= most)) {
             return RejectReason.POSITION_LIMIT;
         }
