@@ -13,7 +13,7 @@ final class BareEngine {
 
     static double quotesPerSecond(boolean isQuick) throws RunnerException {
         final int iterations = isQuick ? 1 : 3;
-        final TimeValue time = TimeValue.milliseconds(isQuick ? 100 : 1_000);
+        final TimeValue time = TimeValue.seconds(1);
         return new Runner(new OptionsBuilder()
                         .include(EngineBench.class.getName() + "\\.bestQuote$")
                         .param("instruments", EngineCommand.FEW_INSTRUMENTS)

@@ -11,11 +11,13 @@ import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueFunding;
+import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.binance.OrderWords;
+import io.lockstep.venue.exchange.Bracket;
 import io.lockstep.venue.exchange.Caller;
 import io.lockstep.venue.exchange.Execution;
 import io.lockstep.venue.exchange.Lane;
@@ -34,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -49,6 +52,12 @@ final class PaperSession implements VenueSession {
 
     /** The gateway reads a booking five seconds after it is announced. */
     private static final long BOOKING_READ_NS = TimeUnit.SECONDS.toNanos(6);
+
+    private static final long UNITS_PER_USDT = 100_000_000;
+    private static final List<VenueMargin.Bracket> BRACKETS = Bracket.ALL.stream()
+            .map(each -> new VenueMargin.Bracket(
+                    each.floorUsdt() * UNITS_PER_USDT, each.ratePpm(), each.deductedUsdt() * UNITS_PER_USDT))
+            .toList();
 
     private final PaperVenue venue;
     private final Market market;
@@ -313,6 +322,13 @@ final class PaperSession implements VenueSession {
     @Override
     public void positions(long nowNs, Consumer<VenueAnswer<List<VenuePosition>>> then) {
         then.accept(new VenueAnswer.Ok<>(positions()));
+    }
+
+    @Override
+    public void margin(long nowNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
+        final Listing listing = Objects.requireNonNull(venue.listings().find(market, shard.symbol()));
+        then.accept(
+                new VenueAnswer.Ok<>(new VenueMargin(false, account().settings().leverage(listing), false, BRACKETS)));
     }
 
     private List<VenuePosition> positions() {

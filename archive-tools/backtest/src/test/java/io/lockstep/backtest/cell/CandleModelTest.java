@@ -428,6 +428,8 @@ final class CandleModelTest {
         play(s -> s.order(BUY, 2_100).market());
 
         assertThat(fills).isEmpty();
+        assertThat(run.cell().engine().shards().get(0).isMarginReported()).isTrue();
+        assertThat(run.cell().engine().shards().get(0).leverage()).isEqualTo(20);
     }
 
     @ParameterizedTest
