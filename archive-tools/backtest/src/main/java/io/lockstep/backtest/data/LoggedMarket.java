@@ -1,5 +1,7 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.statemachine.engine.market.OrderFilters;
+import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.archivetools.LogTimes;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
@@ -64,7 +66,7 @@ final class LoggedMarket implements PastMarket {
                 final InstrumentTerms terms = book.instrument().terms();
                 defined.add(terms.symbol());
                 if (Sources.isWanted(terms.symbol(), terms.kind().isSpot(), symbols)) {
-                    instruments.add(instrument(terms, instruments.size()));
+                    instruments.add(instrument(terms, instruments.size()).withFilters(filters(book.instrument().filters())));
                     cellNumbers.add(id);
                     books.add(first.state().books().find(id));
                 }
@@ -99,6 +101,15 @@ final class LoggedMarket implements PastMarket {
                     "the log in " + history.archive() + " has no data in the selected period: check --from and --to");
         }
         return new LoggedMarket(history, history.at(from, NOBODY), history.at(to, NOBODY), symbols);
+    }
+
+    private static FeedFilters filters(OrderFilters logged) {
+        if (logged.isDefault()) {
+            return FeedFilters.NONE;
+        }
+        final FeedFilters.MarketOrders market = new FeedFilters.MarketOrders(
+                logged.marketMinLots(), logged.marketMaxLots(), logged.marketStepLots(), logged.marketHasMinNotional(), logged.marketHasMaxNotional());
+        return new FeedFilters(logged.minPriceTicks(), logged.maxPriceTicks(), market, FeedFilters.NONE.sideBands(), FeedFilters.NONE.caps());
     }
 
     private static FeedInstrument instrument(InstrumentTerms terms, int number) {

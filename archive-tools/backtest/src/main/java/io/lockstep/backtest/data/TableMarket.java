@@ -126,6 +126,7 @@ final class TableMarket implements PastMarket {
         final int number = instruments.size();
         final RecordingRules.Found listed =
                 RecordingRules.find(paths, new InstrumentKey(number, venue, source.symbol()));
+        // Today's price bounds and market order sizes say nothing about the time of the table.
         final FeedInstrument instrument = listed == null
                 ? TableRules.of(number, source, sample, venue)
                 : listed.instrument().withFilters(FeedFilters.NONE);
