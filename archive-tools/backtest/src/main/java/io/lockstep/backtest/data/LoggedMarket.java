@@ -1,7 +1,5 @@
 package io.lockstep.backtest.data;
 
-import io.lockstep.statemachine.engine.market.OrderFilters;
-import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.archivetools.LogTimes;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
@@ -10,12 +8,14 @@ import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.InstrumentTerms;
+import io.lockstep.statemachine.engine.market.OrderFilters;
 import io.lockstep.strategies.KeptStrategies;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +66,8 @@ final class LoggedMarket implements PastMarket {
                 final InstrumentTerms terms = book.instrument().terms();
                 defined.add(terms.symbol());
                 if (Sources.isWanted(terms.symbol(), terms.kind().isSpot(), symbols)) {
-                    instruments.add(instrument(terms, instruments.size()).withFilters(filters(book.instrument().filters())));
+                    instruments.add(instrument(terms, instruments.size())
+                            .withFilters(filters(book.instrument().filters())));
                     cellNumbers.add(id);
                     books.add(first.state().books().find(id));
                 }
@@ -108,8 +109,17 @@ final class LoggedMarket implements PastMarket {
             return FeedFilters.NONE;
         }
         final FeedFilters.MarketOrders market = new FeedFilters.MarketOrders(
-                logged.marketMinLots(), logged.marketMaxLots(), logged.marketStepLots(), logged.marketHasMinNotional(), logged.marketHasMaxNotional());
-        return new FeedFilters(logged.minPriceTicks(), logged.maxPriceTicks(), market, FeedFilters.NONE.sideBands(), FeedFilters.NONE.caps());
+                logged.marketMinLots(),
+                logged.marketMaxLots(),
+                logged.marketStepLots(),
+                logged.marketHasMinNotional(),
+                logged.marketHasMaxNotional());
+        return new FeedFilters(
+                logged.minPriceTicks(),
+                logged.maxPriceTicks(),
+                market,
+                FeedFilters.NONE.sideBands(),
+                FeedFilters.NONE.caps());
     }
 
     private static FeedInstrument instrument(InstrumentTerms terms, int number) {
