@@ -26,7 +26,8 @@ public final class Days {
     }
 
     private final Map<Long, Totals> byDay = new TreeMap<>();
-    private long cachedDay = Long.MIN_VALUE;
+    private long cachedFromNs;
+    private long cachedToNs;
     private Totals cached = new Totals();
     private long profitUnits;
 
@@ -45,9 +46,10 @@ public final class Days {
     }
 
     private Totals at(long timeNs) {
-        final long day = Math.floorDiv(timeNs, DAY_NS);
-        if (day != cachedDay) {
-            cachedDay = day;
+        if (timeNs < cachedFromNs || timeNs >= cachedToNs) {
+            final long day = Math.floorDiv(timeNs, DAY_NS);
+            cachedFromNs = day * DAY_NS;
+            cachedToNs = cachedFromNs + DAY_NS;
             cached = byDay.computeIfAbsent(day, _ -> new Totals());
         }
         return cached;
