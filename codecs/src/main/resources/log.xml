@@ -79,6 +79,10 @@
         <field name="space" id="2" type="uint8" description="0 enough, 1 little: no new risk, 2 hardly any: no market data and no snapshots."/>
     </sbe:message>
 
+    <sbe:message name="LogLossReport" id="5" sinceVersion="3" description="The leader started from a backup or after a power failure, so the log may have lost its end. The engine halts everything and skips order ids. Sent only when all members know level 6.">
+        <field name="memberId" id="1" type="MemberId"/>
+    </sbe:message>
+
     <sbe:message name="CheckpointRequest" id="3" description="Every member makes a checkpoint here and reports it.">
         <field name="origin" id="1" type="origin"/>
     </sbe:message>
@@ -406,6 +410,11 @@
         <field name="accountId" id="2" type="AccountId"/>
         <field name="gatewayId" id="3" type="GatewayId"/>
         <field name="environment" id="4" type="VenueEnvironment" sinceVersion="3" description="Any unlisted value means UNKNOWN."/>
+        <field name="journalSinceNs" id="5" type="TimeNs" sinceVersion="3" description="Start of the period that the send journal covers; it identifies the journal. Unless it is positive, the following fields are ignored."/>
+        <field name="highestSentOrderId" id="6" type="OrderId" sinceVersion="3" description="The highest in the send journal; 0 if the journal is empty."/>
+        <field name="lastSentOrderId" id="7" type="OrderId" sinceVersion="3" description="Of the journal's last record."/>
+        <field name="lastSentAttempt" id="8" type="Attempt" sinceVersion="3" description="Of the journal's last record."/>
+        <field name="unissuedOrderId" id="9" type="OrderId" sinceVersion="3" description="An order id at the venue above the LeaseOrderIds of the previous lease; 0 is none."/>
     </sbe:message>
 
     <sbe:message name="LeaseRenew" id="41" description="The holder lives. Answer: LeaseRenewed, or LeaseRefused when it is no longer the holder.">

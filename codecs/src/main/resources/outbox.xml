@@ -114,6 +114,8 @@
             <validValue name="DRAWDOWN">6</validValue>
             <validValue name="REPEATED_EXECUTIONS">7</validValue>
             <validValue name="GATE_CLOSED">8</validValue>
+            <validValue name="LOG_LOSS">9</validValue>
+            <validValue name="SEND_JOURNAL_LOSS">10</validValue>
         </enum>
         <enum name="AnomalyKind" encodingType="uint8" description="Something that should not happen and was dealt with.">
             <validValue name="IMPOSSIBLE_TRANSITION" description="first: state, second: execution kind">1</validValue>
@@ -241,6 +243,19 @@
         <field name="expiresNs" id="4" type="TimeNs" description="On the log's clock."/>
         <field name="shardCount" id="5" type="uint16"/>
         <field name="orderCount" id="6" type="uint32"/>
+    </sbe:message>
+
+    <sbe:message name="LeaseOrderIds" id="85" description="Precedes LeaseGranted if the request described a send journal.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="epoch" id="2" type="Epoch"/>
+        <field name="highestOrderId" id="3" type="OrderId" description="No order of this log with a higher id can be at the venue before the holder sends it."/>
+    </sbe:message>
+
+    <sbe:message name="RecoveryInfo" id="86" description="Part of the response to RiskStatusQuery while everything is halted for LOG_LOSS or SEND_JOURNAL_LOSS: what gateways have reported since, for each account.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="fills" id="2" type="Count"/>
+        <field name="unknownOpenOrders" id="3" type="Count" description="Reports of open orders that the engine does not work."/>
+        <field name="isCompared" id="4" type="uint8" description="1 once a balance or position was compared with the ledger."/>
     </sbe:message>
 
     <sbe:message name="LeaseShard" id="11" description="What the holder must know of a shard: how to speak of it, and where to pick up its fills. Behind the grant, again for each shard that is defined while the lease is held, and for all when the holder missed something.">

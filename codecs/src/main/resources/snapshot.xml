@@ -403,6 +403,23 @@
         <field name="causeTimeNs" id="10" type="TimeNs"/>
     </sbe:message>
 
+    <sbe:message name="OrderIdsRow" id="50" sinceVersion="3" description="Follows all orders. Absent while it has its initial values.">
+        <field name="highestOpenedOrderId" id="1" type="OrderId" description="-1 while it is not tracked."/>
+        <field name="firstSafeOrderId" id="2" type="OrderId" description="The first after the last recovery; 0 without one."/>
+    </sbe:message>
+
+    <sbe:message name="SendJournalRow" id="51" sinceVersion="3" description="The send journal that a gateway reported last.">
+        <field name="gatewayId" id="1" type="GatewayId"/>
+        <field name="sinceNs" id="2" type="TimeNs"/>
+    </sbe:message>
+
+    <sbe:message name="RecoveryRow" id="52" sinceVersion="3" description="As in RecoveryInfo.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="fills" id="2" type="Count"/>
+        <field name="unknownOpenOrders" id="3" type="Count"/>
+        <field name="isCompared" id="4" type="uint8"/>
+    </sbe:message>
+
     <sbe:message name="SnapshotEnd" id="15" description="A snapshot without it is not one.">
         <field name="rowCount" id="1" type="Count" description="Messages before this one, SnapshotBegin included."/>
         <field name="checksum" id="2" type="Hash" description="Of the bytes of all of them."/>

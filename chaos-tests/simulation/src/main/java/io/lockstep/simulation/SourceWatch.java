@@ -1,6 +1,7 @@
 package io.lockstep.simulation;
 
 import io.lockstep.codecs.log.DiskReportDecoder;
+import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OriginDecoder;
 import io.lockstep.codecs.log.SourceHelloDecoder;
@@ -62,7 +63,8 @@ final class SourceWatch implements TakenInputs {
         header.wrap(bytes, 0);
         if (header.templateId() == SourceHelloDecoder.TEMPLATE_ID
                 || header.templateId() == StateReportDecoder.TEMPLATE_ID
-                || header.templateId() == DiskReportDecoder.TEMPLATE_ID) {
+                || header.templateId() == DiskReportDecoder.TEMPLATE_ID
+                || header.templateId() == LogLossReportDecoder.TEMPLATE_ID) {
             return;
         }
         origin.wrap(bytes, header.encodedLength());

@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.account;
 
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.OrderHistory;
 import io.lockstep.gatewayegress.outbox.OutboxReader;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.ResolveRequest;
@@ -60,6 +61,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     private final Takeover takeover;
     private final MarginReporter margins;
     private final HoldingsCheck holdingsCheck;
+    private final LostOrders lostOrders;
     private State state = State.NO_LEASE;
     private long epoch;
     private long nowNs;
@@ -79,9 +81,11 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         this.settings = settings;
         this.journal = journal;
         reports = new ReportWriter(accountId, writer);
+        lostOrders = new LostOrders(journal, reports);
         bookings = new Bookings(reports, gate, statistics, shards.values());
         session = venue.open(this);
-        tradeReader = new TradeReader(settings.cell(), journal.knowsSinceNs(), session, this::report);
+        tradeReader =
+                new TradeReader(settings.cell(), journal.knowsSinceNs(), session, this::report, lostOrders::check);
         doubts = new Doubts(
                 settings.absenceMarginNs(),
                 session.unknownOrderCode(),
@@ -160,6 +164,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     public void onLease(long newEpoch, List<VenueShard> newShards, List<AttemptId> believedOnBook) {
         LOG.info("account {}: lease of epoch {}, {} open orders", accountId, newEpoch, believedOnBook.size());
         epoch = newEpoch;
+        lostOrders.onLease(newEpoch);
         reports.onLease(newEpoch);
         shards.clear();
         margins.onLease();
@@ -180,6 +185,11 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         tradeReader.startAt(shard.shardId(), shard.lastTradeId());
         session.shards(List.of(shard));
         margins.onShard(shard);
+    }
+
+    @Override
+    public OrderHistory history() {
+        return lostOrders;
     }
 
     @Override
@@ -349,8 +359,8 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
             books.readBookings(
                     nowNs,
                     () -> holdingsCheck.open(nowNs, holdings -> {
-                        if (state == State.RECONCILING && takeover.round() == round) {
-                            if (hasNeverTraded()) {
+                        if (state == State.RECONCILING && takeover.round() == round && !lostOrders.isUnreported()) {
+                            if (bookings.hasNeverTraded() && orders.isEmpty()) {
                                 bookings.holdings().onSettled(holdings, nowNs);
                             }
                             beginTrading();
@@ -359,15 +369,9 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         }
     }
 
-    /** Whether no order of this cell can have changed what the account holds. */
-    private boolean hasNeverTraded() {
-        return !bookings.hasTrades()
-                && orders.isEmpty()
-                && shards.values().stream().allMatch(shard -> shard.lastTradeId() == 0);
-    }
-
     private void beginTrading() {
         LOG.info("account {}: trades and open orders are compared, trading", accountId);
+        lostOrders.onTrading();
         state = State.TRADING;
         takeover.stop();
         holdingsCheck.restart(nowNs);

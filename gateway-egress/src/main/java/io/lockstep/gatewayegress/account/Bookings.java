@@ -58,8 +58,9 @@ final class Bookings {
         return count;
     }
 
-    boolean hasTrades() {
-        return hasTrades;
+    /** Whether no trade of this cell can have changed what the account holds. */
+    boolean hasNeverTraded() {
+        return !hasTrades && shards.stream().allMatch(shard -> shard.lastTradeId() == 0);
     }
 
     /** Takes holdings whose bookings have all been reported. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ final class TradeReader {
     private final long sinceNs;
     private final VenueSession session;
     private final Sink sink;
+    private final Consumer<AttemptId> seen;
     private final Map<Integer, Long> lastTradeIds = new HashMap<>();
 
     /** Shards of which the engine knows few trades, and none of ours was read yet: their list begins before the cell. */
@@ -77,8 +79,10 @@ final class TradeReader {
      *
      * @param sinceNs when this gateway began. What others traded before that, and before a shard's first trade, is not of its
      *     position: it may be the end of one that a person had
+     * @param seen takes each attempt whose name the venue has
      */
-    TradeReader(int cell, long sinceNs, VenueSession session, Sink sink) {
+    TradeReader(int cell, long sinceNs, VenueSession session, Sink sink, Consumer<AttemptId> seen) {
+        this.seen = seen;
         this.cell = cell;
         this.sinceNs = sinceNs;
         this.session = session;
@@ -107,7 +111,9 @@ final class TradeReader {
             try {
                 final ClientOrderId id = ClientOrderId.parse(clientOrderId);
                 if (id.cell() == cell && id.shardId() == shard.shardId()) {
-                    return AttemptId.of(id);
+                    final AttemptId attempt = AttemptId.of(id);
+                    seen.accept(attempt);
+                    return attempt;
                 }
             } catch (IllegalArgumentException e) {
                 return foreign(shard); // it only looked like ours

@@ -8,6 +8,7 @@ import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.LeaseGrantedDecoder;
 import io.lockstep.codecs.outbox.LeaseOrderDecoder;
+import io.lockstep.codecs.outbox.LeaseOrderIdsDecoder;
 import io.lockstep.codecs.outbox.LeaseRefusedDecoder;
 import io.lockstep.codecs.outbox.LeaseRenewedDecoder;
 import io.lockstep.codecs.outbox.LeaseShardDecoder;
@@ -50,6 +51,11 @@ public final class OutboxReader {
         void onCancel(AttemptId id);
 
         void onResolve(ResolveRequest request);
+
+        /** What lease requests report about earlier orders. */
+        default OrderHistory history() {
+            return OrderHistory.NONE;
+        }
     }
 
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -123,6 +129,9 @@ public final class OutboxReader {
 
     /** Asks, renews, gives up, as it is time. */
     public void onTimer(long nowNs) {
+        if (held && listener.history().isUnreported()) {
+            lose();
+        }
         if (!writer.isConnected() || !writer.hasRoom(2)) {
             loseUnrenewed(nowNs);
             return;
@@ -131,10 +140,12 @@ public final class OutboxReader {
             // A question that has not come through is sent again by the writer; each that does is granted anew.
             if (election.mayAsk() && nowNs - askedNs > ASK_NS && writer.acknowledged() >= asked) {
                 askedNs = nowNs;
-                asked = writer.commit(writer.begin(leaseRequest)
+                writer.begin(leaseRequest)
                         .accountId(accountId)
                         .gatewayId(gatewayId)
-                        .environment(environment));
+                        .environment(environment);
+                listener.history().describe(leaseRequest);
+                asked = writer.commit(leaseRequest);
             }
             return;
         }
@@ -179,6 +190,8 @@ public final class OutboxReader {
                 onResolve(nowNs, new ResolveOrderDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LeaseGrantedDecoder.TEMPLATE_ID ->
                 onGranted(nowNs, new LeaseGrantedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case LeaseOrderIdsDecoder.TEMPLATE_ID ->
+                onOrderIds(new LeaseOrderIdsDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LeaseShardDecoder.TEMPLATE_ID ->
                 onShard(nowNs, new LeaseShardDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LeaseOrderDecoder.TEMPLATE_ID ->
@@ -206,6 +219,13 @@ public final class OutboxReader {
         renewedNs = nowNs;
         beginIfComplete(nowNs);
         return true;
+    }
+
+    private boolean onOrderIds(LeaseOrderIdsDecoder message) {
+        if (message.accountId() == accountId) {
+            listener.history().onOrderIds(message.epoch(), message.highestOrderId());
+        }
+        return message.accountId() == accountId;
     }
 
     private boolean onShard(long nowNs, LeaseShardDecoder message) {

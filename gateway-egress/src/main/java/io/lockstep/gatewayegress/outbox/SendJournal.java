@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What this gateway has sent, or was about to: a line is written before each send, so that after a crash "it is not in
@@ -42,6 +43,8 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
     private final ByteBuffer record = ByteBuffer.allocate(RECORD);
     private FileChannel channel;
     private long knowsSinceNs;
+    private long highestOrderId;
+    private @Nullable AttemptId last;
 
     /** Of the file, behind its last whole record. What a full disk took of another one is written over. */
     private long end;
@@ -63,10 +66,10 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
         file = directory.resolve("sent-" + gatewayId + ".journal");
         previous = directory.resolve("sent-" + gatewayId + ".journal.1");
         lock = lock(directory.resolve("sent-" + gatewayId + ".lock"));
-        knowsSinceNs = clock.getAsLong();
+        knowsSinceNs = Long.MAX_VALUE; // the header decides, so that a new journal has the same age when it is reopened
         read(previous);
-        read(file);
         channel = open();
+        read(file);
     }
 
     private static FileChannel lock(Path lockFile) throws IOException {
@@ -116,7 +119,7 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
             final long shardAndAttempt = bytes.getLong();
             final long orderId = bytes.getLong();
             if (bytes.getLong() == checksum(shardAndAttempt, orderId)) {
-                sent.add(new AttemptId((int) (shardAndAttempt >>> 32), orderId, (int) shardAndAttempt));
+                remember(new AttemptId((int) (shardAndAttempt >>> 32), orderId, (int) shardAndAttempt));
             } else {
                 isDamaged |= bytes.hasRemaining();
             }
@@ -139,7 +142,23 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
                 .flip();
         write(channel, record, end);
         end += RECORD;
+        remember(id);
+    }
+
+    private void remember(AttemptId id) {
         sent.add(id);
+        highestOrderId = Math.max(highestOrderId, id.orderId());
+        last = id;
+    }
+
+    @Override
+    public long highestOrderId() {
+        return highestOrderId;
+    }
+
+    @Override
+    public @Nullable AttemptId last() {
+        return last;
     }
 
     @Override

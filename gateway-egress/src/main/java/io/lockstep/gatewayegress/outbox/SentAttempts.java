@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.outbox;
 
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** What a gateway has sent, or was about to, as it must know it after a crash. */
 public interface SentAttempts {
@@ -25,6 +26,16 @@ public interface SentAttempts {
 
     /** Whether an attempt committed at a time is proven never to have been sent by this gateway. */
     boolean provesNotSent(AttemptId id, long committedTimeNs);
+
+    /** The highest order id that it has; 0 if it is empty. */
+    default long highestOrderId() {
+        return 0;
+    }
+
+    /** Its last record; null if it is empty. */
+    default @Nullable AttemptId last() {
+        return null;
+    }
 
     /** Since when it is written. */
     long knowsSinceNs();

@@ -21,7 +21,11 @@ final class TradeReaderTest {
     private final BookOnlyVenue venue = new BookOnlyVenue(new SilentListener(), 1);
     private final List<String> told = new ArrayList<>();
     private final TradeReader reader = new TradeReader(
-            1, 0, venue, (id, trade) -> told.add(trade.tradeId() + " of " + id.orderId() + " " + trade.origin()));
+            1,
+            0,
+            venue,
+            (id, trade) -> told.add(trade.tradeId() + " of " + id.orderId() + " " + trade.origin()),
+            _ -> {});
 
     private static VenueTrade trade(String name, long orderId, long tradeId, FillOrigin origin) {
         return new VenueTrade(name, orderId, tradeId, Side.SELL, 100, 1, 0, "", false, 1, origin);

@@ -109,9 +109,18 @@ final class RiskReport {
         for (ScopeStatus scope : status.restricted()) {
             lines.add(name(scope.kind(), scope.id()) + ": " + scope.state() + ", cause "
                     + (scope.cause() == StateCause.NULL_VAL ? "UNKNOWN" : scope.cause()));
+            if (scope.kind() == Scope.TOTAL) {
+                status.recoveries().forEach(recovery -> lines.add(describe(recovery)));
+            }
             lines.add("  to resume: " + remedy(scope.cause()) + resume(scope));
         }
         return lines;
+    }
+
+    private static String describe(RiskStatus.Recovery recovery) {
+        return "  account " + recovery.accountId() + " since the halt: " + recovery.fills() + " fills booked, "
+                + recovery.unknownOpenOrders() + " unknown open orders reported, holdings "
+                + (recovery.isCompared() ? "compared with the venue" : "NOT YET compared with the venue");
     }
 
     /** What must happen first, or the engine halts the scope again. */
@@ -120,6 +129,7 @@ final class RiskReport {
             case DIFFERENCE -> "resolve the ledger difference (ops/runbooks/ledger-difference.md), then ";
             case DAILY_LOSS -> "raise DAILY_LOSS_UNITS or wait until midnight UTC, then ";
             case DRAWDOWN -> "raise DRAWDOWN_UNITS, then ";
+            case LOG_LOSS, SEND_JOURNAL_LOSS -> "review the recovery (ops/docs/backup.md#resume-trading), then ";
             case GATE_CLOSED -> "read the gateway's log and restart it, then ";
             default -> "";
         };

@@ -15,7 +15,10 @@ import java.util.Map;
  * @param scopes only those that are restricted or have limits
  * @param isDiskSpaceLow whether full disks restrict all trading to reducing orders
  */
-record RiskStatus(List<ScopeStatus> scopes, List<Change> changes, boolean isDiskSpaceLow) {
+record RiskStatus(List<ScopeStatus> scopes, List<Change> changes, boolean isDiskSpaceLow, List<Recovery> recoveries) {
+    /** What gateways have reported for an account since the log or a send journal lost records. */
+    record Recovery(int accountId, long fills, long unknownOpenOrders, boolean isCompared) {}
+
     /**
      * One scope.
      *

@@ -2,6 +2,7 @@ package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.outbox.ChangeInfoDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.RecoveryInfoDecoder;
 import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.RiskStatusEndDecoder;
 import io.lockstep.codecs.outbox.ScopeInfoDecoder;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class RiskStatusReader {
     private final List<ScopeStatus> scopes = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
+    private final Map<Integer, RiskStatus.Recovery> recoveries = new TreeMap<>();
     private @Nullable RiskStatus status;
 
     /** Ignores other messages. */
@@ -27,6 +30,8 @@ final class RiskStatusReader {
                 onScope(new ScopeInfoDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ChangeInfoDecoder.TEMPLATE_ID ->
                 onChange(new ChangeInfoDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case RecoveryInfoDecoder.TEMPLATE_ID ->
+                onRecovery(new RecoveryInfoDecoder().wrapAndApplyHeader(buffer, offset, header));
             case RiskStatusEndDecoder.TEMPLATE_ID ->
                 onEnd(new RiskStatusEndDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> {}
@@ -54,15 +59,23 @@ final class RiskStatusReader {
                 m.asset()));
     }
 
+    private void onRecovery(RecoveryInfoDecoder m) {
+        recoveries.put(
+                m.accountId(),
+                new RiskStatus.Recovery(m.accountId(), m.fills(), m.unknownOpenOrders(), m.isCompared() != 0));
+    }
+
     private void onEnd(RiskStatusEndDecoder m) {
         if (scopes.size() == m.scopeCount() && changes.size() == m.changeCount()) {
-            status = new RiskStatus(List.copyOf(scopes), List.copyOf(changes), m.lowDiskSpace() != 0);
+            status = new RiskStatus(
+                    List.copyOf(scopes), List.copyOf(changes), m.lowDiskSpace() != 0, List.copyOf(recoveries.values()));
         }
     }
 
     void reset() {
         scopes.clear();
         changes.clear();
+        recoveries.clear();
         status = null;
     }
 

@@ -26,7 +26,7 @@ final class RiskReportTest {
             6);
 
     private static RiskReport report(List<ScopeStatus> scopes, Change... changes) {
-        return new RiskReport(DIRECTORY, new RiskStatus(scopes, List.of(changes), false));
+        return new RiskReport(DIRECTORY, new RiskStatus(scopes, List.of(changes), false, List.of()));
     }
 
     private static ScopeStatus halted(Scope kind, int id, StateCause cause) {
@@ -65,7 +65,7 @@ final class RiskReportTest {
 
     @Test
     void shouldReportFullDisks() {
-        assertThat(new RiskReport(DIRECTORY, new RiskStatus(List.of(), List.of(), true)).remaining())
+        assertThat(new RiskReport(DIRECTORY, new RiskStatus(List.of(), List.of(), true, List.of())).remaining())
                 .contains("everything: REDUCING, cause LOW_DISK_SPACE");
     }
 
@@ -120,5 +120,21 @@ final class RiskReportTest {
 
         assertThat(report(List.of(shard)).remaining())
                 .contains("BTCUSDT.spot#0: REDUCING, cause PRICES_NOT_LIVE (origin SYNTHETIC)");
+    }
+
+    @Test
+    void shouldShowWhatARecoveryHasFound() {
+        final RiskStatus status = new RiskStatus(
+                List.of(halted(Scope.TOTAL, 0, StateCause.LOG_LOSS)),
+                List.of(),
+                false,
+                List.of(new RiskStatus.Recovery(0, 9, 2, true), new RiskStatus.Recovery(1, 0, 0, false)));
+        assertThat(new RiskReport(DIRECTORY, status).remaining())
+                .containsSubsequence(
+                        "everything: HALTED, cause LOG_LOSS",
+                        "account 0 since the halt: 9 fills booked, 2 unknown open orders reported, holdings compared",
+                        "account 1",
+                        "NOT YET compared",
+                        "backup.md#resume-trading");
     }
 }

@@ -65,4 +65,10 @@ public interface Answers {
 
     /** Response to a query of the attempts that may be open at the venue. */
     void openAttempts(long sessionId, Account account, int count);
+
+    /** Precedes a grant: no order of this log with a higher id is at the venue. */
+    void leaseOrderIds(long sessionId, int accountId, long epoch, long highestOrderId);
+
+    /** Precedes a risk status during a recovery. */
+    void recoveryInfo(long sessionId, RecoveryState recovery);
 }

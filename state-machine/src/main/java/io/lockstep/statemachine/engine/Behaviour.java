@@ -139,6 +139,10 @@ public enum Behaviour {
             6,
             "Gateways report leverage, margin mode and brackets; FUNDS_UNITS counts exposure divided by that leverage. Margin limits and DUPLICATE_WINDOW_NS apply in every scope, and the liquidation distance is that of the position after the order. A limit that cannot be evaluated is rejected.",
             "Margin limits were accepted and never evaluated, and limits on amounts added up different assets."),
+    SAFE_RECOVERY(
+            6,
+            "The engine halts everything and skips order ids when a gateway reports an order that is not in the log, or has lost its send journal.",
+            "A restored cell traded at once, and reused client order ids."),
     UNSENT_ORDERS(
             6,
             "An order that ends NOT_SENT has the cause as its reason. A strategy's order is first retried for up to 30 s, while it passes the risk checks.",

@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.Proposals;
@@ -30,6 +31,7 @@ final class CommandHandler implements CommandInputs {
     private final StrategyRuntime strategies;
     private final OrderDesk desk;
     private final ChangeDesk changes;
+    private final RecoveryState recovery;
     private final Levels levels;
     private final Outputs out;
 
@@ -43,6 +45,7 @@ final class CommandHandler implements CommandInputs {
             StrategyRuntime strategies,
             OrderDesk desk,
             ChangeDesk changes,
+            RecoveryState recovery,
             Levels levels,
             Outputs out) {
         this.books = books;
@@ -54,6 +57,7 @@ final class CommandHandler implements CommandInputs {
         this.strategies = strategies;
         this.desk = desk;
         this.changes = changes;
+        this.recovery = recovery;
         this.levels = levels;
         this.out = out;
     }
@@ -195,6 +199,10 @@ final class CommandHandler implements CommandInputs {
     public RejectReason onRiskStatusQuery(long sessionId) {
         if (!levels.isKnownToAll(Behaviour.RECORDED_HALT_CAUSES.level())) {
             return RejectReason.MALFORMED;
+        }
+        final StateCause cause = scopes.total().cause();
+        if (cause == StateCause.LOG_LOSS || cause == StateCause.SEND_JOURNAL_LOSS) {
+            out.recoveryInfo(sessionId, recovery);
         }
         out.riskStatus(sessionId, scopes, shards, changes.pending(), assets);
         return RejectReason.NONE;

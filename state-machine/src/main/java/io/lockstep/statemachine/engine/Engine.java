@@ -66,6 +66,7 @@ public final class Engine implements Inputs {
     private final SyntheticOrders orders = new SyntheticOrders(limits);
     private final Triggers triggers = new Triggers();
     private final Proposals proposals = new Proposals(limits, orders);
+    private final RecoveryState recoveryState = new RecoveryState();
     private final StrategyRuntime strategies;
     private final Outbox outbox;
     private final Leases leases;
@@ -74,6 +75,7 @@ public final class Engine implements Inputs {
     private final LossReview lossReview;
     private final ChangeDesk changes;
     private final ProposalDesk proposalDesk;
+    private final Recovery recovery;
     private final MarketHandler market;
     private final GatewayHandler gateways;
     private final ConfigurationHandler configuration;
@@ -101,7 +103,9 @@ public final class Engine implements Inputs {
         changes = new ChangeDesk(limits, levels, sessions, scopes, supervision, lossReview, corrections, out);
 
         market = new MarketHandler(limits, clock, books, outbox, desk, strategies, levels, out);
-        gateways = new GatewayHandler(levels, accounts, shards, leases, executions, reconciliation, supervision);
+        recovery = new Recovery(recoveryState, clock, accounts, scopes, orders, supervision, out);
+        gateways =
+                new GatewayHandler(levels, accounts, shards, leases, executions, reconciliation, supervision, recovery);
         final LimitValidator validator = new LimitValidator(levels, shards, scopes, portfolio, valuation, margins);
         configuration = new ConfigurationHandler(
                 limits,
@@ -117,7 +121,18 @@ public final class Engine implements Inputs {
                 strategies,
                 leases);
         commands = new CommandHandler(
-                books, shards, assets, scopes, orders, proposals, strategies, desk, changes, levels, out);
+                books,
+                shards,
+                assets,
+                scopes,
+                orders,
+                proposals,
+                strategies,
+                desk,
+                changes,
+                recoveryState,
+                levels,
+                out);
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
     }
 
@@ -142,7 +157,8 @@ public final class Engine implements Inputs {
                 valuation,
                 changes,
                 strategies,
-                outbox);
+                outbox,
+                recoveryState);
     }
 
     @Override
@@ -191,6 +207,11 @@ public final class Engine implements Inputs {
     @Override
     public void onDisk(int memberId, DiskSpace space) {
         disks.heard(memberId, space);
+    }
+
+    @Override
+    public void onLogLoss() {
+        recovery.onLogLoss();
     }
 
     @Override

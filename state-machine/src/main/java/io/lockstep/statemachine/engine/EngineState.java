@@ -37,4 +37,5 @@ public record EngineState(
         Valuation valuation,
         ChangeDesk changes,
         StrategyRuntime strategies,
-        Outbox outbox) {}
+        Outbox outbox,
+        RecoveryState recovery) {}

@@ -24,6 +24,7 @@ final class GatewayHandler implements GatewayInputs {
     private final Executions executions;
     private final Reconciliation reconciliation;
     private final Supervision supervision;
+    private final Recovery recovery;
 
     GatewayHandler(
             Levels levels,
@@ -32,7 +33,8 @@ final class GatewayHandler implements GatewayInputs {
             Leases leases,
             Executions executions,
             Reconciliation reconciliation,
-            Supervision supervision) {
+            Supervision supervision,
+            Recovery recovery) {
         this.levels = levels;
         this.accounts = accounts;
         this.shards = shards;
@@ -40,10 +42,19 @@ final class GatewayHandler implements GatewayInputs {
         this.executions = executions;
         this.reconciliation = reconciliation;
         this.supervision = supervision;
+        this.recovery = recovery;
     }
 
     @Override
-    public RejectReason onLeaseRequest(long sessionId, int accountId, int gatewayId, VenueEnvironment environment) {
+    public RejectReason onLeaseRequest(
+            long sessionId, int accountId, int gatewayId, VenueEnvironment environment, SendHistory history) {
+        final Account account = accounts.find(accountId);
+        if (account != null && history.journalSinceNs() > 0 && levels.has(Behaviour.SAFE_RECOVERY)) {
+            recovery.review(gatewayId, history);
+            if (!account.isLeased() || account.holderGatewayId() == gatewayId) {
+                recovery.beforeGrant(sessionId, account);
+            }
+        }
         return leases.request(sessionId, accountId, gatewayId, environment);
     }
 
@@ -73,7 +84,11 @@ final class GatewayHandler implements GatewayInputs {
             return RejectReason.NOT_LEASE_HOLDER;
         }
         final boolean isFill = report.kind() == ExecutionKind.FILL;
-        return isFill ? executions.onFill(shard, report) : executions.onReport(shard, report);
+        final RejectReason reason = isFill ? executions.onFill(shard, report) : executions.onReport(shard, report);
+        if (reason == RejectReason.NONE) {
+            recovery.onApplied(shard.account(), report);
+        }
+        return reason;
     }
 
     @Override
@@ -111,6 +126,9 @@ final class GatewayHandler implements GatewayInputs {
         if (!leases.isHolder(account, sessionId, epoch)) {
             return RejectReason.NOT_LEASE_HOLDER;
         }
+        if (isSettled) {
+            recovery.onCompared(account);
+        }
         return reconciliation.onBalance(account, assetHead, assetTail, walletUnits, isSettled);
     }
 
@@ -135,6 +153,9 @@ final class GatewayHandler implements GatewayInputs {
         }
         if (!leases.isHolder(shard.account(), sessionId, epoch)) {
             return RejectReason.NOT_LEASE_HOLDER;
+        }
+        if (isSettled) {
+            recovery.onCompared(shard.account());
         }
         return reconciliation.onPosition(shard, positionLots, isSettled);
     }

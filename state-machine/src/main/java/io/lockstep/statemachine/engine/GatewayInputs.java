@@ -7,7 +7,8 @@ import io.lockstep.statemachine.engine.risk.MarginMode;
 
 /** What order gateways say. Amounts are signed: negative went out. */
 public interface GatewayInputs {
-    RejectReason onLeaseRequest(long sessionId, int accountId, int gatewayId, VenueEnvironment environment);
+    RejectReason onLeaseRequest(
+            long sessionId, int accountId, int gatewayId, VenueEnvironment environment, SendHistory history);
 
     RejectReason onLeaseRenew(
             long sessionId, int accountId, long epoch, long acknowledgedSequence, VenueEnvironment environment);

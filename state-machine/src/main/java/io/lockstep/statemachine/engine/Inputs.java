@@ -33,6 +33,9 @@ public interface Inputs {
     /** A member says how much room there is on its disk. */
     void onDisk(int memberId, DiskSpace space);
 
+    /** The leader reports that the log may have lost its end. */
+    void onLogLoss();
+
     /** A source speaks through this session from now on. */
     RejectReason onSourceHello(long sessionId, int sourceId, long writerId);
 

@@ -9,6 +9,7 @@ import io.lockstep.codecs.outbox.InputRejectedDecoder;
 import io.lockstep.codecs.outbox.InstrumentInfoDecoder;
 import io.lockstep.codecs.outbox.LeaseGrantedDecoder;
 import io.lockstep.codecs.outbox.LeaseOrderDecoder;
+import io.lockstep.codecs.outbox.LeaseOrderIdsDecoder;
 import io.lockstep.codecs.outbox.LeaseRefusedDecoder;
 import io.lockstep.codecs.outbox.LeaseRenewedDecoder;
 import io.lockstep.codecs.outbox.LeaseShardDecoder;
@@ -133,6 +134,10 @@ final class AnswerText {
                         "LeaseGranted",
                         "lease of account " + m.accountId() + " granted to gateway " + m.gatewayId() + " epoch "
                                 + m.epoch());
+            }
+            case LeaseOrderIdsDecoder.TEMPLATE_ID -> {
+                final var m = new LeaseOrderIdsDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield other("LeaseOrderIds", "order ids up to " + m.highestOrderId() + " may be at the venue");
             }
             case LeaseShardDecoder.TEMPLATE_ID -> {
                 final var m = new LeaseShardDecoder().wrapAndApplyHeader(buffer, offset, header);

@@ -22,6 +22,7 @@ final class GatewayDispatcher {
 
     private final GatewayInputs inputs;
     private final LeaseRequestDecoder leaseRequest = new LeaseRequestDecoder();
+    private final SendHistoryView sendHistory = new SendHistoryView(leaseRequest);
     private final LeaseRenewDecoder leaseRenew = new LeaseRenewDecoder();
     private final LeaseReleaseDecoder leaseRelease = new LeaseReleaseDecoder();
     private final OutboxResumeDecoder outboxResume = new OutboxResumeDecoder();
@@ -98,10 +99,10 @@ final class GatewayDispatcher {
     }
 
     private RejectReason onLeaseRequest(long sessionId, LeaseRequestDecoder message, int blockLength) {
-        final VenueEnvironment environment = blockLength < LeaseRequestDecoder.BLOCK_LENGTH
+        final VenueEnvironment environment = blockLength < LeaseRequestDecoder.journalSinceNsEncodingOffset()
                 ? VenueEnvironment.UNKNOWN
                 : WireEnums.orFirst(ENVIRONMENTS, message.environmentRaw());
-        return inputs.onLeaseRequest(sessionId, message.accountId(), message.gatewayId(), environment);
+        return inputs.onLeaseRequest(sessionId, message.accountId(), message.gatewayId(), environment, sendHistory);
     }
 
     private RejectReason onLeaseRenew(long sessionId, LeaseRenewDecoder message, int blockLength) {

@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.CheckpointRequestDecoder;
 import io.lockstep.codecs.log.DiskReportDecoder;
 import io.lockstep.codecs.log.InstrumentDefinedDecoder;
 import io.lockstep.codecs.log.InstrumentQueryDecoder;
+import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OriginDecoder;
 import io.lockstep.codecs.log.SourceHelloDecoder;
@@ -106,6 +107,8 @@ public final class InputDispatcher {
             dispatchUnsequenced(sessionId, templateId, message, HEADER, blockLength);
         } else if (templateId == DiskReportDecoder.TEMPLATE_ID && levels.isKnownToAll(DISKS_SINCE_LEVEL)) {
             dispatchDisk(sessionId, message, HEADER, blockLength);
+        } else if (templateId == LogLossReportDecoder.TEMPLATE_ID && levels.isKnownToAll(LEVEL_6)) {
+            dispatchLogLoss(sessionId, blockLength);
         } else if (blockLength < OriginDecoder.ENCODED_LENGTH) {
             reject(sessionId, NO_SOURCE, 0, RejectReason.MALFORMED);
         } else {
@@ -147,6 +150,13 @@ public final class InputDispatcher {
         if (blockLength >= DiskReportDecoder.BLOCK_LENGTH && sessions.role(sessionId) == Role.MEMBER) {
             diskReport.wrap(buffer, body, blockLength, header.version());
             inputs.onDisk(diskReport.memberId(), DiskSpace.of(diskReport.space()));
+        }
+    }
+
+    private void dispatchLogLoss(long sessionId, int blockLength) {
+        if (blockLength >= LogLossReportDecoder.BLOCK_LENGTH && sessions.role(sessionId) == Role.MEMBER) {
+            inputs.onLogLoss();
+            inputs.carryOutProposals();
         }
     }
 

@@ -4,6 +4,7 @@ import static io.lockstep.statemachine.wire.LogLine.other;
 
 import io.lockstep.codecs.log.CheckpointRequestDecoder;
 import io.lockstep.codecs.log.DiskReportDecoder;
+import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OriginDecoder;
 import io.lockstep.codecs.log.SourceHelloDecoder;
@@ -57,6 +58,11 @@ public final class InputText {
                     yield other(
                             "DiskReport",
                             String.format("room on the disk of member %d: %s", m.memberId(), DiskSpace.of(m.space())));
+                }
+                case LogLossReportDecoder.TEMPLATE_ID -> {
+                    final var m = new LogLossReportDecoder().wrapAndApplyHeader(buffer, offset, header);
+                    yield other(
+                            "LogLossReport", "member " + m.memberId() + " reports that the log may have lost its end");
                 }
                 default -> sequenced(buffer, offset);
             };

@@ -26,6 +26,7 @@ import io.lockstep.codecs.outbox.StrategyState;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
+import io.lockstep.statemachine.engine.RecoveryState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -61,6 +62,7 @@ public final class OutputEncoder extends LedgerEncoder implements Outputs {
     private final ResolveOrderEncoder resolveOrder = new ResolveOrderEncoder();
 
     private final RiskStatusWriter riskStatus = new RiskStatusWriter(this);
+    private final RecoveryWriter recovery = new RecoveryWriter(this);
 
     OutputEncoder(OutputChain chain, OutputSink sink) {
         super(chain, sink);
@@ -186,6 +188,16 @@ public final class OutputEncoder extends LedgerEncoder implements Outputs {
                 .shardCount(account.shardCount())
                 .orderCount(orderCount);
         say(account.holderSessionId(), leaseGranted.encodedLength());
+    }
+
+    @Override
+    public void leaseOrderIds(long sessionId, int accountId, long epoch, long highestOrderId) {
+        recovery.leaseOrderIds(sessionId, accountId, epoch, highestOrderId);
+    }
+
+    @Override
+    public void recoveryInfo(long sessionId, RecoveryState state) {
+        recovery.findings(sessionId, state);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.codecs.outbox.LeaseOrderIdsDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OpenAttemptsInfoDecoder;
 import org.agrona.DirectBuffer;
@@ -34,8 +35,9 @@ public final class OutputText {
         if (ofLedger != null) {
             return ofLedger;
         }
-        final boolean isAnswer =
-                header.templateId() < FIRST_EVENT || header.templateId() == OpenAttemptsInfoDecoder.TEMPLATE_ID;
+        final boolean isAnswer = header.templateId() < FIRST_EVENT
+                || header.templateId() == OpenAttemptsInfoDecoder.TEMPLATE_ID
+                || header.templateId() == LeaseOrderIdsDecoder.TEMPLATE_ID;
         return isAnswer ? answers.of(buffer, offset) : events.of(buffer, offset);
     }
 }

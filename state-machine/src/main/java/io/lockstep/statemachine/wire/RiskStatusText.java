@@ -6,6 +6,7 @@ import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.outbox.ChangeInfoDecoder;
 import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.RecoveryInfoDecoder;
 import io.lockstep.codecs.outbox.RiskStatusEndDecoder;
 import io.lockstep.codecs.outbox.ScopeInfoDecoder;
 import io.lockstep.codecs.outbox.StateCause;
@@ -31,6 +32,13 @@ final class RiskStatusText {
                 other("ScopeInfo", scope(new ScopeInfoDecoder().wrapAndApplyHeader(buffer, offset, header)));
             case ChangeInfoDecoder.TEMPLATE_ID ->
                 other("ChangeInfo", change(new ChangeInfoDecoder().wrapAndApplyHeader(buffer, offset, header)));
+            case RecoveryInfoDecoder.TEMPLATE_ID -> {
+                final var m = new RecoveryInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield other(
+                        "RecoveryInfo",
+                        "recovery of account " + m.accountId() + ": " + m.fills() + " fills, " + m.unknownOpenOrders()
+                                + " unknown open orders, " + (m.isCompared() == 0 ? "not compared" : "compared"));
+            }
             case RiskStatusEndDecoder.TEMPLATE_ID -> {
                 final var m = new RiskStatusEndDecoder().wrapAndApplyHeader(buffer, offset, header);
                 yield other(

@@ -21,12 +21,15 @@ import io.lockstep.codecs.snapshot.MarketOriginRowDecoder;
 import io.lockstep.codecs.snapshot.MemberRowDecoder;
 import io.lockstep.codecs.snapshot.MessageHeaderDecoder;
 import io.lockstep.codecs.snapshot.OrderFiltersRowDecoder;
+import io.lockstep.codecs.snapshot.OrderIdsRowDecoder;
 import io.lockstep.codecs.snapshot.OrderRowDecoder;
 import io.lockstep.codecs.snapshot.OutboxRowDecoder;
 import io.lockstep.codecs.snapshot.RateRowDecoder;
 import io.lockstep.codecs.snapshot.RecentOrderRowDecoder;
+import io.lockstep.codecs.snapshot.RecoveryRowDecoder;
 import io.lockstep.codecs.snapshot.RefusalsRowDecoder;
 import io.lockstep.codecs.snapshot.ScopeRowDecoder;
+import io.lockstep.codecs.snapshot.SendJournalRowDecoder;
 import io.lockstep.codecs.snapshot.SessionRowDecoder;
 import io.lockstep.codecs.snapshot.ShardBracketsRowDecoder;
 import io.lockstep.codecs.snapshot.ShardRowDecoder;
@@ -178,6 +181,12 @@ public final class SnapshotReader {
             case StateCauseRowDecoder.TEMPLATE_ID -> scopes.cause(wrap(new StateCauseRowDecoder(), buffer, at));
             case ShardBracketsRowDecoder.TEMPLATE_ID ->
                 ShardBracketsTable.read(wrap(new ShardBracketsRowDecoder(), buffer, at), latest(shard));
+            case OrderIdsRowDecoder.TEMPLATE_ID ->
+                RecoveryTables.read(wrap(new OrderIdsRowDecoder(), buffer, at), state);
+            case SendJournalRowDecoder.TEMPLATE_ID ->
+                RecoveryTables.read(wrap(new SendJournalRowDecoder(), buffer, at), state);
+            case RecoveryRowDecoder.TEMPLATE_ID ->
+                RecoveryTables.read(wrap(new RecoveryRowDecoder(), buffer, at), state);
             case RateRowDecoder.TEMPLATE_ID -> scopes.rate(wrap(new RateRowDecoder(), buffer, at));
             case ChangeRowDecoder.TEMPLATE_ID -> scopes.change(wrap(new ChangeRowDecoder(), buffer, at));
             case TradeIdsRowDecoder.TEMPLATE_ID -> tradeIds(wrap(new TradeIdsRowDecoder(), buffer, at));

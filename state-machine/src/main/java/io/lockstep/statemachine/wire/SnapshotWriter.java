@@ -65,6 +65,7 @@ public final class SnapshotWriter {
         new ScopeTables.Writer(writer.rows).write(state);
         writer.timers(state);
         new OrderTables.Writer(writer.rows).write(state);
+        RecoveryTables.write(writer.rows, state);
         writer.rows.end();
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.story;
 
 import io.lockstep.codecs.TargetDigest;
+import io.lockstep.codecs.log.LogLossReportEncoder;
 import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.StrategyAction;
@@ -25,6 +26,8 @@ final class StoryLevels {
         switch (w[0]) {
             case "member" -> member(Integer.parseInt(w[1]), Integer.parseInt(w[2]));
             case "disk" -> disk(Integer.parseInt(w[1]), DiskSpace.valueOf(w[2]));
+            case "log-loss" -> logLoss(w.length > 1 ? Integer.parseInt(w[1]) : MEMBER);
+            case "lease-with" -> leaseWithHistory(w);
             case "raise" -> log.send(operator(), log.begin(log.levelRaised).level(Integer.parseInt(w[1])));
             case "directory" -> log.send(operator(), log.begin(log.directoryQuery));
             case "risk-status" -> log.send(operator(), log.begin(new RiskStatusQueryEncoder()));
@@ -58,6 +61,23 @@ final class StoryLevels {
                         .space((short) space.ordinal())
                         .encodedLength();
         log.sendRaw(MEMBER, length);
+    }
+
+    private void logLoss(int session) {
+        log.sendRaw(session, 8 + log.begin(new LogLossReportEncoder()).encodedLength());
+    }
+
+    private void leaseWithHistory(String[] w) {
+        log.send(
+                world.as(StoryWorld.GATEWAY),
+                log.begin(log.leaseRequest)
+                        .accountId(Integer.parseInt(w[1]))
+                        .gatewayId(Integer.parseInt(w[2]))
+                        .journalSinceNs(StoryWords.option(w, "journal", 1))
+                        .highestSentOrderId(StoryWords.option(w, "highest", 0))
+                        .lastSentOrderId(StoryWords.option(w, "last", 0))
+                        .lastSentAttempt((int) StoryWords.option(w, "attempt", 0))
+                        .unissuedOrderId(StoryWords.option(w, "unissued", 0)));
     }
 
     private void member(int id, int newestLevel) {

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.DepthUpdateDecoder;
 import io.lockstep.codecs.log.DiskReportDecoder;
 import io.lockstep.codecs.log.FeedStatusDecoder;
 import io.lockstep.codecs.log.FeedStatusEncoder;
+import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
@@ -92,7 +93,9 @@ final class TakenNews implements LogListener {
                 hello.wrapAndApplyHeader(buffer, offset, header);
                 sources.hello(sessionId, hello.sourceId(), hello.writerId());
             }
-            case StateReportDecoder.TEMPLATE_ID, DiskReportDecoder.TEMPLATE_ID -> {} // of members, without a number
+            case StateReportDecoder.TEMPLATE_ID,
+                    DiskReportDecoder.TEMPLATE_ID,
+                    LogLossReportDecoder.TEMPLATE_ID -> {} // of members, without a number
             default -> {
                 origin.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
                 if (sources.admit(sessionId, origin.sourceId(), origin.sequence()) == Sources.Admission.NEXT) {

@@ -1,6 +1,7 @@
 package io.lockstep.simulation.engine;
 
 import io.lockstep.codecs.log.DiskReportEncoder;
+import io.lockstep.codecs.log.LogLossReportEncoder;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.log.OriginEncoder;
 import io.lockstep.codecs.log.SourceHelloEncoder;
@@ -121,6 +122,11 @@ final class EngineUnderTest implements ObservedEngine {
                         .space((short) disk.space().ordinal());
                 final int length = InputEncoder.HEADER + message.encodedLength();
                 inputs.onMessage(position, timeNs, disk.session(), encoder.buffer(), 0, length);
+            }
+            case Event.LogLoss loss -> {
+                final int length = InputEncoder.HEADER
+                        + encoder.begin(new LogLossReportEncoder()).encodedLength();
+                inputs.onMessage(position, timeNs, loss.session(), encoder.buffer(), 0, length);
             }
             case Event.Said said ->
                 inputs.onMessage(position, timeNs, said.session(), encoder.buffer(), 0, encode(said));

@@ -193,13 +193,14 @@ final class Generator {
         final ModelAccount account = model.world().accounts.get(id);
         final long epoch = account == null ? 1 : account.epoch;
         if (account == null || !account.isLeased()) {
-            return new Input.Lease(id, chance.oneIn(3) ? 8 : 7, environment());
+            return new Input.Lease(id, chance.oneIn(3) ? 8 : 7, environment(), Input.Sent.NONE);
         }
         return switch (chance.weighted(80, 6, 2, 6)) {
             case 0 ->
                 new Input.Renew(
                         id, chance.odd(epoch, epoch), chance.odd(account.requests, account.requests), environment());
-            case 1 -> new Input.Lease(id, chance.oneIn(2) ? 8 : 7, environment());
+            case 1 ->
+                new Input.Lease(id, chance.oneIn(2) ? 8 : 7, environment(), SentMaker.draw(chance, model.world()));
             case 2 -> new Input.Release(id, chance.odd(epoch, epoch));
             default -> new Input.Resume(id, chance.odd(epoch, epoch), chance.odd(account.requests, account.requests));
         };
@@ -220,7 +221,10 @@ final class Generator {
             case 1 -> new Event.Hello(SmallWorld.OTHER_OPERATOR, 256, 1);
             case 2 -> new Event.Hello(99, 7, 1);
             case 3 -> new Event.Said(99, 99, 1, orders.cancel(), 0);
-            case 4 -> new Event.Tick();
+            case 4 ->
+                chance.oneIn(20)
+                        ? new Event.LogLoss(chance.oneIn(3) ? SmallWorld.OPERATOR : SmallWorld.MEMBER)
+                        : new Event.Tick();
             case 5 -> {
                 final int source = chance.of(new Integer[] {SmallWorld.FEED, SmallWorld.GATEWAY, SmallWorld.OPERATOR});
                 yield new Event.Hello(source, source, chance.below(3)); // another process, or one that was here before

@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.AmendOrderDecoder;
 import io.lockstep.codecs.log.CancelOrderDecoder;
 import io.lockstep.codecs.log.ChangeDecidedDecoder;
 import io.lockstep.codecs.log.DiskReportDecoder;
+import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OriginDecoder;
 import io.lockstep.codecs.log.RiskLimitsSetDecoder;
@@ -53,6 +54,9 @@ final class InputDecoder {
         if (header.templateId() == SourceHelloDecoder.TEMPLATE_ID) {
             of(hello, buffer);
             return new Event.Hello(session, hello.sourceId(), hello.writerId());
+        }
+        if (header.templateId() == LogLossReportDecoder.TEMPLATE_ID) {
+            return new Event.LogLoss(session);
         }
         if (header.templateId() == DiskReportDecoder.TEMPLATE_ID) {
             final DiskReportDecoder disk = of(new DiskReportDecoder(), buffer);

@@ -114,7 +114,15 @@ final class ReportDecoder {
             case LeaseRequestDecoder.TEMPLATE_ID -> {
                 final LeaseRequestDecoder m = decoder.of(lease, buffer);
                 yield new Input.Lease(
-                        m.accountId(), m.gatewayId(), orUnknown(VenueEnvironment.values(), m.environmentRaw()));
+                        m.accountId(),
+                        m.gatewayId(),
+                        orUnknown(VenueEnvironment.values(), m.environmentRaw()),
+                        new Input.Sent(
+                                m.journalSinceNs(),
+                                m.highestSentOrderId(),
+                                m.lastSentOrderId(),
+                                m.lastSentAttempt(),
+                                m.unissuedOrderId()));
             }
             case LeaseRenewDecoder.TEMPLATE_ID -> {
                 final LeaseRenewDecoder m = decoder.of(renew, buffer);

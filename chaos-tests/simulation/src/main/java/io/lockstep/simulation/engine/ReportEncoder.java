@@ -137,6 +137,11 @@ final class ReportEncoder {
                 encoder.begin(new LeaseRequestEncoder())
                         .accountId(m.account())
                         .gatewayId(m.gateway())
+                        .journalSinceNs(m.sent().journal())
+                        .highestSentOrderId(m.sent().highest())
+                        .lastSentOrderId(m.sent().lastOrder())
+                        .lastSentAttempt(m.sent().lastAttempt())
+                        .unissuedOrderId(m.sent().unissued())
                         .environment(VenueEnvironment.get(code(m.environment())));
             case Input.Renew m ->
                 encoder.begin(new LeaseRenewEncoder())

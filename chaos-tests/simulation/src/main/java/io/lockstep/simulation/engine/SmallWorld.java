@@ -24,6 +24,7 @@ final class SmallWorld {
     static final int OPERATOR = 3;
     static final int OTHER_GATEWAY = 4;
     static final int OTHER_OPERATOR = 5;
+    static final int MEMBER = 6;
     static final int ACCOUNTS = 3;
     static final int INSTRUMENTS = 6;
     static final int SHARDS = 8;
@@ -53,6 +54,7 @@ final class SmallWorld {
         open(events, OPERATOR, Role.OPERATOR, "one");
         open(events, OTHER_GATEWAY, Role.GATEWAY, "gateway-2");
         open(events, OTHER_OPERATOR, Role.OPERATOR, "two");
+        events.add(new Event.Opened(MEMBER, Role.MEMBER, "member-0"));
         for (int id = 0; id < INSTRUMENTS; id++) {
             events.add(new Input.Define(terms(id, chance)));
             events.add(new Input.Feed(id, FeedState.SYNCED, MarketOrigin.EXCHANGE));
@@ -66,7 +68,7 @@ final class SmallWorld {
             }
         }
         for (int id = 0; id < ACCOUNTS; id++) {
-            events.add(new Input.Lease(id, 7, VenueEnvironment.PAPER));
+            events.add(new Input.Lease(id, 7, VenueEnvironment.PAPER, Input.Sent.NONE));
         }
         if (chance.below(3) > 0) {
             events.add(new Input.ReportIn("USDT"));

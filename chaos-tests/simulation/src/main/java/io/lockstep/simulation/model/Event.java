@@ -22,6 +22,9 @@ public sealed interface Event {
     /** A session tells how much room a member has on its disk. */
     record Disk(int session, int member, DiskSpace space) implements Event {}
 
+    /** A session reports that the log may have lost its end. */
+    record LogLoss(int session) implements Event {}
+
     /** @param cut how many bytes of it are missing */
     record Said(int session, int source, long sequence, Input input, int cut) implements Event {}
 }

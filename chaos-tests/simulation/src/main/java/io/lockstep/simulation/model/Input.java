@@ -169,7 +169,12 @@ public sealed interface Input {
 
     record CancelAll(Scope scope, int id) implements Input {}
 
-    record Lease(int account, int gateway, VenueEnvironment environment) implements OfGateway {}
+    record Lease(int account, int gateway, VenueEnvironment environment, Sent sent) implements OfGateway {}
+
+    /** The send history in a lease request; none unless the journal is positive. */
+    record Sent(long journal, long highest, long lastOrder, int lastAttempt, long unissued) {
+        public static final Sent NONE = new Sent(0, 0, 0, 0, 0);
+    }
 
     record QueryOpenAttempts(int account, Scope scope, int id) implements Input {}
 

@@ -34,6 +34,7 @@ public final class Model {
     private final ModelReconciliation reconciliation = new ModelReconciliation(world, changes);
     private final ModelReports reports = new ModelReports(world, worker, changes, strategies, reconciliation);
     private final ModelCorrections corrections = new ModelCorrections(world, changes, reports, reconciliation);
+    private final ModelRecovery recovery = new ModelRecovery(world, changes);
     private final TreeMap<Integer, Session> sessions = new TreeMap<>();
     private final TreeMap<Integer, ModelSource> sources = new TreeMap<>();
     private long answeredChange;
@@ -103,6 +104,9 @@ public final class Model {
                 world.hear(
                         disk,
                         Objects.requireNonNull(sessions.get(disk.session())).role());
+            case Event.LogLoss loss ->
+                recovery.report(
+                        Objects.requireNonNull(sessions.get(loss.session())).role());
             case Event.Said said -> admit(said);
         };
     }
@@ -259,6 +263,7 @@ public final class Model {
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
+        recovery.review(lease.gateway(), lease.sent());
         if (account.isLeased() && account.gateway != lease.gateway()) {
             return RejectReason.NONE;
         }

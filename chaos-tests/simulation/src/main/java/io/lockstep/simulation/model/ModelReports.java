@@ -86,10 +86,13 @@ final class ModelReports {
             return RejectReason.DUPLICATE_FILL;
         }
         final ModelOrder found = world.order(fill.order());
-        final ModelOrder order =
-                found != null && found.shard == shard && fill.attempt() > 0 && fill.attempt() <= found.attempt
-                        ? found
-                        : null;
+        final ModelOrder order = found != null
+                        && found.shard == shard
+                        && fill.attempt() > 0
+                        && fill.attempt() <= found.attempt
+                        && (found.id > world.lostOrderIds || found.leg.side() == fill.side())
+                ? found
+                : null;
         final Side side = order == null ? fill.side() : order.leg.side();
         final String feeAsset = fill.feeAsset().isEmpty() ? shard.instrument.settleAsset() : fill.feeAsset();
         world.values.assets.add(feeAsset);

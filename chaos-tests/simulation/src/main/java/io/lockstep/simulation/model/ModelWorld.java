@@ -29,7 +29,14 @@ public final class ModelWorld {
 
     long nowNs;
     private long alarms;
-    private long orderIds;
+    long orderIds;
+
+    /** Ids up to here were used, or may have been, when the log last lost its end. */
+    long lostOrderIds = -1;
+
+    /** The highest id among the orders that have ended. */
+    long highestEnded;
+
     final TreeSet<Alarm> schedule = new TreeSet<>();
     public final TreeMap<Integer, ModelInstrument> instruments = new TreeMap<>();
     public final TreeMap<Integer, ModelAccount> accounts = new TreeMap<>();
@@ -82,6 +89,7 @@ public final class ModelWorld {
     void moveToEnded(ModelOrder order) {
         open.remove(order.id);
         ended.put(order.id, order);
+        highestEnded = Math.max(highestEnded, order.id);
         if (ended.size() > ENDED_REMEMBERED) {
             ended.remove(ended.keySet().iterator().next());
         }

@@ -172,6 +172,9 @@ public final class Executions implements Leases.Listener {
 
     private @Nullable SyntheticOrder ours(Shard shard, ExecutionReport fill) {
         final SyntheticOrder order = orders.find(fill.orderId());
+        if (order != null && order.orderId < orders.firstSafeId() && order.terms.side != fill.side()) {
+            return null; // an order in the lost part of the log had the same id
+        }
         return order != null && order.shard() == shard && fill.attempt() > 0 && fill.attempt() <= order.attempt.number
                 ? order
                 : null;

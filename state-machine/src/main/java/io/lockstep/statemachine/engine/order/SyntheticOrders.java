@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * so that a late fill finds its order.
  */
 public final class SyntheticOrders {
+    /** Of {@link #highestOpenedId}: snapshots of earlier behaviour levels do not record it. */
+    public static final long UNTRACKED = -1;
+
     private final Limits limits;
     private final OrderIndex byId = new OrderIndex();
     private final OrderList open = new OrderList();
@@ -17,6 +20,8 @@ public final class SyntheticOrders {
     private @Nullable SyntheticOrder free;
     private @Nullable SyntheticOrder inUse;
     private long nextOrderId = 1;
+    private long highestOpenedId = UNTRACKED;
+    private long firstSafeId;
 
     public SyntheticOrders(Limits limits) {
         this.limits = limits;
@@ -72,6 +77,34 @@ public final class SyntheticOrders {
         nextOrderId = orderId;
     }
 
+    /** No order with a higher id was opened. Rejected proposals use up ids too, so it can be far below the next id. */
+    public long highestOpenedId() {
+        return highestOpenedId;
+    }
+
+    public void trackHighestOpenedId() {
+        if (highestOpenedId == UNTRACKED) {
+            highestOpenedId = nextOrderId - 1;
+        }
+    }
+
+    /** Lower ids may also belong to orders in a lost part of the log; 0 if the log has never lost one. */
+    public long firstSafeId() {
+        return firstSafeId;
+    }
+
+    /** Continues with this id at the least, and treats all lower ones as used. */
+    public void skipTo(long orderId) {
+        nextOrderId = Math.max(nextOrderId, orderId);
+        firstSafeId = nextOrderId;
+        highestOpenedId = nextOrderId - 1;
+    }
+
+    public void restoreIds(long highestOpened, long firstSafe) {
+        highestOpenedId = highestOpened;
+        firstSafeId = firstSafe;
+    }
+
     /** A new row, open. */
     public SyntheticOrder add(long orderId) {
         SyntheticOrder order = free;
@@ -81,6 +114,9 @@ public final class SyntheticOrders {
             free = order.next;
         }
         order.orderId = orderId;
+        if (highestOpenedId != UNTRACKED) {
+            highestOpenedId = Math.max(highestOpenedId, orderId);
+        }
         open.append(order);
         byId.add(order);
         return order;

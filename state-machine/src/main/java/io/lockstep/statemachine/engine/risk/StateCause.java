@@ -17,5 +17,9 @@ public enum StateCause {
     /** More fills in a window than the limit says. */
     REPEATED_EXECUTIONS,
     /** The gateway's own last check was breached. */
-    GATE_CLOSED
+    GATE_CLOSED,
+    /** The log has lost its end, or may have: it was restored from a backup, or its members lost power. */
+    LOG_LOSS,
+    /** A gateway started with an empty send journal under an id that was used before. */
+    SEND_JOURNAL_LOSS
 }

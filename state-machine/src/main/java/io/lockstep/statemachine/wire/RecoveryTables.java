@@ -1,0 +1,56 @@
+package io.lockstep.statemachine.wire;
+
+import io.lockstep.codecs.snapshot.OrderIdsRowDecoder;
+import io.lockstep.codecs.snapshot.OrderIdsRowEncoder;
+import io.lockstep.codecs.snapshot.RecoveryRowDecoder;
+import io.lockstep.codecs.snapshot.RecoveryRowEncoder;
+import io.lockstep.codecs.snapshot.SendJournalRowDecoder;
+import io.lockstep.codecs.snapshot.SendJournalRowEncoder;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.RecoveryState;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+
+/** The snapshot rows for used order ids, send journals and the findings of a recovery. Each read returns the row's length. */
+final class RecoveryTables {
+    private RecoveryTables() {}
+
+    static void write(SnapshotRows rows, EngineState state) {
+        final SyntheticOrders orders = state.orders();
+        if (orders.highestOpenedId() != SyntheticOrders.UNTRACKED) {
+            rows.done(rows.begin(new OrderIdsRowEncoder())
+                    .highestOpenedOrderId(orders.highestOpenedId())
+                    .firstSafeOrderId(orders.firstSafeId()));
+        }
+        final RecoveryState recovery = state.recovery();
+        for (int id = 0; id < recovery.gatewaysEnd(); id++) {
+            if (recovery.journalSinceNs(id) != 0) {
+                rows.done(rows.begin(new SendJournalRowEncoder()).gatewayId(id).sinceNs(recovery.journalSinceNs(id)));
+            }
+        }
+        for (int id = 0; id < recovery.accountsEnd(); id++) {
+            final RecoveryState.Findings findings = recovery.findings(id);
+            if (findings != null) {
+                rows.done(rows.begin(new RecoveryRowEncoder())
+                        .accountId(id)
+                        .fills(findings.fills())
+                        .unknownOpenOrders(findings.unknownOpenOrders())
+                        .isCompared((short) (findings.isCompared() ? 1 : 0)));
+            }
+        }
+    }
+
+    static int read(OrderIdsRowDecoder row, EngineState state) {
+        state.orders().restoreIds(row.highestOpenedOrderId(), row.firstSafeOrderId());
+        return row.encodedLength();
+    }
+
+    static int read(SendJournalRowDecoder row, EngineState state) {
+        state.recovery().setJournal(row.gatewayId(), row.sinceNs());
+        return row.encodedLength();
+    }
+
+    static int read(RecoveryRowDecoder row, EngineState state) {
+        state.recovery().setFindings(row.accountId(), row.fills(), row.unknownOpenOrders(), row.isCompared() != 0);
+        return row.encodedLength();
+    }
+}
