@@ -15,6 +15,7 @@ import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
@@ -76,7 +77,7 @@ final class AlertLog implements OutputSink {
                         scope.state(),
                         names.scope(scope.kind().name(), scope.id()),
                         EngineSample.cause(scope),
-                        RUNBOOK);
+                        runbook(EngineSample.cause(scope)));
             }
         }
         reviewPrices(current);
@@ -126,8 +127,19 @@ final class AlertLog implements OutputSink {
             differences.clear();
             log.info("trading ACTIVE on {}", scope);
         } else {
-            log.warn("trading {} on {}, cause {}. {}", event.state(), scope, event.cause(), RUNBOOK);
+            log.warn(
+                    "trading {} on {}, cause {}. {}",
+                    event.state(),
+                    scope,
+                    event.cause(),
+                    runbook(event.cause().name()));
         }
+    }
+
+    private static String runbook(String cause) {
+        final boolean isRecovery =
+                cause.equals(StateCause.LOG_LOSS.name()) || cause.equals(StateCause.SEND_JOURNAL_LOSS.name());
+        return isRecovery ? "See ops/docs/backup.md#resume-trading" : RUNBOOK;
     }
 
     private void reviewPrices(EngineState current) {

@@ -40,7 +40,9 @@ public final class Backup implements AutoCloseable {
         unfinished = DataDirectory.unfinished(data.path());
         LiveCopy begun = null;
         try {
-            watch = new CopyWatch(config, data, prepare());
+            final boolean isWhole = prepare();
+            new LogEndMarks(data.path()).markAsBackup();
+            watch = new CopyWatch(config, data, isWhole);
             copy = begun = new LiveCopy(config, own, data, watch);
             retention = Retention.ofBackup(config, data, copy::connectToArchive);
             statusServer =

@@ -110,6 +110,9 @@ public final class EngineService implements ClusteredService {
             final EngineHost engine = host();
             endReplayAt(timestamp);
             engine.onMessage(header.position(), timestamp, session.id(), buffer, offset, length);
+            if (nodeState.logLoss().isArmed() && (isLeader() || (timestamp >= startedNs && nodeState.isCaughtUp()))) {
+                nodeState.logLoss().onNewInput(engine.state(), session.id(), buffer, offset, length, isLeader());
+            }
             planHeartbeat(timestamp);
             nodeState.applied(engine);
         } catch (Throwable t) {
@@ -127,6 +130,7 @@ public final class EngineService implements ClusteredService {
             identifyCell(timestamp);
             closeRevokedSessions(timestamp);
             tellDisks(host().state());
+            nodeState.logLoss().onTimer(host().state(), timestamp, isLeader());
             if (nodeState.diskOfCell() == DiskSpace.HARDLY_ANY && cluster().role() == Cluster.Role.LEADER) {
                 closeFeeds();
             }
@@ -289,6 +293,10 @@ public final class EngineService implements ClusteredService {
         }
         nodeState.failed(t);
         return new ClusterTerminationException(false);
+    }
+
+    private boolean isLeader() {
+        return cluster().role() == Cluster.Role.LEADER;
     }
 
     private Cluster cluster() {

@@ -2,9 +2,11 @@ package io.lockstep.clusternode;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.service.Cluster;
 import io.aeron.exceptions.AeronException;
 import io.aeron.security.CredentialsSupplier;
 import io.lockstep.codecs.log.DiskReportEncoder;
+import io.lockstep.codecs.log.LogLossReportEncoder;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.log.StateReportEncoder;
 import io.lockstep.process.ProcessClock;
@@ -38,6 +40,9 @@ final class HashReporter implements EngineHost.CheckpointListener, AutoCloseable
     private static final long TOO_OLD_NS = TimeUnit.SECONDS.toNanos(5);
 
     private record Checkpoint(long position, long hash) {}
+
+    /** Members compare no hash at position 0. */
+    private static final Checkpoint NO_CHECKPOINT = new Checkpoint(0, 0);
 
     private final NodeConfig config;
 
@@ -132,12 +137,17 @@ final class HashReporter implements EngineHost.CheckpointListener, AutoCloseable
     private void report(Aeron aeron, AeronCluster cluster) {
         long keepAliveNs = System.nanoTime();
         long diskNs = keepAliveNs - RETRY_NS;
+        long logLossNs = diskNs;
         while (running && !cluster.isClosed()) {
             cluster.pollEgress();
             final @Nullable Checkpoint checkpoint = checkpoints.peek();
             if (checkpoint != null && offer(cluster, checkpoint)) {
                 checkpoints.poll();
                 continue;
+            }
+            if (state.logLoss().isArmed() && System.nanoTime() - logLossNs > RETRY_NS) {
+                logLossNs = System.nanoTime();
+                offerLogLoss(cluster);
             }
             if (state.isDiskNews(disk) && System.nanoTime() - diskNs > RETRY_NS) {
                 diskNs = System.nanoTime();
@@ -159,6 +169,18 @@ final class HashReporter implements EngineHost.CheckpointListener, AutoCloseable
                 .hash(checkpoint.hash())
                 .newestLevel(Levels.NEWEST);
         return cluster.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + report.encodedLength()) > 0;
+    }
+
+    /** A log from an older release does not know yet that the members understand the report, so each announces its level first. */
+    private void offerLogLoss(AeronCluster cluster) {
+        if (!state.logLoss().isReportDue()) {
+            offer(cluster, NO_CHECKPOINT);
+        } else if (state.role() == Cluster.Role.LEADER) {
+            final LogLossReportEncoder report = new LogLossReportEncoder()
+                    .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                    .memberId(config.id());
+            cluster.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + report.encodedLength());
+        }
     }
 
     private void offerDisk(AeronCluster cluster) {

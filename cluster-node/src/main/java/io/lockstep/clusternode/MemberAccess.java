@@ -104,9 +104,12 @@ final class MemberAccess {
             return cellIdentity() == CellIdentity.NONE ? principal.encoded() : principal.encodedWithFingerprint();
         }
 
-        /** Feeds wait until the disks have room for market data. */
+        /** Feeds wait until the disks have room for market data, and gateways until a loss of the log's end is reported. */
         @Override
         public boolean mayEnter(byte[] encodedPrincipal) {
+            if (Principals.role(encodedPrincipal) == Role.GATEWAY) {
+                return state.logLoss().admitsGateways();
+            }
             return Principals.role(encodedPrincipal) != Role.FEED || state.diskOfCell() != DiskSpace.HARDLY_ANY;
         }
     }

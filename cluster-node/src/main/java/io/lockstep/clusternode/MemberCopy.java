@@ -57,6 +57,7 @@ final class MemberCopy {
             final Path next = Files.createTempDirectory(parent, "copy-of-member-");
             try {
                 if (isCopied(from, next, free.applyAsLong(next))) {
+                    new LogEndMarks(next).markAsBackup();
                     force(next);
                     Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
                     ForcedLog.force(parent);

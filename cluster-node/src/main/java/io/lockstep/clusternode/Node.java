@@ -70,6 +70,7 @@ public final class Node implements AutoCloseable {
     private final ErrorHandler errors;
     private final RuntimeDirectory runtime;
     private final DataDirectory data;
+    private final LogEndMarks marks;
     private final ArchivingDriver driver;
 
     /** Wakes the thread that drives the media driver. */
@@ -108,8 +109,12 @@ public final class Node implements AutoCloseable {
             data = new DataDirectory(config.dataDir());
             opened.push(data);
             final ElectionGuards guards = prepare();
+
             peers = new PeerWatch(config, state, principals, data);
             opened.push(peers);
+            marks = new LogEndMarks(data.path());
+            marks.onStart(LogEndMarks.bootId(), config.durability() == NodeConfig.Durability.FORCED)
+                    .ifPresent(reason -> state.logLoss().arm(marks, reason));
             runtime = new RuntimeDirectory("node-" + config.id());
             opened.push(runtime);
             access = new MemberAccess(config, state, principals);
@@ -316,6 +321,6 @@ public final class Node implements AutoCloseable {
     public void close() {
         CloseHelper.quietClose(consensusModule);
         driver.driveOn();
-        CloseHelper.quietCloseAll(container, driver, runtime, peers, data, principals);
+        CloseHelper.quietCloseAll(container, driver, () -> marks.onStop(data), runtime, peers, data, principals);
     }
 }

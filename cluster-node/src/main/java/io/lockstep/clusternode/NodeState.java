@@ -25,6 +25,7 @@ public final class NodeState {
     private volatile DiskSpace diskOfCell = DiskSpace.ENOUGH;
     private volatile @Nullable DiskSpace diskHeard;
     private final TradingMetrics tradingMetrics = new TradingMetrics();
+    private final LogLossGuard logLoss = new LogLossGuard();
     private volatile boolean caughtUp;
     private volatile long cellIdentity = CellIdentity.NONE;
     private volatile boolean awaitsFirstTerm;
@@ -104,6 +105,10 @@ public final class NodeState {
 
     public long cellIdentity() {
         return cellIdentity;
+    }
+
+    LogLossGuard logLoss() {
+        return logLoss;
     }
 
     void snapshotTaken() {

@@ -72,6 +72,7 @@ final class Replacement {
             } else {
                 MemberCopy.make(directory, to);
             }
+            new LogEndMarks(to).clear();
             return WholeCopy.check(to);
         } catch (IOException e) {
             throw new IOException(source + " cannot be used: " + FileErrors.text(e), e);

@@ -34,6 +34,7 @@ final class CutVerdict {
         if (loss.failure() != null && loss.lost() == 0) { // one that was told of what is lost since must stop
             wrong.add(which + ": an operator has failed though nothing is lost: " + loss.failure());
         }
+        loss.violations().forEach(violation -> wrong.add(which + ": " + violation));
         return wrong.size() + unknown.size() == before;
     }
 

@@ -204,6 +204,7 @@ final class DurabilityCommand implements Callable<Integer> {
                     figures.add(name + "lost", loss.lost(), "commands");
                     figures.add(name + "lostSeconds", loss.lostSeconds(), "s");
                     figures.add(name + "isBack", loss.isBack() ? 1 : 0, "cells");
+                    figures.add(name + "recoveryViolations", loss.violations().size(), "violations");
                     worstSeconds.merge(whose, loss.lostSeconds(), Math::max);
                 }
             }

@@ -3,6 +3,7 @@ package io.lockstep.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.chaostests.chaos.PowerLoss.Loss;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class CutVerdictTest {
@@ -12,9 +13,12 @@ final class CutVerdictTest {
 
     @Test
     void whatReplicatedLosesIsMeasuredAndNotWrong() {
-        assertThat(verdict.add("replicated.all.1", false, new Loss(ENOUGH, 5, 9, true, new IllegalStateException())))
+        assertThat(verdict.add(
+                        "replicated.all.1",
+                        false,
+                        new Loss(ENOUGH, 5, 9, true, new IllegalStateException(), List.of())))
                 .isTrue();
-        assertThat(verdict.add("forced.all.1", true, new Loss(ENOUGH, 0, 0, true, null)))
+        assertThat(verdict.add("forced.all.1", true, new Loss(ENOUGH, 0, 0, true, null, List.of())))
                 .isTrue();
         assertThat(verdict.exitCode()).isZero();
         assertThat(verdict.lines()).isEmpty();
@@ -22,7 +26,7 @@ final class CutVerdictTest {
 
     @Test
     void forcedLosesNothing() {
-        assertThat(verdict.add("forced.two.1", true, new Loss(ENOUGH, 1, 0.5, true, null)))
+        assertThat(verdict.add("forced.two.1", true, new Loss(ENOUGH, 1, 0.5, true, null, List.of())))
                 .isFalse();
         assertThat(verdict.exitCode()).isEqualTo(1);
         assertThat(verdict.lines()).singleElement().asString().contains("forced.two.1", "1 acknowledged");
@@ -30,14 +34,15 @@ final class CutVerdictTest {
 
     @Test
     void membersComeTogetherAgain() {
-        assertThat(verdict.add("replicated.two.1", false, new Loss(ENOUGH, 0, 0, false, null)))
+        assertThat(verdict.add("replicated.two.1", false, new Loss(ENOUGH, 0, 0, false, null, List.of())))
                 .isFalse();
         assertThat(verdict.exitCode()).isEqualTo(1);
     }
 
     @Test
     void operatorsThatFailedWithoutALossAreWrong() {
-        assertThat(verdict.add("forced.all.1", true, new Loss(ENOUGH, 0, 0, true, new AssertionError("why"))))
+        assertThat(verdict.add(
+                        "forced.all.1", true, new Loss(ENOUGH, 0, 0, true, new AssertionError("why"), List.of())))
                 .isFalse();
         assertThat(verdict.exitCode()).isEqualTo(1);
         assertThat(verdict.lines()).singleElement().asString().contains("why");
@@ -45,9 +50,17 @@ final class CutVerdictTest {
 
     @Test
     void nothingLostOfNothingIsNoMeasurement() {
-        assertThat(verdict.add("forced.all.1", true, new Loss(3, 0, 0, true, null)))
+        assertThat(verdict.add("forced.all.1", true, new Loss(3, 0, 0, true, null, List.of())))
                 .isFalse();
         assertThat(verdict.exitCode()).isEqualTo(2);
         assertThat(verdict.lines()).singleElement().asString().contains("3 commands");
+    }
+
+    @Test
+    void shouldFailWhenTheRecoveryWasUnsafe() {
+        final CutVerdict unsafe = new CutVerdict();
+        assertThat(unsafe.add("replicated.all.1", false, new Loss(ENOUGH, 1, 0.1, true, null, List.of("id reused"))))
+                .isFalse();
+        assertThat(unsafe.exitCode()).isOne();
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.chaostests.chaos;
 
 import io.lockstep.cell.CellReport;
+import io.lockstep.cell.RestoreDrill;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
 import io.lockstep.chaostests.chaos.faults.Fault;
@@ -80,11 +81,15 @@ final class ChaosRun {
         List<String> violations;
         try (ContainerCell cell = new ContainerCell(directory, settings(), timeline::say)) {
             cell.keepDisks(true);
-            withClients(cell);
-            report = cell.finish();
-            noteHungStops(cell); // now all were asked to
-            violations = judge(RunChecks.of(findings, report, history, directory));
-            Files.writeString(directory.resolve("report.json"), report.json());
+            if (scenario == Scenario.RESTORE) {
+                violations = judge(restore(cell));
+            } else {
+                withClients(cell);
+                report = cell.finish();
+                noteHungStops(cell); // now all were asked to
+                violations = judge(RunChecks.of(findings, report, history, directory));
+                Files.writeString(directory.resolve("report.json"), report.json());
+            }
             cell.keepDisks(!violations.isEmpty());
         } catch (IOException | RuntimeException e) {
             findings.add("it did not come to its end: " + e);
@@ -101,6 +106,19 @@ final class ChaosRun {
                 report == null ? 0 : report.fills(),
                 violations,
                 directory);
+    }
+
+    /** A restore loses acknowledged inputs on purpose, so only the venue's ledger judges it. */
+    private Checks restore(ContainerCell cell) throws IOException {
+        final RestoreDrill drill = new RestoreDrill(cell.cell(), () -> cell.hold(Duration.ZERO));
+        timeline.add("strike", scenario.word(), "all members are restored from a stale backup");
+        final List<String> violations = new ArrayList<>(drill.restore(false));
+        timeline.add("strike", scenario.word(), "the same backup is restored again, without the send journals");
+        violations.addAll(drill.restore(true));
+        timeline.add("strike", scenario.word(), "the gateways start with empty send journals");
+        violations.addAll(drill.loseJournals());
+        noteExits(cell, Set.of());
+        return RunChecks.ofRecovery(findings, violations);
     }
 
     private List<String> brokenOff() {

@@ -1,5 +1,6 @@
 package io.lockstep.chaostests.chaos;
 
+import io.lockstep.cell.RecoveryCheck;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.ContainerProcess;
 import io.lockstep.chaostests.chaos.faults.Fault;
@@ -11,6 +12,7 @@ import io.lockstep.chaostests.history.LogView;
 import io.lockstep.chaostests.history.MemberLog;
 import io.lockstep.chaostests.history.Operation;
 import io.lockstep.chaostests.history.Outcome;
+import io.lockstep.statemachine.engine.risk.StateCause;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,13 +57,15 @@ public final class PowerLoss {
      * @param lostSeconds how long before the cut the first of them was acknowledged; 0 where none is lost
      * @param isBack whether the members came together again by themselves
      * @param failure what ended an operator: where something is lost, that it is; null is nothing
+     * @param violations of the rules for a recovery, where all members lost unsynced log
      */
     public record Loss(
             int acknowledged,
             int lost,
             double lostSeconds,
             boolean isBack,
-            @Nullable Throwable failure) {}
+            @Nullable Throwable failure,
+            List<String> violations) {}
 
     private PowerLoss() {}
 
@@ -91,11 +95,22 @@ public final class PowerLoss {
             final Fault.Struck struck = whose.kind.fault().strike(cell, new SplittableRandom(seed));
             people.accept(struck.what());
             cell.hold(DARK);
+            final RecoveryCheck recovery = new RecoveryCheck(cell.cell(), () -> cell.hold(Duration.ZERO));
             struck.healing().heal();
             final boolean isBack = isBack(cell, people);
             final Throwable failure = clients.stop();
+            final boolean mustHalt = isBack && whose == Whose.ALL && durability.equals("replicated");
+            final List<String> violations = mustHalt ? violations(recovery) : List.of();
             cell.members().forEach(ContainerProcess::kill);
-            return compare(history.operations(), longest(cell, directory), cutNs, isBack, failure);
+            return compare(history.operations(), longest(cell, directory), cutNs, isBack, failure, violations);
+        }
+    }
+
+    private static List<String> violations(RecoveryCheck recovery) {
+        try {
+            return recovery.run(StateCause.LOG_LOSS);
+        } catch (IOException e) {
+            return List.of(String.valueOf(e.getMessage()));
         }
     }
 
@@ -120,7 +135,12 @@ public final class PowerLoss {
     }
 
     private static Loss compare(
-            List<Operation> history, LogView log, long cutNs, boolean isBack, @Nullable Throwable failure) {
+            List<Operation> history,
+            LogView log,
+            long cutNs,
+            boolean isBack,
+            @Nullable Throwable failure,
+            List<String> violations) {
         final Set<LogInput> logged = new HashSet<>();
         for (final LogEntry entry : log.entries()) {
             logged.add(entry.input());
@@ -137,6 +157,7 @@ public final class PowerLoss {
                 .map(Operation::returnedNs)
                 .min(Comparator.naturalOrder())
                 .orElse(cutNs);
-        return new Loss(acknowledged.size(), lost.size(), (cutNs - firstNs) / NS_PER_SECOND, isBack, failure);
+        return new Loss(
+                acknowledged.size(), lost.size(), (cutNs - firstNs) / NS_PER_SECOND, isBack, failure, violations);
     }
 }

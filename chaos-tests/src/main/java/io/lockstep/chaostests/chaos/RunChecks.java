@@ -27,6 +27,13 @@ final class RunChecks {
         return Check.of("run", "processes that ended by themselves, and what the clients could not explain", findings);
     }
 
+    static Checks ofRecovery(List<String> findings, List<String> violations) {
+        return new Checks()
+                .add(ofRun(findings))
+                .add(Check.of(
+                        "recovery", "the venue's ledger: no order while halted, no client order id twice", violations));
+    }
+
     /** Of a run that has no end to look at: there is at least one finding, why it has none. */
     static Checks ofBrokenOff(List<String> findings) {
         return new Checks().add(ofRun(findings));

@@ -73,6 +73,7 @@ enum Scenario {
             ROLLING_UPGRADE,
             KILL_ALL_MEMBERS,
             KILL_LEADER),
+    RESTORE("all members are restored from one stale backup, twice; then the gateways lose their send journals"),
     STORM("anything, by lot", FaultKind.values());
 
     private final String what;

@@ -89,7 +89,9 @@ final class Recovery {
                 state.setFindings(id, 0, 0, false);
             }
         }
-        supervision.set(scopes.total(), TradingState.HALTED, cause);
+        // A restore that also lost the journals keeps the graver cause.
+        final boolean isAfterLogLoss = scopes.total().cause() == StateCause.LOG_LOSS;
+        supervision.set(scopes.total(), TradingState.HALTED, isAfterLogLoss ? StateCause.LOG_LOSS : cause);
     }
 
     /** Gives the new holder the bound with which it checks the names of orders at the venue. */

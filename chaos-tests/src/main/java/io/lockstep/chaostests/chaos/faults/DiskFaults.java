@@ -3,9 +3,12 @@ package io.lockstep.chaostests.chaos.faults;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.ContainerProcess;
 import io.lockstep.chaostests.chaos.faults.Fault.Struck;
+import io.lockstep.clusternode.LogEndMarks;
 import io.lockstep.process.log.StatusPages;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -30,9 +33,18 @@ final class DiskFaults {
             hit.parallelStream().forEach(ContainerProcess::kill);
             for (ContainerProcess member : hit) {
                 cell.disk(member).restorePower();
+                reboot(cell.cell().directory().resolve(member.name()));
             }
             return new Struck("power lost: " + ProcessFaults.names(hit), () -> ProcessFaults.startAll(hit));
         };
+    }
+
+    /** A real power failure changes the kernel's boot id. Here the kernel keeps running, so the recorded id is changed instead. */
+    private static void reboot(Path member) throws IOException {
+        final Path recorded = member.resolve(LogEndMarks.UNSYNCED);
+        if (Files.exists(recorded)) {
+            Files.writeString(recorded, "before the power failure");
+        }
     }
 
     /** Nothing more can be written; when there is room again the member goes on, or is started again. */

@@ -1,0 +1,31 @@
+package io.lockstep.cell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RestoreTest {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    @Test
+    @Timeout(value = 6, unit = TimeUnit.MINUTES)
+    void shouldHaltAndUseNewIdsEachTimeTheSameStaleBackupIsRestored() throws IOException {
+        final Cell cell = new Cell(
+                directory,
+                new Cell.Plan(new Cell.Market("synthetic", "0.25", 11), null, 1),
+                (_, settings) -> new InProcessMember(settings));
+        try (TradingCell _ = new TradingCell(cell, _ -> {})) {
+            final RestoreDrill drill = new RestoreDrill(cell, () -> {});
+            assertThat(drill.restore(false)).isEmpty();
+            assertThat(drill.restore(true)).isEmpty();
+            assertThat(drill.loseJournals()).isEmpty();
+        }
+    }
+}
