@@ -12,6 +12,8 @@ import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.outbox.OutboxKind;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.Map;
 
 /** What must hold of the engine's own state, whatever the model says. */
 final class Invariants {
@@ -20,6 +22,7 @@ final class Invariants {
     private final ObservedEngine engine;
     private final Differences differences;
     private BigInteger[] reachedBefore = new BigInteger[0];
+    private final Map<Integer, Long> positionsBefore = new HashMap<>();
 
     Invariants(ObservedEngine engine, Differences differences) {
         this.engine = engine;
@@ -35,7 +38,7 @@ final class Invariants {
     /**
      * Position and working orders of a side pass the limit only by fills: no order is let through that makes it so.
      *
-     * <p>A fill may, at most by its quantity: one that nobody ordered, or more than was ordered.
+     * <p>A fill may, at most by its quantity: one that nobody ordered, or more than was ordered. So may an approved correction of the position.
      */
     private void checkReach() {
         final BigInteger[] reached = new BigInteger[engine.state().shards().end() * SIDES];
@@ -48,7 +51,7 @@ final class Invariants {
                 reached[at] = reach(shard, side);
                 final BigInteger before =
                         at < reachedBefore.length && reachedBefore[at] != null ? reachedBefore[at] : BigInteger.ZERO;
-                final BigInteger more = fill != null && fill.shard() == id ? moves(shard, fill) : BigInteger.ZERO;
+                final BigInteger more = fill != null && fill.shard() == id ? moves(shard, fill) : corrected(shard);
                 final BigInteger most =
                         before.add(more).max(BigInteger.valueOf(shard.limit(RiskLimit.MAX_POSITION_LOTS)));
                 if (reached[at].compareTo(most) > 0) {
@@ -56,8 +59,18 @@ final class Invariants {
                             + ", and its limit is " + shard.limit(RiskLimit.MAX_POSITION_LOTS));
                 }
             }
+            if (shard != null) {
+                positionsBefore.put(id, shard.position().lots());
+            }
         }
         reachedBefore = reached;
+    }
+
+    /** By how many lots the position has moved in an input without a fill. */
+    private BigInteger corrected(Shard shard) {
+        return BigInteger.valueOf(shard.position().lots())
+                .subtract(BigInteger.valueOf(positionsBefore.getOrDefault(shard.shardId(), 0L)))
+                .abs();
     }
 
     /** By how many lots a fill may move a position at most; its fee too, where it is paid in kind. */
