@@ -51,6 +51,11 @@ public final class SeenIds {
         greatest = Math.max(greatest, id);
     }
 
+    /** Whether a greater id came before. */
+    public boolean isLate(long id) {
+        return id < Math.max(greatest, forgotten);
+    }
+
     /** The greatest that is not known any more; 0 where all are. */
     public long forgotten() {
         return forgotten;

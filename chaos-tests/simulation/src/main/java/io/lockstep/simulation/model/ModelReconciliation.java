@@ -1,5 +1,6 @@
 package io.lockstep.simulation.model;
 
+import io.lockstep.statemachine.engine.order.Side;
 import static io.lockstep.simulation.model.Amounts.whole;
 
 import io.lockstep.simulation.model.ModelLedger.LedgerKey;
@@ -32,6 +33,8 @@ final class ModelReconciliation {
     private final Map<LedgerKey, BigInteger> recentAllowance = new TreeMap<>();
     private final Map<LedgerKey, BigInteger> carriedAllowance = new TreeMap<>();
     private final Map<LedgerKey, Integer> failures = new TreeMap<>();
+    private final Map<Integer, Long> greatestTrades = new TreeMap<>();
+    private final Map<Integer, BigInteger> costUncertainty = new TreeMap<>();
     final Map<LedgerKey, Long> tolerances = new TreeMap<>();
 
     ModelReconciliation(ModelWorld world, ModelChanges changes) {
@@ -47,7 +50,14 @@ final class ModelReconciliation {
         return new LedgerKey(LedgerKind.CONTRACTS, shard.id, shard.instrument.quantityAsset());
     }
 
-    void onFill(ModelShard shard, Input.Report fill) {
+    void onFill(ModelShard shard, Side side, Input.Report fill) {
+        final BigInteger bought = shard.instrument.units(whole(fill.lots())).multiply(whole(side.sign()));
+        final long greatest = Math.max(0, greatestTrades.merge(shard.id, fill.trade(), Math::max));
+        if (fill.trade() < greatest) {
+            costUncertainty.merge(shard.id, shard.instrument.value(fill.price(), bought).abs().shiftLeft(1), BigInteger::add);
+        } else if (world.position(shard).signum() != world.position(shard).subtract(bought).signum()) {
+            costUncertainty.remove(shard.id);
+        }
         onBooking(shard.account.id, fill.venueNs());
         if (!shard.instrument.isSpot() && !shard.instrument.isInverse()) {
             final BigInteger coins = shard.instrument.units(whole(fill.lots())).divide(COIN);
@@ -91,13 +101,23 @@ final class ModelReconciliation {
         return settlesAll ? shared : shared.min(SMALL);
     }
 
+    /** Of open derivative positions with fills that were booked out of order. */
+    private BigInteger costUncertainty(LedgerKey wallet) {
+        return world.shards.values().stream()
+                .filter(shard -> wallet(shard.account.id, shard.instrument.settleAsset()).equals(wallet))
+                .filter(shard -> !shard.instrument.isSpot() && world.position(shard).signum() != 0)
+                .map(shard -> costUncertainty.getOrDefault(shard.id, BigInteger.ZERO))
+                .reduce(BigInteger.ZERO, BigInteger::add)
+                .min(MAX_ALLOWANCE);
+    }
+
     private boolean isUnopened(LedgerKey key) {
         return key.kind() == LedgerKind.WALLET && !world.ledger.isOpened(key.owner(), key.asset());
     }
 
     private boolean differs(LedgerKey key, BigInteger difference) {
         final BigInteger permitted =
-                key.kind() == LedgerKind.WALLET ? tolerance(key).add(allowance(key)) : BigInteger.ZERO;
+                key.kind() == LedgerKind.WALLET ? tolerance(key).add(allowance(key)).add(costUncertainty(key)) : BigInteger.ZERO;
         return !isUnopened(key) && difference.abs().compareTo(permitted) > 0;
     }
 

@@ -103,7 +103,7 @@ final class ModelReports {
             return RejectReason.CAPACITY;
         }
         remember(shard.trades, fill.trade());
-        reconciliation.onFill(shard, fill);
+        reconciliation.onFill(shard, side, fill);
         if (order != null) {
             countExecution(order);
             apply(order, fill);

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.ledger;
 
+import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
@@ -108,13 +109,22 @@ public final class Bookkeeper {
      * Keeps the fill that was just booked for comparisons with the venue. A venue calculates the profit of a linear derivative
      * from a rounded entry price, so its error grows with the quantity.
      */
-    public void rememberFill(Shard shard, long lots, long venueTimeNs) {
-        remember(venueTimeNs);
+    public void rememberFill(Shard shard, long signedLots, ExecutionReport fill, boolean isLate) {
+        remember(fill.venueTimeNs());
         final Instrument instrument = shard.instrument();
-        if (levels.has(Behaviour.VENUE_ROUNDING)
-                && !instrument.kind().isSpot()
-                && !instrument.kind().isInverse()) {
-            shard.accounts().wallet.comparison().allow(1 + lots * instrument.unitsPerLot() / UNITS_PER_COIN);
+        if (instrument.kind().isSpot() || !levels.has(Behaviour.VENUE_ROUNDING)) {
+            return;
+        }
+        final long units = signedLots * instrument.unitsPerLot();
+        if (!instrument.kind().isInverse()) {
+            shard.accounts().wallet.comparison().allow(1 + Math.abs(units) / UNITS_PER_COIN);
+        }
+        final Comparison contracts = shard.accounts().heldQuantity.comparison();
+        final long heldNow = shard.position().units();
+        if (isLate) {
+            contracts.addCostUncertainty(Math.abs(instrument.valueUnits(fill.priceTicks(), units)));
+        } else if (Long.signum(heldNow) != Long.signum(heldNow - units)) {
+            contracts.setToleranceUnits(Comparison.NO_TOLERANCE); // the average cost starts afresh, as at the venue
         }
     }
 

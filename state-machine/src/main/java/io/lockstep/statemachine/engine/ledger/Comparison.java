@@ -55,6 +55,14 @@ public final class Comparison {
         }
     }
 
+    /**
+     * Of a position: a fill was booked after a later one. The average cost then differs from the venue's, and so does realised
+     * PnL until the position is closed. The position's tolerance holds a bound for that, which applies to its wallet.
+     */
+    void addCostUncertainty(long fillValueUnits) {
+        toleranceUnits = Math.min(MAX_UNITS, Math.max(0, toleranceUnits) + 2 * Math.min(MAX_UNITS, fillValueUnits));
+    }
+
     void setFailedSamples(int count) {
         failedSamples = count;
     }

@@ -151,8 +151,24 @@ public final class Reconciliation {
     /** The largest difference that does not halt. Positions must be exact. */
     long permittedUnits(LedgerAccount held) {
         return held.kind() == LedgerKind.WALLET
-                ? tolerances.of(held) + held.comparison().allowanceUnits()
+                ? tolerances.of(held) + held.comparison().allowanceUnits() + costUncertaintyUnits(held)
                 : 0;
+    }
+
+    /** See {@link Comparison#addCostUncertainty}. */
+    private long costUncertaintyUnits(LedgerAccount wallet) {
+        long units = 0;
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null
+                    && shard.accounts().wallet == wallet
+                    && !shard.instrument().kind().isSpot()
+                    && shard.position().units() != 0) {
+                final long more = Math.max(0, shard.accounts().heldQuantity.comparison().toleranceUnits());
+                units = Math.min(Comparison.MAX_UNITS, units + more);
+            }
+        }
+        return units;
     }
 
     /** Books a permitted difference as rounding if the allowance covers it. One within the tolerance remains. */

@@ -126,7 +126,7 @@ public final class Executions implements Leases.Listener {
 
         // From here on the fill must succeed.
         shard.tradeIds().add(fill.tradeId(), limits.of(Limit.TRADE_IDS));
-        bookkeeper.rememberFill(shard, fill.quantityLots(), fill.venueTimeNs());
+        bookkeeper.rememberFill(shard, signedLots, fill, shard.tradeIds().isLate(fill.tradeId()));
         out.fillApplied(shard, side, feeAssetId, fill);
         out.positionChanged(shard);
         if (order != null) {
