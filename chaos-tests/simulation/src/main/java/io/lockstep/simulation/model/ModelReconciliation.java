@@ -1,11 +1,11 @@
 package io.lockstep.simulation.model;
 
-import io.lockstep.statemachine.engine.order.Side;
 import static io.lockstep.simulation.model.Amounts.whole;
 
 import io.lockstep.simulation.model.ModelLedger.LedgerKey;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
+import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -54,8 +54,10 @@ final class ModelReconciliation {
         final BigInteger bought = shard.instrument.units(whole(fill.lots())).multiply(whole(side.sign()));
         final long greatest = Math.max(0, greatestTrades.merge(shard.id, fill.trade(), Math::max));
         if (fill.trade() < greatest) {
-            costUncertainty.merge(shard.id, shard.instrument.value(fill.price(), bought).abs().shiftLeft(1), BigInteger::add);
-        } else if (world.position(shard).signum() != world.position(shard).subtract(bought).signum()) {
+            costUncertainty.merge(
+                    shard.id, shard.instrument.value(fill.price(), bought).abs().shiftLeft(1), BigInteger::add);
+        } else if (world.position(shard).signum()
+                != world.position(shard).subtract(bought).signum()) {
             costUncertainty.remove(shard.id);
         }
         onBooking(shard.account.id, fill.venueNs());
@@ -104,8 +106,10 @@ final class ModelReconciliation {
     /** Of open derivative positions with fills that were booked out of order. */
     private BigInteger costUncertainty(LedgerKey wallet) {
         return world.shards.values().stream()
-                .filter(shard -> wallet(shard.account.id, shard.instrument.settleAsset()).equals(wallet))
-                .filter(shard -> !shard.instrument.isSpot() && world.position(shard).signum() != 0)
+                .filter(shard ->
+                        wallet(shard.account.id, shard.instrument.settleAsset()).equals(wallet))
+                .filter(shard ->
+                        !shard.instrument.isSpot() && world.position(shard).signum() != 0)
                 .map(shard -> costUncertainty.getOrDefault(shard.id, BigInteger.ZERO))
                 .reduce(BigInteger.ZERO, BigInteger::add)
                 .min(MAX_ALLOWANCE);
@@ -116,8 +120,9 @@ final class ModelReconciliation {
     }
 
     private boolean differs(LedgerKey key, BigInteger difference) {
-        final BigInteger permitted =
-                key.kind() == LedgerKind.WALLET ? tolerance(key).add(allowance(key)).add(costUncertainty(key)) : BigInteger.ZERO;
+        final BigInteger permitted = key.kind() == LedgerKind.WALLET
+                ? tolerance(key).add(allowance(key)).add(costUncertainty(key))
+                : BigInteger.ZERO;
         return !isUnopened(key) && difference.abs().compareTo(permitted) > 0;
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.feed.file;
 
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.binance.BuiltInExchangeInfo;
@@ -124,8 +125,21 @@ public final class RecordingRules {
                 : ExchangeInfo.parse(venue, body, length, missing());
         for (final FeedInstrument instrument : listed) {
             final InstrumentKey key = new InstrumentKey(instrument.instrumentId(), venue, instrument.symbol());
-            found.put(key, new Found(instrument, origin));
+            found.put(key, new Found(withoutSpotMarketMaximum(instrument), origin));
         }
+    }
+
+    /** Binance recalculates spot's largest market order as the market changes, so a recorded value does not last. */
+    private static FeedInstrument withoutSpotMarketMaximum(FeedInstrument instrument) {
+        if (instrument.venue() != Venue.BINANCE_SPOT) {
+            return instrument;
+        }
+        final FeedFilters all = instrument.filters();
+        final FeedFilters.MarketOrders listed = all.marketOrders();
+        final var market = new FeedFilters.MarketOrders(
+                listed.minLots(), 0, listed.stepLots(), listed.hasMinNotional(), listed.hasMaxNotional());
+        return instrument.withFilters(
+                new FeedFilters(all.minPriceTicks(), all.maxPriceTicks(), market, all.sideBands(), all.caps()));
     }
 
     private List<InstrumentKey> missing() {

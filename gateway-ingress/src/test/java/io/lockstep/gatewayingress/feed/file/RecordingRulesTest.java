@@ -91,4 +91,21 @@ class RecordingRulesTest {
                 .isInstanceOf(IOException.class)
                 .hasMessage("in the recording BINANCE.0.gz: not the JSON of an exchangeInfo: TRUNCATED");
     }
+
+    @Test
+    void shouldNotKeepSpotsRecordedMaximumForMarketOrders() throws IOException {
+        final String filter =
+                "{\"filterType\":\"MARKET_LOT_SIZE\",\"minQty\":\"2\",\"maxQty\":\"5\",\"stepSize\":\"0\"},";
+        GzipFiles.write(
+                folder, "BINANCE.0.gz", exchangeInfo(2, "BTCUSDT").replace("\"filters\":[", "\"filters\":[" + filter));
+
+        final var market = RecordingRules.find(List.of(recording), List.of(SPOT_BTC))
+                .getFirst()
+                .instrument()
+                .filters()
+                .marketOrders();
+
+        assertThat(market.minLots()).isPositive();
+        assertThat(market.maxLots()).isZero();
+    }
 }

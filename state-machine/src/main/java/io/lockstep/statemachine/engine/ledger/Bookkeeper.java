@@ -1,12 +1,12 @@
 package io.lockstep.statemachine.engine.ledger;
 
-import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.ExecutionReport;
 
 /**
  * Turns what happened into postings. Each method books all of it, tells it and returns true, or leaves the ledger as it

@@ -164,7 +164,8 @@ public final class Reconciliation {
                     && shard.accounts().wallet == wallet
                     && !shard.instrument().kind().isSpot()
                     && shard.position().units() != 0) {
-                final long more = Math.max(0, shard.accounts().heldQuantity.comparison().toleranceUnits());
+                final long more =
+                        Math.max(0, shard.accounts().heldQuantity.comparison().toleranceUnits());
                 units = Math.min(Comparison.MAX_UNITS, units + more);
             }
         }
