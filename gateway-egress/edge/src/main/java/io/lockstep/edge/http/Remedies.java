@@ -40,6 +40,10 @@ final class Remedies {
             case WRONG_STATE -> "Check the current state of the order or strategy.";
             case INVALID_VALUE -> "Check the value's range, and that the setting applies to this scope.";
             case LEVEL_UNKNOWN, MALFORMED -> "Run the same build on all members, then run ./lockstep command upgrade.";
+            case PRICES_NOT_LIVE -> "Connect the feed to the live exchange.";
+            case MARGIN_UNKNOWN ->
+                "Start the account's gateway, and try again when it has reported the margin settings.";
+            case LIMIT_NOT_APPLICABLE, MIXED_ASSETS -> "Set the limit on another scope.";
             default -> Trouble.REFUSED.remedy();
         };
     }

@@ -32,6 +32,8 @@ const CHECKS = {
   MARGIN: ['Margin required', 'at most'],
   LIQUIDATION_DISTANCE: ['Distance to liquidation', 'at least'],
   FUNDS: ['Allocated funds used', 'at most'],
+  LIVE_PRICES: ['Prices from the live exchange'],
+  MARGIN_KNOWN: ['Margin settings known'],
 };
 
 /** @param {{checks: {check: string, observed: string, allowed: string, passed?: boolean, isPassed?: boolean}[]}} props */

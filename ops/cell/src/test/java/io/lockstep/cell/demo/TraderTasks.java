@@ -84,7 +84,7 @@ final class TraderTasks {
         you.fill("type", "MARKET");
         you.awaitText("Would pass all");
         you.await(
-                "/Order value\\s+[\\d\\s.]+USDT\\s+Est. fee.*\\s.*\\s+Balance\\s+[\\d\\s.]+USDT/.test(document.querySelector('.estimate').innerText)");
+                "/Order value\\s+[\\d\\s.]+USDT\\s+Est. fee.*\\s.*\\s+Balance\\s+[−\\d\\s.]+USDT/.test(document.querySelector('.estimate').innerText)");
         you.ask("document.querySelector('.range button').click()");
         look("ticket");
         you.await("document.querySelector('button.send').getBoundingClientRect().bottom + scrollY < innerHeight - 60");

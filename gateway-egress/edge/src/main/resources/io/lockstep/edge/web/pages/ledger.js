@@ -54,7 +54,7 @@ export function Page() {
         <thead><tr><th>Account</th><th>Asset</th><th class="num">Balance</th><th>Confirmed by exchange</th></tr></thead>
         <tbody>${balances?.map(
           (/** @type {any} */ each) => html`<tr key=${each.account + each.asset}><td>${each.account}</td><td>${each.asset}</td>
-            <td class="num">${exact(each.balance)}</td><td>${each.isConfirmed ? 'yes' : html`<span class="dim">no: only changes are known</span>`}</td></tr>`,
+            <td class="num">${exact(each.balance)}${sign(each.difference) !== 0 && html`<div class="down">exchange differs by ${exact(each.difference)}</div>`}</td><td>${each.isConfirmed ? 'yes' : html`<span class="dim">no: only changes are known</span>`}</td></tr>`,
         )}</tbody>
       </table></div>
     <//>

@@ -18,7 +18,8 @@ export function Positions({ positions, limits }) {
         ${limits && html`<td class="wide">${limit?.used && html`<${Use} used=${limit.used} of=${limit.value} text="${limit.used} of ${limit.value} ${limit.unit}, including open orders" />`}</td>`}
         <td class="num wide">${exact(each.averagePrice)}</td>
         <td class="num"><${Profit} value=${each.open} /></td>
-        <td class="num wide"><${Profit} value=${each.profit} /></td>
+        <td class="num wide"><${Profit} value=${each.profit} />${Object.entries(each.unpricedFees ?? {}).map(
+          ([asset, fee]) => html`<div><small>excludes fees of ${exact(String(fee))} ${asset}</small></div>`)}</td>
         <td class="num">${may('trade') && html`<button class="small" disabled=${sign(each.quantity) === 0} aria-label="Close position ${each.shard}"
           onClick=${() => closePosition(each)}>Close</button>`}</td>
       </tr>`;
