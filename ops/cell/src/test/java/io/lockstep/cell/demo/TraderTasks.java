@@ -63,6 +63,10 @@ final class TraderTasks {
                     + "/commands', { method: 'POST', body: '{\"action\": \"STOP\"}' })");
         }
         you.await(api("orders?shard=1&state=open") + ".then((open) => open.length === 0)");
+        you.ask(
+                api("closing-orders/1")
+                        + ".then((orders) => Promise.all(orders.map((order) => fetch('/v1/orders', { method: 'POST', body: JSON.stringify(order) }))))");
+        you.await(POSITION + ".then((quantity) => quantity === 0)");
     }
 
     private void openTicket(String type) throws IOException {

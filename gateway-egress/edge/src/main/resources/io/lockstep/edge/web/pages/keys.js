@@ -60,7 +60,7 @@ export class Page extends Component {
       <${Panel} title="New API key" class="w5"><form class="ticket" onSubmit=${this.create}>
         <label>Name: lowercase letters, digits and hyphens<input name="name" required autocomplete="off" /></label>
         <fieldset>${cell.me?.rights.map((right) => html`<label key=${right} class="tick">
-          <input type="checkbox" name="right" value=${right} defaultChecked=${right === 'read'} /> <span>${right} <small>${RIGHTS[right]}</small></span></label>`)}</fieldset>
+          <input type="checkbox" name="right" value=${right} defaultChecked=${right === 'read'} /> <span><b>${right}:</b> <small>${RIGHTS[right]}</small></span></label>`)}</fieldset>
         <button class="primary">Create key</button>
         ${this.state.secret && html`<p role="status">Copy the key now: it is not shown again. Send it as <code>Authorization: Bearer KEY</code>.</p>
           <code class="secret">${this.state.secret}</code>`}

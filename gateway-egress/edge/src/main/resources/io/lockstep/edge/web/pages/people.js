@@ -55,7 +55,7 @@ async function remove(name) {
 function Invite() {
   return html`<${Panel} title="Invite a user or change roles" class="w5"><form class="ticket" onSubmit=${invite}>
     <label>Name<input name="name" required autocomplete="off" /></label>
-    <fieldset>${Object.entries(ROLES).map(([role, what]) => html`<label class="tick"><input type="checkbox" name="role" value=${role} /> <span>${role} <small>${what}</small></span></label>`)}</fieldset>
+    <fieldset>${Object.entries(ROLES).map(([role, what]) => html`<label class="tick"><input type="checkbox" name="role" value=${role} /> <span><b>${role}:</b> <small>${what}</small></span></label>`)}</fieldset>
     <label>Principal (for trader, risk and operator)<input name="principal" placeholder="same as the name" autocomplete="off" /></label>
     <button class="primary">Invite</button>
     ${view.next && html`<p role="status">Saved: ${view.next}.</p>`}

@@ -84,9 +84,9 @@ function Story({ story }) {
       )}</ol><//>
       <${Hops} story=${story} />
       <${Panel} title="5 · Fills" isEmpty=${story.fills.length === 0} why="No fills." class="w12">
-        <div class="scroll" tabindex="0"><table><thead><tr><th>Time</th><th>Attempt</th><th class="num">Quantity</th><th class="num">Price</th><th class="num">Fee</th><th>Position after</th></tr></thead>
+        <div class="scroll" tabindex="0"><table><thead><tr><th>Time</th><th>Attempt</th><th class="num">Quantity</th><th class="num">Price</th><th class="num">Fee</th><th class="wide">Position after</th></tr></thead>
           <tbody>${story.fills.map((/** @type {any} */ fill) => html`<tr><td>${moment(fill.timeNs)}</td><td>${fill.attempt}</td><td class="num">${exact(fill.quantity)}</td>
-            <td class="num">${exact(fill.price)}</td><td class="num">${fill.fee}</td><td>${fill.position}</td></tr>`)}</tbody></table></div>
+            <td class="num">${exact(fill.price)}</td><td class="num">${fill.fee}</td><td class="wrap wide">${fill.position}</td></tr>`)}</tbody></table></div>
         <details><summary>Ledger postings</summary><ol class="happened">${story.fills.map((/** @type {any} */ fill) => html`<li><time>${moment(fill.timeNs)}</time><span>${fill.postings}</span></li>`)}</ol></details>
       <//>
       ${story.holes.length > 0 && html`<${Panel} title="Missing records" class="w12"><ul>${story.holes.map((/** @type {string} */ hole) => html`<li>${hole}</li>`)}</ul><//>`}
