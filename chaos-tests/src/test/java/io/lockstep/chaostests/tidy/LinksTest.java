@@ -23,8 +23,11 @@ final class LinksTest {
         final List<String> broken = new ArrayList<>();
         for (String page : tree.files(path -> path.endsWith(".md"))) {
             for (MatchResult link : LINK.matcher(tree.text(page)).results().toList()) {
-                final Path target = link.group(1).isEmpty() ? tree.path(page) : tree.path(page).resolveSibling(link.group(1));
-                if (!Files.exists(target) || (link.group(2) != null && !anchors(target).contains(link.group(2)))) {
+                final Path target = link.group(1).isEmpty()
+                        ? tree.path(page)
+                        : tree.path(page).resolveSibling(link.group(1));
+                if (!Files.exists(target)
+                        || (link.group(2) != null && !anchors(target).contains(link.group(2)))) {
                     broken.add(page + ": " + link.group());
                 }
             }
@@ -36,7 +39,10 @@ final class LinksTest {
     private static List<String> anchors(Path page) throws IOException {
         return Files.readAllLines(page).stream()
                 .filter(line -> line.startsWith("#"))
-                .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
+                .map(line -> line.replaceFirst("#+ ", "")
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'))
                 .toList();
     }
 }

@@ -67,7 +67,7 @@ final class UnitsTest {
         "belowBp, 0.5 bp, basis points",
         "sizeLots, 1 ETH, an amount of BTC",
         "sizeUnits, 1 BTC, an amount of USDT",
-        "length, 20, its name must end with",
+        "length, 20, the name must end with",
     })
     void shouldSayWhatMayBeWritten(String name, String text, String told) {
         with(context -> assertThatThrownBy(() -> context.parameter(name, text))

@@ -9,10 +9,12 @@ import io.lockstep.statemachine.story.StoryWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,8 @@ final class LogIngressFuzzTest {
 
     private static final int CLOSE = 1 << 6;
     private static final int RESTART = 1 << 7;
+    private static final Path SCHEMA = Path.of("../codecs/src/main/resources/log.xml");
+    private static final Pattern MESSAGE_ID = Pattern.compile("<sbe:message name=\"\\w+\" id=\"(\\d+)\"");
     private static final int MESSAGES = 300;
     private static final int MAX_STEP = 48;
     private static final int HEADER_AND_ORIGIN = 8 + 11;
@@ -51,9 +55,11 @@ final class LogIngressFuzzTest {
     void shouldBeginWithEveryKindOfMessage() throws IOException {
         final Set<Integer> kinds = new TreeSet<>();
         stories().forEach(story -> addKinds(ByteBuffer.wrap(story).order(ByteOrder.LITTLE_ENDIAN), kinds));
-        final Set<Integer> all = IntStream.rangeClosed(1, 4).boxed().collect(Collectors.toCollection(TreeSet::new));
-        IntStream.rangeClosed(10, 35).forEach(all::add);
-        IntStream.rangeClosed(40, 52).forEach(all::add);
+        final Set<Integer> all = MESSAGE_ID
+                .matcher(Files.readString(SCHEMA))
+                .results()
+                .map(message -> Integer.valueOf(message.group(1)))
+                .collect(Collectors.toCollection(TreeSet::new));
         assertThat(kinds).as("kinds of log.xml").isEqualTo(all);
     }
 

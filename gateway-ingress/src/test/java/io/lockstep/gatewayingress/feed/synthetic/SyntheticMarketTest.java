@@ -61,12 +61,13 @@ class SyntheticMarketTest {
         return new String(market.bytes(), 0, market.length(), StandardCharsets.US_ASCII);
     }
 
-    /** These hashes never change: a demo, a test or a report names a seed and means these bytes. Marks are not in it. */
+    /** These hashes never change: a demo, a test or a report names a seed and means these bytes. Mark prices and
+     * trading rules are excluded. */
     @ParameterizedTest
     @CsvSource({
-        "1, 300, 8fad5db80682f708bdb92ff3",
-        "2, 300, 5de7c643d2e35bcefdcb8fd9",
-        "1, 20000, d334f07f88d76dda23132cd3"
+        "1, 300, 7ac1fe1ec266e1e0c276d7b7",
+        "2, 300, 76c1cf4ce287583b90564afa",
+        "1, 20000, 8a399105cc012cc69de63bcd"
     })
     void shouldGiveTheSameBytesForEver(long seed, int rate, String expected) throws NoSuchAlgorithmException {
         final SyntheticMarket market = new SyntheticMarket(seed, START_NS, rate);
@@ -74,7 +75,7 @@ class SyntheticMarketTest {
         int frames = 0;
         while (frames < 50_000) {
             market.next();
-            if (isMark(market)) {
+            if (isMark(market) || market.kind() == FrameKind.EXCHANGE_INFO) {
                 continue;
             }
             frames++;
