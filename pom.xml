@@ -116,6 +116,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>chaos-tests</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
+      <dependency><groupId>io.aeron</groupId><artifactId>aeron-annotations</artifactId><version>${aeron.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>${aeron.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>${aeron.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-archive</artifactId><version>${aeron.version}</version></dependency>

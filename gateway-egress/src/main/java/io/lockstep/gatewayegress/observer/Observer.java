@@ -8,6 +8,7 @@ import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.NullCredentialsSupplier;
 import io.lockstep.archivetools.Replay;
 import io.lockstep.archivetools.log.DelegatingListener;
+import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.ErrorLines;
 import io.lockstep.process.ProcessClock;
@@ -82,6 +83,7 @@ public final class Observer implements AutoCloseable {
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final ClusterAddress cluster;
+    private final CellPin cell;
     private final long startPosition;
     private final CredentialsSupplier credentials;
     private final ErrorLines refusals = new ErrorLines(line -> LOG.error("cannot read the log: {}", line));
@@ -113,11 +115,10 @@ public final class Observer implements AutoCloseable {
             EngineHost.CheckpointListener checkpoints,
             Listener listener) {
         cluster = source.cluster();
+        cell = CellPin.inMemory(cluster.cellIdentity());
         startPosition = source.startPosition();
         final Principals.Principal principal = source.principal();
-        credentials = principal == null
-                ? new NullCredentialsSupplier()
-                : new Login(principal, CellPin.inMemory(cluster.cellIdentity())::check);
+        credentials = principal == null ? new NullCredentialsSupplier() : new Login(principal, this::checkCell);
         this.listener = listener;
         this.aeronDirectory = aeronDirectory;
         replays = () -> new Replay(
@@ -132,6 +133,14 @@ public final class Observer implements AutoCloseable {
         thread = new Thread(this::run, "observer");
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /** A member that is starting does not know its cell's identity yet, and is tried again. */
+    private void checkCell(long identity) {
+        if (identity == CellIdentity.NONE && cell.identity() != CellIdentity.NONE) {
+            throw new AeronException("the member has no cell identity yet");
+        }
+        cell.check(identity);
     }
 
     /** Entries up to the start position only rebuild the engine's state. */
