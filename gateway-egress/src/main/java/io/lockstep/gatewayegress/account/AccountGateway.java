@@ -196,6 +196,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     public void onLeaseLost() {
         LOG.info("account {}: lost the lease of epoch {}", accountId, epoch);
         state = State.NO_LEASE;
+        lostOrders.stopChecking();
         reports.onLeaseLost();
         endLease();
         takeover.stop();
@@ -371,7 +372,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     private void beginTrading() {
         LOG.info("account {}: trades and open orders are compared, trading", accountId);
-        lostOrders.onTrading();
+        lostOrders.stopChecking();
         state = State.TRADING;
         takeover.stop();
         holdingsCheck.restart(nowNs);

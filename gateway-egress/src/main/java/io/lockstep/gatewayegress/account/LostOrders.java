@@ -51,8 +51,8 @@ final class LostOrders implements OrderHistory {
         highestIssuedId = nextEpoch == epoch ? nextBound : NO_BOUND;
     }
 
-    /** From now on the venue may have higher ids, which this gateway has sent. */
-    void onTrading() {
+    /** From now on the venue may have higher ids, which this gateway or a successor has sent. */
+    void stopChecking() {
         highestIssuedId = NO_BOUND;
     }
 
@@ -73,5 +73,10 @@ final class LostOrders implements OrderHistory {
     @Override
     public boolean isUnreported() {
         return unissuedId != 0;
+    }
+
+    @Override
+    public void discardFindings() {
+        unissuedId = 0;
     }
 }

@@ -17,4 +17,7 @@ public interface OrderHistory {
     default boolean isUnreported() {
         return false;
     }
+
+    /** The lease has lapsed: what was found under it may have been sent by a successor, and proves nothing. */
+    default void discardFindings() {}
 }

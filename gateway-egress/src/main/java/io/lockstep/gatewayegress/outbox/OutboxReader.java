@@ -130,7 +130,8 @@ public final class OutboxReader {
     /** Asks, renews, gives up, as it is time. */
     public void onTimer(long nowNs) {
         if (held && listener.history().isUnreported()) {
-            lose();
+            loseUnrenewed(nowNs); // after a pause, the finding may be a successor's order
+            end();
         }
         if (!writer.isConnected() || !writer.hasRoom(2)) {
             loseUnrenewed(nowNs);
@@ -333,6 +334,13 @@ public final class OutboxReader {
     }
 
     private void lose() {
+        if (held) {
+            listener.history().discardFindings();
+        }
+        end();
+    }
+
+    private void end() {
         if (held) {
             held = false;
             listener.onLeaseLost();

@@ -77,6 +77,14 @@ final class LostOrdersTest extends AccountFixture {
     }
 
     @Test
+    void shouldAcceptASuccessorsOrdersAfterLosingALeaseBeforeTrading() {
+        leaseUpTo(7, 39);
+        gateway.onLeaseLost();
+        gateway.onUnclear(shard(ATTEMPT.shardId(), "BTC"), OURS);
+        assertThat(leaseRequest().unissuedOrderId()).isZero();
+    }
+
+    @Test
     void shouldDescribeTheJournalAlikeAfterARestart() throws IOException {
         journal.beforeSend(new AttemptId(3, 41, 1));
         journal.beforeSend(ATTEMPT);

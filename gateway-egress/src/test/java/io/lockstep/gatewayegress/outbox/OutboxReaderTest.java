@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.LeaseGrantedEncoder;
+import io.lockstep.codecs.outbox.LeaseRefusedEncoder;
 import io.lockstep.codecs.outbox.LeaseRenewedEncoder;
 import io.lockstep.codecs.outbox.LeaseShardEncoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
@@ -22,6 +23,7 @@ final class OutboxReaderTest {
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(600);
 
     private final LogWriter writer = new LogWriter(10, 1, 64 * 1024);
+    private final Findings findings = new Findings();
     private final OutboxReader reader =
             new OutboxReader(1, 1, VenueEnvironment.LIVE, Election.ALWAYS, writer, new Ignoring());
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
@@ -76,6 +78,46 @@ final class OutboxReaderTest {
         assertThat(reader.resumes()).isOne();
     }
 
+    @Test
+    void shouldKeepAFindingMadeUnderAValidLease() {
+        findUnderALease();
+        step();
+        assertThat(reader.epoch()).isZero();
+        assertThat(findings.isUnreported()).isTrue();
+    }
+
+    @Test
+    void shouldDiscardAFindingMadeAfterAPauseLongerThanTheLease() {
+        findUnderALease();
+        nowNs += TimeUnit.SECONDS.toNanos(5);
+        step();
+        assertThat(reader.epoch()).isZero();
+        assertThat(findings.isUnreported()).isFalse();
+    }
+
+    @Test
+    void shouldDiscardAFindingWhenAnotherGatewayTurnsOutToHoldTheLease() {
+        findUnderALease();
+        hear(new LeaseRefusedEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .accountId(1)
+                .epoch(2)
+                .holderGatewayId(2));
+        assertThat(findings.isUnreported()).isFalse();
+    }
+
+    private void findUnderALease() {
+        writer.onSessionOpened(nowNs);
+        writer.onWelcome(nowNs, 0);
+        hear(new LeaseGrantedEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .accountId(1)
+                .epoch(1)
+                .shardCount(0));
+        assertThat(reader.epoch()).isOne();
+        findings.isFound = true;
+    }
+
     private void hearOfShard(int shardId) {
         hear(new LeaseShardEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
@@ -101,7 +143,26 @@ final class OutboxReaderTest {
                 .isTrue();
     }
 
-    private static final class Ignoring implements OutboxReader.Listener {
+    private static final class Findings implements OrderHistory {
+        private boolean isFound;
+
+        @Override
+        public boolean isUnreported() {
+            return isFound;
+        }
+
+        @Override
+        public void discardFindings() {
+            isFound = false;
+        }
+    }
+
+    private final class Ignoring implements OutboxReader.Listener {
+        @Override
+        public OrderHistory history() {
+            return findings;
+        }
+
         @Override
         public void onLease(long epoch, List<VenueShard> shards, List<AttemptId> onBook) {}
 
