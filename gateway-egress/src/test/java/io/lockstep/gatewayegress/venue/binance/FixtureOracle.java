@@ -175,7 +175,7 @@ final class FixtureOracle {
     }
 
     private static String balance(JSONObject balance, String all, String free, long timeMs) {
-        return "VenueBalance[asset=" + balance.getString("asset") + ", walletUnits=" + units(all) + ", availableUnits="
+        return "VenueBalance[asset=" + balance.getString("asset") + ", exactWalletUnits=" + units(all) + ", availableUnits="
                 + units(free) + ", venueTimeNs=" + ns(timeMs) + "]";
     }
 
