@@ -30,7 +30,7 @@ final class SnapshotTest {
     }
 
     private static Set<Long> openOrders(CellHistory history) {
-        return history.orders().list(Long.MAX_VALUE, true, null, 1_000).keySet();
+        return history.orders().list(Long.MAX_VALUE, true, order -> true, 1_000).keySet();
     }
 
     @Test
