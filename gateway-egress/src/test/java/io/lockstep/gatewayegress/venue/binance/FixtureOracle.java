@@ -175,8 +175,8 @@ final class FixtureOracle {
     }
 
     private static String balance(JSONObject balance, String all, String free, long timeMs) {
-        return "VenueBalance[asset=" + balance.getString("asset") + ", exactWalletUnits=" + units(all) + ", availableUnits="
-                + units(free) + ", venueTimeNs=" + ns(timeMs) + "]";
+        return "VenueBalance[asset=" + balance.getString("asset") + ", exactWalletUnits=" + units(all)
+                + ", availableUnits=" + units(free) + ", venueTimeNs=" + ns(timeMs) + "]";
     }
 
     private static String quote(JSONObject o) {
