@@ -47,6 +47,11 @@ public final class PlayMain {
                 cell,
                 new DemoRoutes.Demo() {
                     @Override
+                    public String market() {
+                        return "synthetic market";
+                    }
+
+                    @Override
                     public void killLeader() {}
 
                     @Override

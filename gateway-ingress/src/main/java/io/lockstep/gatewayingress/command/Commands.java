@@ -247,6 +247,11 @@ public final class Commands {
                 + (trigger == null ? "" : ", trigger " + shard.prices().format(triggerTicks));
     }
 
+    /** Sets a limit of the whole cell. */
+    public String limit(RiskLimit limit, String value) throws IOException {
+        return limit(limit, value, Directory.Target.EVERYTHING);
+    }
+
     /** Cancels every open order of the cell. */
     public String cancelAll() throws IOException {
         return cancelAll(Directory.Target.EVERYTHING);

@@ -154,9 +154,12 @@ public final class CellReport {
         text.append(String.format("leader changes %d%n", leaderChanges()));
         outages("leader", failoverMillis(), text);
         outages("order gateway", gatewayOutageMillis(), text);
-        text.append(String.format(
-                "tick to order at the venue, µs: p50 %,d  p99 %,d  p99.9 %,d  max %,d%n",
-                times.p50(), times.p99(), times.p999(), times.max()));
+        text.append(
+                times.count() == 0
+                        ? String.format("tick to order at the venue: no sample%n")
+                        : String.format(
+                                "tick to order at the venue, µs: p50 %,d  p99 %,d  p99.9 %,d  max %,d (includes JVM warm-up and failovers)%n",
+                                times.p50(), times.p99(), times.p999(), times.max()));
         committed.quiet().forEach(line -> text.append(line).append('\n'));
         text.append(String.format("rejected by risk: %s%n", committed.rejections()));
         text.append(String.format(

@@ -17,6 +17,9 @@ public final class DemoRoutes {
 
         /** Lets another browser in as another person, once. */
         String linkForSecondPerson();
+
+        /** Where its prices come from, as a label. */
+        String market();
     }
 
     private final Demo demo;
@@ -31,7 +34,10 @@ public final class DemoRoutes {
                         "/v1/demo",
                         Scope.READ,
                         "Check whether this cell is a demo",
-                        call -> Answer.json(200, json -> json.writeBooleanField("isDemo", true))),
+                        call -> Answer.json(200, json -> {
+                            json.writeBooleanField("isDemo", true);
+                            json.writeStringField("market", demo.market());
+                        })),
                 Route.of(
                         "POST",
                         "/v1/demo/kills",

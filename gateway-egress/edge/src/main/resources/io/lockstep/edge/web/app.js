@@ -93,6 +93,7 @@ function Top() {
   return html`<header class="top">
     <a class="brand" href="#overview"><img src="/icon.svg" alt="" width="26" height="26" /><b>Lockstep</b></a>
     <span class="mode ${summary?.mode ?? ''}">${summary?.mode ?? '…'}</span>
+    ${cell.demoMarket && html`<span class="demo-market dim">${cell.demoMarket}</span>`}
     ${summary && html`<${State} state=${trading(summary)} text=${{ ACTIVE: 'Trading', REDUCING: 'Reduce-only', HALTED: 'Halted' }[trading(summary)]} />`}
     <${Lag} />
     <span class="space"></span>
@@ -235,7 +236,9 @@ async function enter(me) {
   cell.me = me;
   connect();
   changed();
-  cell.isDemo = (await call('GET', '/v1/demo')).problem === undefined;
+  const demo = await call('GET', '/v1/demo');
+  cell.isDemo = demo.problem === undefined;
+  cell.demoMarket = demo.data?.market ?? '';
   changed();
 }
 

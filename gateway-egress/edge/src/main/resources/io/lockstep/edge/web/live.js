@@ -26,6 +26,7 @@ export const cell = {
   /** @type {Note[]} */
   notes: [],
   isDemo: false,
+  demoMarket: '',
 };
 
 const KEPT = 300;

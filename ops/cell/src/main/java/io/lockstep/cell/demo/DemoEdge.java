@@ -25,10 +25,15 @@ final class DemoEdge implements AutoCloseable {
     private static final String SECOND = "operator-2";
     private static final Set<Role> ROLES = Set.of(Role.TRADER, Role.RISK, Role.OPERATOR);
 
+    private final String market;
     private final CellHistory history = new CellHistory(SOURCE);
     private final Queue<Kill> kills = new ConcurrentLinkedQueue<>();
     private volatile @Nullable Edge edge;
     private String link = "";
+
+    DemoEdge(String market) {
+        this.market = market;
+    }
 
     /** What somebody wants to see killed. */
     enum Kill {
@@ -64,6 +69,11 @@ final class DemoEdge implements AutoCloseable {
     }
 
     private final class Wishes implements DemoRoutes.Demo {
+        @Override
+        public String market() {
+            return market;
+        }
+
         @Override
         public void killLeader() {
             kills.add(Kill.LEADER);

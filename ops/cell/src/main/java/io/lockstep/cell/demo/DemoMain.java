@@ -177,7 +177,7 @@ public final class DemoMain implements Callable<Integer> {
         }
         return new DemoOptions(
                 source,
-                isAtOkx() ? OKX : strategy,
+                cellName(own),
                 own,
                 speed,
                 gateways,
@@ -188,6 +188,14 @@ public final class DemoMain implements Callable<Integer> {
                 directory,
                 seed,
                 report);
+    }
+
+    /** The NAME of the cell-NAME.conf to run. */
+    private @Nullable String cellName(@Nullable OwnStrategies own) throws IOException {
+        if (isAtOkx()) {
+            return OKX;
+        }
+        return strategy == null && own == null ? DemoOptions.DEMO_CELL : strategy;
     }
 
     /** Then it is the cell of cell-okx.conf. */

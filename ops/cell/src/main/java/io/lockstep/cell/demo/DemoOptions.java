@@ -1,6 +1,7 @@
 package io.lockstep.cell.demo;
 
 import io.lockstep.cell.OwnStrategies;
+import io.lockstep.gatewayingress.feed.LiveFeeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,4 +30,20 @@ public record DemoOptions(
         boolean headless,
         Path dataDir,
         long seed,
-        @Nullable Path report) {}
+        @Nullable Path report) {
+    /** The default: ops/config/cell-demo.conf. */
+    static final String DEMO_CELL = "demo";
+
+    /** Whether its strategies place orders without waiting for a signal. */
+    boolean quotesAtOnce() {
+        return own == null && (strategy == null || strategy.equals(DEMO_CELL));
+    }
+
+    /** Where the prices come from, as a label. */
+    String market() {
+        if (LiveFeeds.isLive(source)) {
+            return "live prices of " + source;
+        }
+        return source.startsWith("file:") ? "recorded market" : "synthetic market";
+    }
+}

@@ -4,6 +4,7 @@ import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.TradingCell;
+import io.lockstep.codecs.log.RiskLimit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -17,13 +18,15 @@ final class DemoRun implements AutoCloseable {
     private static final long STATUS_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final Duration WARM_UP = Duration.ofSeconds(8);
     private static final int EVENTS = 5;
+    private static final String DAILY_LOSS = "500";
+    private static final String DRAWDOWN = "750";
 
     /** A process that was killed and is to be started again. */
     private record Restart(CellProcess process, long atNs) {}
 
     private final DemoOptions options;
     private final Cell cell;
-    private final DemoEdge edge = new DemoEdge();
+    private final DemoEdge edge;
     private final TradingCell trading;
     private final ArrayDeque<Duration> leaderKills;
     private final ArrayDeque<Duration> gatewayKills;
@@ -42,8 +45,10 @@ final class DemoRun implements AutoCloseable {
     /** Starts the cell, and waits until it trades. */
     DemoRun(DemoOptions options) throws IOException {
         this.options = options;
+        edge = new DemoEdge(options.market());
         leaderKills = sorted(options.killLeaderAt());
         gatewayKills = sorted(options.killGatewayAt());
+        say("paper trading: " + options.market());
         cell = new Cell(
                 options.dataDir(),
                 new Cell.Plan(
@@ -54,17 +59,29 @@ final class DemoRun implements AutoCloseable {
                         options.gateways(),
                         List.of(),
                         List.of()));
-        trading = new TradingCell(
-                cell,
-                this::say,
-                options.strategy() == null && options.own() == null,
-                edge.history(),
-                (observer, aeronDirectory) -> {
+        trading =
+                new TradingCell(cell, this::say, options.quotesAtOnce(), edge.history(), (observer, aeronDirectory) -> {
                     edge.open(cell, observer, aeronDirectory);
                     printNewLink();
                 });
+        if (DemoOptions.DEMO_CELL.equals(options.strategy())) {
+            limitLosses();
+        }
         startNs = System.nanoTime();
-        say(trading.ledger().orders() > 0 ? "trading" : "no order yet: the strategies run, and wait");
+        say(
+                trading.ledger().orders() > 0
+                        ? "trading"
+                        : "no order yet: the strategies are running and wait for a signal");
+    }
+
+    private void limitLosses() throws IOException {
+        try {
+            trading.commands().limit(RiskLimit.DAILY_LOSS_UNITS, DAILY_LOSS);
+            trading.commands().limit(RiskLimit.DRAWDOWN_UNITS, DRAWDOWN);
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
     }
 
     /** A sign-in link works once, so the next one is printed as soon as the last was used. */
@@ -117,7 +134,7 @@ final class DemoRun implements AutoCloseable {
         orderRate.sample(nowNs, trading.ledger().orders());
     }
 
-    /** Nine new JVMs compile what the first orders need; what is shown while it runs is to say how it runs. */
+    /** The latency of the first seconds is that of the JIT compiler, so it is not shown. */
     private void forgetTheWarmUp() {
         if (!isWarm && elapsed().compareTo(WARM_UP) >= 0) {
             isWarm = true;
@@ -182,7 +199,8 @@ final class DemoRun implements AutoCloseable {
                 trading.observer().leaderChanges(),
                 Math.round(inputRate.perSecond()),
                 orderRate.perSecond(),
-                trading.ledger().tickToOrder(),
+                isWarm ? trading.ledger().tickToOrder() : null,
+                options.market(),
                 List.copyOf(events),
                 edge.link());
     }

@@ -4,8 +4,13 @@ import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellView;
 import io.lockstep.cell.audit.TickToOrder;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** What the demo's screen shows, at one moment. */
+/**
+ * What the demo's screen shows, at one moment.
+ *
+ * @param tickToOrder null during the JVMs' warm-up
+ */
 record DemoStatus(
         String clock,
         CellView view,
@@ -17,14 +22,26 @@ record DemoStatus(
         int leaderChanges,
         long inputsPerSecond,
         double ordersPerSecond,
-        TickToOrder.Percentiles tickToOrder,
+        TickToOrder.@Nullable Percentiles tickToOrder,
+        String market,
         List<String> events,
         String dashboard) {
+    /** The latency, or why there is none. */
+    String latency() {
+        if (tickToOrder == null) {
+            return "not measured during JVM warm-up";
+        }
+        return tickToOrder.count() == 0
+                ? "no sample yet"
+                : String.format(
+                        "µs p50 %,d p99 %,d max %,d (n = %,d)",
+                        tickToOrder.p50(), tickToOrder.p99(), tickToOrder.max(), tickToOrder.count());
+    }
+
     /** All in one line. */
     String line() {
         return String.format(
-                "%s  %s  inputs/s %,d  orders/s %.1f  orders %,d  open %d  in doubt %d  fills %,d  tick to order µs"
-                        + " p50 %,d p99 %,d",
+                "%s  %s  inputs/s %,d  orders/s %.1f  orders %,d  open %d  in doubt %d  fills %,d  tick to order %s",
                 clock,
                 members.stream()
                         .filter(member -> member.role().equals("LEADER"))
@@ -37,7 +54,6 @@ record DemoStatus(
                 view.openOrders(),
                 view.inDoubt(),
                 view.fills(),
-                tickToOrder.p50(),
-                tickToOrder.p99());
+                latency());
     }
 }

@@ -76,7 +76,7 @@ final class Screen implements AutoCloseable {
     private static List<String> lines(DemoStatus status) {
         final CellView view = status.view();
         final List<String> lines = new ArrayList<>();
-        lines.add(BOLD + "Lockstep demo" + PLAIN + "   " + status.clock() + "   " + DIM
+        lines.add(BOLD + "Lockstep demo" + PLAIN + "   " + status.market() + "   " + status.clock() + "   " + DIM
                 + "k kill the leader   g kill the order gateway   q stop");
         lines.addAll(List.of(" dashboard " + status.dashboard(), ""));
         for (Cell.MemberStatus member : status.members()) {
@@ -101,12 +101,7 @@ final class Screen implements AutoCloseable {
                 view.inDoubt(),
                 view.ordersPlaced(),
                 view.fills()));
-        lines.add(String.format(
-                " tick to order at the venue, µs   p50 %,d   p99 %,d   p99.9 %,d   max %,d",
-                status.tickToOrder().p50(),
-                status.tickToOrder().p99(),
-                status.tickToOrder().p999(),
-                status.tickToOrder().max()));
+        lines.add(" tick to order at the venue: " + status.latency());
         lines.add("");
         lines.add(DIM
                 + String.format(

@@ -29,6 +29,7 @@ final class TraderDashboardTest {
             final Dashboard you = new Dashboard(browser.open(run.status().dashboard()), run::poll);
             you.await("document.querySelector('section[aria-label=\"Latest fills\"] tbody tr')");
 
+            you.awaitText("synthetic market");
             run.poll();
             assertThat(run.status().events())
                     .as("a new link after the first was used")
