@@ -22,8 +22,9 @@ import picocli.CommandLine.Spec;
         name = "bisect",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Finds the first position at which two builds decide otherwise, and what they know otherwise there.",
-        description = "Each build replays the log with its own ./lockstep archive, and the answers are compared.",
+        header = "Finds the first log position at which two builds produce different outputs, and compares"
+                + " their state there.",
+        description = "Each build replays the log with its own ./lockstep archive.",
         footer = {
             "",
             "  ./lockstep archive bisect --good ../lockstep-1.0 --bad . --data-dir data",
@@ -35,7 +36,7 @@ final class BisectCommand implements Callable<Integer> {
             names = "--good",
             required = true,
             paramLabel = "DIR",
-            description = "A build: a clone or an unpacked package.")
+            description = "Path of a build: a clone or an unpacked package.")
     private Path good = Path.of("");
 
     @Option(names = "--bad", required = true, paramLabel = "DIR", description = "The other one.")

@@ -17,11 +17,10 @@ import picocli.CommandLine.Spec;
         name = "capsule",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Puts a part of the log into one file, to be replayed anywhere.",
+        header = "Packs a part of the log into one file that can be replayed on another machine.",
         description = {
-            "The file holds the snapshot before that part, the strategies' jars, and what gateways and venues said to"
-                    + " each other. It holds no secrets, but all orders and positions: send it only to whom you would show"
-                    + " these."
+            "The file contains the preceding snapshot, the strategy jars and the gateways' wire journals."
+                    + " It contains no secrets, but all orders and positions: treat it as confidential."
         },
         synopsisSubcommandLabel = "COMMAND",
         footer = {
@@ -41,7 +40,8 @@ final class CapsuleCommand {
             name = "save",
             mixinStandardHelpOptions = true,
             version = Release.NAME,
-            description = "Writes one. Exit codes: 0 written, 1 the log is damaged, 2 it cannot be read or written.")
+            description =
+                    "Writes a capsule. Exit codes: 0 written, 1 the log is damaged, 2 it cannot be read or written.")
     int save(
             @Mixin LogSource source,
             @Parameters(paramLabel = "FILE", description = "Must not exist.") Path file,
@@ -61,10 +61,10 @@ final class CapsuleCommand {
             name = "open",
             mixinStandardHelpOptions = true,
             version = Release.NAME,
-            description = "Unpacks one. Exit codes: 0 unpacked, 2 it cannot be read or written.")
+            description = "Unpacks a capsule. Exit codes: 0 unpacked, 2 it cannot be read or written.")
     int open(
-            @Parameters(paramLabel = "FILE", description = "What save has written.") Path file,
-            @Parameters(paramLabel = "DIR", description = "Where to; must not exist.") Path directory) {
+            @Parameters(paramLabel = "FILE", description = "The capsule file.") Path file,
+            @Parameters(paramLabel = "DIR", description = "Destination, which must not exist yet.") Path directory) {
         return Answering.run(spec, out -> {
             out.println(Slice.open(file, directory).strip());
             out.println("look at it: ./lockstep archive why --data-dir " + directory);

@@ -18,16 +18,15 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Replays the members' logs with this build, and compares each decision with what the members reported when"
-                    + " they made it. Run it with the new build before an upgrade. Changes nothing, and may run beside"
-                    + " running members."
+            "Replays the members' logs with this build, and compares its state hashes with those that the"
+                    + " members reported. Run it with the new build before an upgrade. It is read-only, and can run"
+                    + " while the members do."
         },
         footer = {
             "",
             "Example: ./lockstep certify --data-dir data",
             "",
-            "Exit codes: 0 this build decides alike, 1 it does not, or there is nothing to compare, 2 the logs cannot"
-                    + " be read."
+            "Exit codes: 0 the hashes match, 1 they differ or there is nothing to compare, 2 the logs cannot be read."
         })
 public final class CertifyMain implements Callable<Integer> {
     @Option(

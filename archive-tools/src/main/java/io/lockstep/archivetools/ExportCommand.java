@@ -21,12 +21,11 @@ import picocli.CommandLine.Spec;
         name = "export",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Writes tables for other programs: orders, fills, ledger, positions, market, decisions.",
+        header = "Exports tables as CSV or Parquet: orders, fills, ledger, positions, market, decisions.",
         description = {
-            "A file for each day, in folders that DuckDB, Spark and pandas know as partitions. Amounts are exact"
-                    + " decimal numbers, times are UTC. It writes whole days, also where --from or --to is a time within"
-                    + " one: so it can run every hour or every day into the same folders. Changes nothing in the log's"
-                    + " directories."
+            "Writes one file per day, in Hive-style partitions that DuckDB, Spark and pandas can read."
+                    + " Amounts are exact decimals and times are UTC. Whole days are written even if --from or --to"
+                    + " is a time of day, so the export can be repeated into the same folders. The log is only read."
         },
         footer = {
             "",
@@ -55,14 +54,14 @@ final class ExportCommand implements Callable<Integer> {
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "CSV",
-            description = "csv, or parquet, whose columns have types (default: ${DEFAULT-VALUE}).")
+            description = "Output format: csv or parquet (default: ${DEFAULT-VALUE}).")
     private Format format = Format.CSV;
 
     @Option(
             names = "--out",
             required = true,
             paramLabel = "DIR",
-            description = "Where to: replaces files of the same days.")
+            description = "Output folder. Existing files of the same days are replaced.")
     private Path directory = Path.of("");
 
     @Spec

@@ -29,10 +29,10 @@ import picocli.CommandLine.Spec;
         name = "log",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Prints a member's log: inputs, and what the engine said.",
+        header = "Prints a member's log: the inputs and the engine's outputs.",
         description = {
-            "Prints a member's log: each input, and under it what the engine said to it. The engine is replayed from"
-                    + " the nearest snapshot before what is printed. Changes nothing."
+            "Prints each input of a member's log, followed by the engine's outputs. The engine is"
+                    + " replayed from the nearest earlier snapshot. The log is only read."
         },
         footer = {
             "",
@@ -44,11 +44,15 @@ public final class LogCommand implements Callable<Integer> {
             names = "--data-dir",
             defaultValue = "data",
             paramLabel = "DIR",
-            description = "A member's directory, or what holds node-0, node-1, … (default: ${DEFAULT-VALUE}).")
+            description =
+                    "A member's directory, or the directory that contains node-0, node-1, … (default: ${DEFAULT-VALUE}).")
     @SuppressWarnings("NullAway.Init")
     private Path dataDir;
 
-    @Option(names = "--member", paramLabel = "N", description = "Whose log. Default: the first that is not behind.")
+    @Option(
+            names = "--member",
+            paramLabel = "N",
+            description = "Id of the member whose log is read (default: the first that is up to date).")
     private @Nullable Integer member;
 
     @Mixin
@@ -64,15 +68,13 @@ public final class LogCommand implements Callable<Integer> {
     @Option(
             names = "--shard",
             paramLabel = "N",
-            description = "Only what is about this shard: its number, or its name, BTCUSDT.spot#0")
+            description = "Only entries of this shard, by number or name (BTCUSDT.spot#0).")
     private @Nullable String shard;
 
-    @Option(names = "--order", paramLabel = "N", description = "Only what is about this synthetic order.")
+    @Option(names = "--order", paramLabel = "N", description = "Only entries of this order.")
     private @Nullable Long order;
 
-    @Option(
-            names = "--why",
-            description = "Under each input also the risk checks it led to: what they looked at, and what they allow.")
+    @Option(names = "--why", description = "Also print the risk checks of each input, with their values and limits.")
     private boolean why;
 
     @Spec

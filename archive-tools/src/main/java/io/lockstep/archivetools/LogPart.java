@@ -14,8 +14,9 @@ final class LogPart {
             converter = LogPointParser.class,
             preprocessor = DateAndTime.class,
             description = {
-                "From this position or time on: 344000, 2026-12-17 23:56, 2026-12-17T23:56+09:00, 23:56, the last one"
-                        + " in the log, or -10m, before its end. UTC where no zone is given. Default: the beginning."
+                "Start, as a log position (344000), a time (2026-12-17 23:56, 2026-12-17T23:56+09:00), a time"
+                        + " of day (23:56, its last occurrence in the log), or an offset from the end (-10m). Times"
+                        + " without a zone are UTC. Default: the beginning."
             })
     private @Nullable LogPoint from;
 
@@ -24,7 +25,7 @@ final class LogPart {
             paramLabel = "POINT",
             converter = LogPointParser.class,
             preprocessor = DateAndTime.class,
-            description = "Up to this one, with all that it lasts: a day, a minute, a second. Default: the end.")
+            description = "End, inclusive of the whole day, minute or second given. Default: the end of the log.")
     private @Nullable LogPoint to;
 
     boolean isAll() {

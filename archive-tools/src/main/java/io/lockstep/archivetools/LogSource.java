@@ -14,10 +14,14 @@ final class LogSource {
             names = "--data-dir",
             defaultValue = "data",
             paramLabel = "DIR",
-            description = "A member's directory, or what holds node-0, node-1, … (default: ${DEFAULT-VALUE})")
+            description =
+                    "A member's directory, or the directory that contains node-0, node-1, … (default: ${DEFAULT-VALUE}).")
     private Path dataDir = Path.of("data");
 
-    @Option(names = "--member", paramLabel = "N", description = "Whose log. Default: the first that is not behind.")
+    @Option(
+            names = "--member",
+            paramLabel = "N",
+            description = "Id of the member whose log is read (default: the first that is up to date).")
     private @Nullable Integer member;
 
     Path dataDir() {

@@ -25,17 +25,18 @@ import picocli.CommandLine.Spec;
         name = "replay",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "A debugger for decisions: replays the log, stops, shows, and goes on.",
+        header = "Replays the log like a debugger, stopping at matching entries.",
         description = {
-            "With --step it waits at each stop: Enter goes to the next one, n to the next entry of the log, s shows"
-                    + " what the engine knows, other words are what to stop at from then on, q ends it."
+            "With --step it waits for input at each stop: Enter continues to the next stop, n steps to"
+                    + " the next entry, s prints the engine's state, q quits. Any other text becomes the new stop"
+                    + " condition."
         },
         footer = {
             "",
             "  ./lockstep archive replay --from 23:50 --until \"rejected POSITION_LIMIT\"",
             "  ./lockstep archive replay --from 23:50 --step",
             "",
-            "Exit codes: 0 shown, 1 the log is damaged, 2 it cannot be read."
+            "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read."
         })
 final class ReplayCommand implements Callable<Integer> {
     @Mixin
@@ -46,18 +47,16 @@ final class ReplayCommand implements Callable<Integer> {
             paramLabel = "POINT",
             converter = LogPointParser.class,
             preprocessor = DateAndTime.class,
-            description = "Begin behind this position or at this time. Default: the beginning.")
+            description = "Start after this log position or at this time. Default: the beginning.")
     private @Nullable LogPoint from;
 
     @Option(
             names = "--until",
             paramLabel = "WORDS",
-            description =
-                    "Stop where all these words stand in an entry or in what the engine says to it. Default: at each"
-                            + " order.")
+            description = "Stop at entries whose input or outputs contain all of these words. Default: at each order.")
     private @Nullable String until;
 
-    @Option(names = "--step", description = "Wait at each stop for what to do.")
+    @Option(names = "--step", description = "Wait for keyboard input at each stop.")
     private boolean isStep;
 
     @Spec

@@ -26,15 +26,15 @@ import picocli.CommandLine.Spec;
         name = "state",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Shows what the engine knew at a moment: orders, positions, ledger, risk, books, leases, timers,"
-                + " strategies.",
-        description = "Replays the log from the nearest snapshot. Changes nothing, and may run beside a running cell.",
+        header = "Prints the engine's state at a position or time: orders, positions, ledger, risk, books,"
+                + " leases, timers, strategies.",
+        description = "Replays the log from the nearest snapshot. It is read-only, and can run while the cell does.",
         footer = {
             "",
             "  ./lockstep archive state --at 2026-12-17 23:56 --only orders,positions",
             "  ./lockstep archive state --at -10m --diff -5m",
             "",
-            "Exit codes: 0 shown, 1 the log is damaged, 2 it cannot be read, or has no such moment or part."
+            "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read, or has no such position, time or part."
         })
 final class StateCommand implements Callable<Integer> {
     @Mixin
@@ -46,8 +46,9 @@ final class StateCommand implements Callable<Integer> {
             converter = LogPointParser.class,
             preprocessor = DateAndTime.class,
             description = {
-                "A position of the log, or a time: 344000, 2026-12-17 23:56, 23:56, the last one in the log, or -10m,"
-                        + " before its end. UTC where no zone is given. Default: the end."
+                "A log position (344000), a time (2026-12-17 23:56), a time of day (23:56, its last"
+                        + " occurrence in the log), or an offset from the end (-10m). Times without a zone are UTC."
+                        + " Default: the end."
             })
     private @Nullable LogPoint at;
 
@@ -56,7 +57,7 @@ final class StateCommand implements Callable<Integer> {
             paramLabel = "POINT",
             converter = LogPointParser.class,
             preprocessor = DateAndTime.class,
-            description = "Show only what is otherwise at this moment.")
+            description = "Print only the differences from the state at this position or time.")
     private @Nullable LogPoint diff;
 
     @Option(names = "--only", split = ",", paramLabel = "PART", description = "Only these parts: orders, books, …")

@@ -21,9 +21,9 @@ import picocli.CommandLine.Spec;
         version = Release.NAME,
         header = "Checks and compares the members' logs on their disks.",
         description = {
-            "Replays each member's committed log from its disk into a fresh engine and compares hashes at every"
-                    + " checkpoint: between the members, and with what they reported live. Changes nothing, and may run"
-                    + " beside running members: then it checks what a majority had written when it began."
+            "Replays each member's committed log into a new engine. At every checkpoint it compares the"
+                    + " state hashes between the members, and with those that they reported live. It is read-only."
+                    + " While members run, it checks the log up to the commit position at its start."
         },
         footer = {"", "Exit codes: 0 all agree, 1 damage or a difference, 2 the logs cannot be read."})
 public final class VerifyCommand implements Callable<Integer> {

@@ -31,12 +31,12 @@ import picocli.CommandLine.Spec;
         name = "what-if",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Shows what would have been decided with another parameter or limit, on the same inputs.",
+        header = "Shows how decisions would differ with another parameter or limit, on the same inputs.",
         description = {
-            "Replays the log through the engine as it was and through a changed one, and compares what both say. Every"
-                    + " decision is taken from what really was, so all that is shown is exact. What the market would have"
-                    + " answered is not part of it: with ./lockstep backtest --source DIR the cell trades the same market"
-                    + " again, on paper. Changes nothing."
+            "Replays the log through the original engine and a modified one, and compares their outputs."
+                    + " Each decision starts from the recorded state, so the differences are exact, but the market's"
+                    + " reaction is not simulated. For that, use ./lockstep backtest --source DIR. The log is only"
+                    + " read."
         },
         footer = {
             "",
@@ -45,7 +45,8 @@ import picocli.CommandLine.Spec;
             "  ./lockstep archive what-if --grid my-dips.buyBelowBp=10..50..10 --html grid.html",
             "  ./lockstep archive what-if --build ../lockstep-next",
             "",
-            "Exit codes: 0 compared, 1 the log is damaged, 2 it cannot be read, or has nothing of that name."
+            "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read, or has no such strategy,"
+                    + " parameter or limit."
         })
 final class WhatIfCommand implements Callable<Integer> {
     @Mixin
@@ -60,32 +61,33 @@ final class WhatIfCommand implements Callable<Integer> {
     @Option(
             names = "--limit",
             paramLabel = "SCOPE.LIMIT=VALUE",
-            description = "A risk limit, by the names that archive state shows; none is no limit. May be repeated.")
+            description = "A risk limit, named as in archive state; the value none removes it. May be repeated.")
     private Map<String, String> limits = new LinkedHashMap<>();
 
     @Option(
             names = "--strategy-jar",
             paramLabel = "FILE",
-            description = "Another version of a strategy that the log has: compared alone, up to the first difference.")
+            description = "Another version of a strategy in the log. It is compared up to the first difference, and"
+                    + " excludes the other options.")
     private @Nullable Path jar;
 
     @Option(
             names = "--build",
             paramLabel = "DIR",
-            description = "Another build of Lockstep, a clone or an unpacked package: compared alone, up to the first"
-                    + " difference.")
+            description = "Another build of Lockstep (a clone or an unpacked package). It is compared up to the first"
+                    + " difference, and excludes the other options.")
     private @Nullable Path build;
 
     @Option(
             names = "--grid",
             paramLabel = "NAME=VALUES",
             description = {
-                "Try several values of a parameter or a limit, 10,20,40 or 10..50..10, and of several all"
-                        + " combinations, on all cores: a table with a line for each. May be repeated."
+                "Try several values of a parameter or limit: 10,20,40 or 10..50..10. If repeated, all"
+                        + " combinations are tried, in parallel."
             })
     private Map<String, String> grid = new LinkedHashMap<>();
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Write the grid as a page with a coloured map.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Write the grid as an HTML page with a heat map.")
     private @Nullable Path page;
 
     @Mixin
@@ -95,7 +97,7 @@ final class WhatIfCommand implements Callable<Integer> {
             names = "--show",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Show so many of the first differences (default: ${DEFAULT-VALUE}).")
+            description = "Number of differences to print (default: ${DEFAULT-VALUE}).")
     private int shown = 1;
 
     @Option(names = "--json", description = "Print one JSON object, for scripts.")

@@ -27,9 +27,9 @@ import picocli.CommandLine.Spec;
         name = "why",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Tells why an order was sent, refused or filled: from the market to the ledger.",
+        header = "Explains why an order was sent, rejected or filled, from the market data to the ledger.",
         description =
-                "Replays the log and reads the gateways' journals. Changes nothing, and may run beside a running cell.",
+                "Replays the log and reads the gateways' journals. It is read-only, and can run while the cell does.",
         footer = {
             "",
             "  ./lockstep archive why 17",
@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
             "  ./lockstep archive why fill 601",
             "  ./lockstep archive why position BTCUSDT.spot#0",
             "",
-            "Exit codes: 0 told, 1 the log is damaged, 2 it cannot be read, or has nothing of that name."
+            "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read, or has no such order, fill or position."
         })
 final class WhyCommand implements Callable<Integer> {
     private static final int SHOWN = 20;
@@ -49,15 +49,15 @@ final class WhyCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "WHAT",
             description = {
-                "An order or a refusal by its number or its name at the venue: 17, L-1-0-h-1. Or: fill 601, position"
-                        + " BTCUSDT.spot#0, at 344032 (a position of the log), at 23:56, last refusal (or order,"
-                        + " rejection, fill, doubt), slowest. Default: a line for each of the last orders."
+                "An order id (17) or client order id (L-1-0-h-1). Or one of: fill 601, position"
+                        + " BTCUSDT.spot#0, at 344032 (a log position), at 23:56, last refusal (or order, rejection,"
+                        + " fill, doubt), slowest. Default: list the latest orders."
             })
     private List<String> what = new ArrayList<>();
 
     @Option(
             names = "--all",
-            description = "A line for each order and each refusal of the whole log, and what is missing.")
+            description = "List every order and risk rejection in the log, with any evidence that is missing.")
     private boolean isAll;
 
     @Option(
@@ -66,13 +66,12 @@ final class WhyCommand implements Callable<Integer> {
             description = "A gateway's directory; may be repeated. Default: those beside the members'.")
     private List<Path> gateways = new ArrayList<>();
 
-    @Option(names = "--long", description = "Show every check, and all that went to and from the venue in full.")
+    @Option(
+            names = "--long",
+            description = "Print every risk check, and the complete requests and responses of the venue.")
     private boolean isLong;
 
-    @Option(
-            names = "--html",
-            paramLabel = "FILE",
-            description = "Write the story of an order as a page with a timeline.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Write the order's timeline as an HTML page.")
     private @Nullable Path page;
 
     @Option(names = "--json", description = "Print one JSON object, for scripts.")

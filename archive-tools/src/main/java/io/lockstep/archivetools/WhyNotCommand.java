@@ -26,16 +26,17 @@ import picocli.CommandLine.Spec;
         name = "why-not",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Tells for each silent minute of a strategy what held it.",
+        header = "Explains, minute by minute, why a strategy sent no order.",
         description = {
-            "Not started, halted, stale data, a limit, or a threshold that was missed, and by how much. The last works"
-                    + " for what the strategy names with context.because(name, value, threshold). Changes nothing."
+            "Possible reasons: not started, halted, stale market data, a risk limit, or a missed"
+                    + " threshold. Thresholds are shown if the strategy records them with context.because(name,"
+                    + " value, threshold). The log is only read."
         },
         footer = {
             "",
             "  ./lockstep archive why-not --strategy my-dips --from -1h",
             "",
-            "Exit codes: 0 told, 1 the log is damaged, 2 it cannot be read, or has no such strategy."
+            "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read, or has no such strategy."
         })
 final class WhyNotCommand implements Callable<Integer> {
     private static final DateTimeFormatter TIME =
@@ -47,7 +48,10 @@ final class WhyNotCommand implements Callable<Integer> {
     @Mixin
     private final LogPart part = new LogPart();
 
-    @Option(names = "--strategy", paramLabel = "NAME", description = "Only this one; may be repeated. Default: all.")
+    @Option(
+            names = "--strategy",
+            paramLabel = "NAME",
+            description = "Only this strategy; may be repeated. Default: all.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -55,7 +59,7 @@ final class WhyNotCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "1m",
             converter = DurationParser.class,
-            description = "Look at periods of this length (default: ${DEFAULT-VALUE}).")
+            description = "Length of each period (default: ${DEFAULT-VALUE}).")
     private Duration period = Duration.ofMinutes(1);
 
     @Option(names = "--json", description = "Print one JSON object for each strategy, for scripts.")

@@ -25,10 +25,10 @@ import picocli.CommandLine.Spec;
         name = "wire",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Prints everything that a gateway exchanged with its venues.",
+        header = "Prints the messages between a gateway and its venues.",
         description = {
-            "Prints a gateway's wire journal: everything exchanged with its venues, without secrets. Changes nothing,"
-                    + " and may run while the gateway runs."
+            "Prints a gateway's wire journal: all requests, responses and events, with secrets redacted."
+                    + " It is read-only, and can run while the gateway does."
         },
         footer = {"", "Exit codes: 0 read to the end, 1 the journal is damaged, 2 it cannot be read."})
 public final class WireCommand implements Callable<Integer> {

@@ -24,8 +24,10 @@ import picocli.CommandLine.Spec;
         version = Release.NAME,
         description = {
             "With --from, copies a member's data once, also while it runs.",
-            "With --follow, keeps a copy of the committed log and the snapshots over the network, until it is stopped (SIGTERM, Ctrl-C). It takes the members' settings, in which backup is its own address.",
-            "./lockstep replace gives either to any member of the same cell that has lost its own."
+            "With --follow, keeps a live copy of the committed log and the snapshots over the network"
+                    + " until it is stopped (SIGTERM, Ctrl-C). It uses the members' settings; the setting backup is"
+                    + " its own address.",
+            "./lockstep replace restores any member of the same cell from either kind of backup."
         },
         footer = {
             "",
@@ -38,7 +40,7 @@ public final class BackupMain implements Callable<Integer> {
     @Mixin
     private final SettingsOptions settings = new SettingsOptions();
 
-    @Option(names = "--from", paramLabel = "DIR", description = "The member's directory: data/node-0, say.")
+    @Option(names = "--from", paramLabel = "DIR", description = "The member's directory, such as data/node-0.")
     private @Nullable Path from;
 
     @Option(names = "--follow", description = "Follow the cell over the network.")

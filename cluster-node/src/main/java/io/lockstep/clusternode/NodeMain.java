@@ -46,7 +46,7 @@ public final class NodeMain implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "For its log and snapshots; same as --set data-dir=DIR (default: data/node-N).")
+            description = "Directory for its log and snapshots; same as --set data-dir=DIR (default: data/node-N).")
     private @Nullable Path dataDir;
 
     public static void main(String[] args) {

@@ -22,13 +22,15 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Gives a stopped member, whose data is lost or damaged, a copy of another member's. Run it on the member's machine, as its user and with its settings.",
-            "It checks first that all other members have all that was committed, and that the copy is whole and of this cell. What the member had is kept."
+            "Restores a stopped member whose data is lost or damaged from another member or a backup. Run"
+                    + " it on the member's machine, as its user and with its settings.",
+            "It first checks that all other members have the committed log, and that the copy is complete"
+                    + " and belongs to this cell. The member's old data is kept."
         },
         footer = {
             "",
             "Exit codes: 0 replaced: start the member, 1 not replaced, 2 wrong options or settings.",
-            "What its answers mean: ops/runbooks/damaged-log.md"
+            "Its messages are explained in ops/runbooks/damaged-log.md"
         })
 public final class ReplaceMain implements Callable<Integer> {
     @Mixin
@@ -57,7 +59,7 @@ public final class ReplaceMain implements Callable<Integer> {
             names = "--wait",
             paramLabel = "SECONDS",
             description =
-                    "How long the other members may take to be well, or to send anything (default: ${DEFAULT-VALUE}).")
+                    "Timeout for the other members to become healthy or to send data (default: ${DEFAULT-VALUE}).")
     private int waitSeconds = 20;
 
     @Spec

@@ -36,13 +36,13 @@ public final class GatewayMain implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "For its journals; same as --set data-dir=DIR (default: data/gateway-N).")
+            description = "Directory for its journals; same as --set data-dir=DIR (default: data/gateway-N).")
     private @Nullable Path dataDir;
 
     @Option(
             names = "--venue-url",
             paramLabel = "URL",
-            description = "Where the paper venue is; same as --set venue-url=URL (default: http://127.0.0.1:20100).")
+            description = "URL of the paper venue; same as --set venue-url=URL (default: http://127.0.0.1:20100).")
     private @Nullable String venueUrl;
 
     @Option(

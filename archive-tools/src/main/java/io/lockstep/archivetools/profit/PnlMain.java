@@ -30,24 +30,25 @@ import picocli.CommandLine.Spec;
         name = "lockstep pnl",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Tells profit by strategy, shard, account and day.",
+        header = "Prints PnL by strategy, shard, account and day.",
         description = {
-            "Replays a member's log, also beside a running cell, and changes nothing. Open positions are valued at the"
-                    + " middle of the market."
+            "Replays a member's log. It is read-only, and can run while the cell does. Open positions are"
+                    + " valued at the mid price."
         },
-        footer = {"", "Exit codes: 0 told, 1 the log is damaged, 2 it cannot be read."})
+        footer = {"", "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read."})
 public final class PnlMain implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             defaultValue = "data",
             paramLabel = "DIR",
-            description = "A member's directory, or what holds node-0, node-1, … (default: ${DEFAULT-VALUE})")
+            description =
+                    "A member's directory, or the directory that contains node-0, node-1, … (default: ${DEFAULT-VALUE}).")
     private Path dataDir = Path.of("data");
 
-    @Option(names = "--from", paramLabel = "DAY", description = "Only from this day on, 2026-11-21 say (UTC).")
+    @Option(names = "--from", paramLabel = "DAY", description = "First day, such as 2026-11-21 (UTC).")
     private @Nullable LocalDate from;
 
-    @Option(names = "--to", paramLabel = "DAY", description = "Only up to this day.")
+    @Option(names = "--to", paramLabel = "DAY", description = "Last day, inclusive.")
     private @Nullable LocalDate to;
 
     @Option(names = "--json", description = "Print one JSON object, for scripts.")

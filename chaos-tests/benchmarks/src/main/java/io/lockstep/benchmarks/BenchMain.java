@@ -11,9 +11,9 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Measures a whole cell, engine, cluster, snapshots, replay, feed, paper venue and order gateway, how long no"
-                    + " orders are sent when the leader dies, and what a power cut loses. Measure on a machine that does nothing"
-                    + " else. Results so far are in ops/docs/performance.md"
+            "Benchmarks of the cell, engine, cluster, snapshots, replay, feed, paper venue, order"
+                    + " gateway, failover and durability. Run them on an idle machine. Results:"
+                    + " ops/docs/performance.md"
         },
         subcommands = {
             EngineCommand.class,

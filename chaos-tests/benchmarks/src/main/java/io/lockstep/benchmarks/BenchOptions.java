@@ -5,10 +5,10 @@ import picocli.CommandLine.Option;
 
 /** What every benchmark can be told. */
 final class BenchOptions {
-    @Option(names = "--json", description = "One object a line on standard output, and nothing else there.")
+    @Option(names = "--json", description = "Print only JSON Lines on standard output.")
     private boolean json;
 
-    @Option(names = "--quick", description = "Seconds in all: shows that it works, and no figure to rely on.")
+    @Option(names = "--quick", description = "Smoke test of a few seconds. Its figures are not reliable.")
     private boolean quick;
 
     boolean json() {

@@ -26,14 +26,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Processes and load of ./lockstep demo: how long from a tick to the order at the venue, hop by hop.",
-            "Also how much of the machine it takes, with and without news from the market. Beside it run members that"
-                    + " only echo, with the same settings."
+            "Tick-to-order latency, hop by hop, under the load of ./lockstep demo --strategy load.",
+            "Also measures CPU and memory use, with and without market data, and compares it with an echo cluster."
         },
-        footer = {
-            "",
-            "Exit codes: 0 it was measured, and the audit at the end is clean; 1 it is not; 2 it could not run."
-        })
+        footer = {"", "Exit codes: 0 measured, and the final audit passed; 1 the audit failed; 2 it could not run."})
 final class CellCommand implements Callable<Integer> {
     /** About as many inputs as the demo's market makes. */
     private static final int ECHO_RATE = 500;
@@ -46,27 +42,27 @@ final class CellCommand implements Callable<Integer> {
     @Mixin
     private BenchOptions options = new BenchOptions();
 
-    @Option(names = "--seconds", paramLabel = "N", description = "How long (default: 120; 3 with --quick).")
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration in seconds (default: 120; 3 with --quick).")
     private @Nullable Integer seconds;
 
     @Option(
             names = "--warm-up",
             paramLabel = "N",
-            description = "Seconds from the first order until it is measured (default: 60; 1 with --quick).")
+            description = "Warm-up after the first order, in seconds (default: 60; 1 with --quick).")
     private @Nullable Integer warmUp;
 
     @Option(
             names = "--idle",
             paramLabel = "N",
             description =
-                    "Seconds with a market that says nothing, after twice the warm-up (default: 30; 0 with --quick).")
+                    "Duration of the idle measurement in seconds, after twice the warm-up (default: 30; 0 with --quick).")
     private @Nullable Integer idle;
 
     @Option(
             names = "--threads",
             paramLabel = "N",
             defaultValue = "10",
-            description = "Also the N threads that take most (default: ${DEFAULT-VALUE}).")
+            description = "Also list the N busiest threads (default: ${DEFAULT-VALUE}).")
     private int threads;
 
     @Spec

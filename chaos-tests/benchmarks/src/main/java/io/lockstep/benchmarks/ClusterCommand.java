@@ -41,7 +41,7 @@ final class ClusterCommand implements Callable<Integer> {
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "Of round trips per run (default: 10; 2 with --quick).")
+            description = "Duration of each round-trip run in seconds (default: 10; 2 with --quick).")
     private @Nullable Integer seconds;
 
     @Option(names = "--rounds", paramLabel = "N", description = "Runs of each service (default: 4; 1 with --quick).")
@@ -50,7 +50,7 @@ final class ClusterCommand implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Where the members write while they are measured (default: a temporary directory).")
+            description = "Data directory of the members (default: a temporary directory).")
     private @Nullable Path dataDir;
 
     @Spec

@@ -20,18 +20,20 @@ import picocli.CommandLine.Spec;
         name = "data",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description =
-                "Reads files with market data, as they were saved and in the compact form, and does nothing with them.")
+        description = "Read throughput of market data files, in their original and converted formats.")
 final class DataCommand implements Callable<Integer> {
     @Mixin
     private BenchOptions options = new BenchOptions();
 
     @Parameters(
             paramLabel = "FILE",
-            description = "Files to read together (default: made-up candles, trades and quotes).")
+            description = "Files to read together (default: synthetic candles, trades and quotes).")
     private List<Path> files = new ArrayList<>();
 
-    @Option(names = "--rounds", paramLabel = "N", description = "How often each (default: 5; 1 with --quick).")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Rounds of each measurement (default: 5; 1 with --quick).")
     private @Nullable Integer rounds;
 
     @Spec

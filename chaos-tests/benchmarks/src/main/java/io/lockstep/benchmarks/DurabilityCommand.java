@@ -32,14 +32,14 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "What is lost when one, two or all members lose their power, replicated and forced, and what forced costs.",
+            "Data loss after a power failure of one, two or all members, and the latency cost of each"
+                    + " durability setting.",
             "The cuts need a Docker engine, root, e2fsprogs and xfsprogs, as ./lockstep chaos does."
         },
         footer = {
             "",
-            "Exit codes: 0 it was measured, forced lost nothing, and the members came together again after each cut; 1"
-                    + " something is lost or wrong that must not be; 2 it could not run, or too little was acknowledged"
-                    + " before a cut."
+            "Exit codes: 0 measured, forced lost nothing, and the cluster recovered after each cut; 1 a"
+                    + " guarantee was violated; 2 it could not run, or too little was acknowledged before a cut."
         })
 final class DurabilityCommand implements Callable<Integer> {
     private static final String REPLICATED = "replicated";
@@ -57,26 +57,26 @@ final class DurabilityCommand implements Callable<Integer> {
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "Of round trips per run (default: 10; 2 with --quick).")
+            description = "Duration of each round-trip run in seconds (default: 10; 2 with --quick).")
     private @Nullable Integer seconds;
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "Runs of each setting; 0 leaves the price out (default: 4; 1 with --quick).")
+            description = "Latency runs per setting; 0 skips them (default: 4; 1 with --quick).")
     private @Nullable Integer rounds;
 
     @Option(
             names = "--cuts",
             paramLabel = "N",
-            description = "Of the power, for each setting and number of members (default: 1; 0 with --quick).")
+            description = "Power cuts per setting and set of members (default: 1; 0 with --quick).")
     private @Nullable Integer cuts;
 
     @Option(
             names = "--trades",
             paramLabel = "N",
             defaultValue = "60",
-            description = "Seconds before the power goes (default: ${DEFAULT-VALUE}).")
+            description = "Seconds of trading before the power cut (default: ${DEFAULT-VALUE}).")
     private int trades;
 
     @Option(
@@ -89,7 +89,7 @@ final class DurabilityCommand implements Callable<Integer> {
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Of the first cut; each further one uses the next (default: ${DEFAULT-VALUE}).")
+            description = "Random seed of the first cut; each further cut uses the next (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(

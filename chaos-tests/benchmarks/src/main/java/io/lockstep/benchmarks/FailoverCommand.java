@@ -24,12 +24,12 @@ import picocli.CommandLine.Spec;
         name = "failover",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "The leader of a cell that trades is killed (-9), again and again: how long no order comes to the"
-                + " venue.",
+        description = "Failover time: kills the leader of a trading cell repeatedly (kill -9), and measures the gap"
+                + " between orders at the venue.",
         footer = {
             "",
-            "Exit codes: 0 it was measured, and in the end nothing is lost, sent twice or invented, and all members"
-                    + " are equal; 1 something is; 2 it could not run."
+            "Exit codes: 0 measured, and the final audit passed; 1 an order was lost, duplicated or"
+                    + " invented, or members differ; 2 it could not run."
         })
 final class FailoverCommand implements Callable<Integer> {
     private static final double NS_PER_MILLI = 1e6;
@@ -38,7 +38,7 @@ final class FailoverCommand implements Callable<Integer> {
     @Mixin
     private BenchOptions options = new BenchOptions();
 
-    @Option(names = "--kills", paramLabel = "N", description = "How often (default: 100; 2 with --quick).")
+    @Option(names = "--kills", paramLabel = "N", description = "Number of kills (default: 100; 2 with --quick).")
     private @Nullable Integer kills;
 
     @Option(
@@ -51,8 +51,7 @@ final class FailoverCommand implements Callable<Integer> {
             names = "--speed",
             paramLabel = "N",
             defaultValue = "2",
-            description =
-                    "Of the market: how fast it moves, so how often there are orders (default: ${DEFAULT-VALUE}).")
+            description = "Speed of the market, which determines the order rate (default: ${DEFAULT-VALUE}).")
     @SuppressWarnings("NullAway.Init")
     private String speed;
 
@@ -60,13 +59,14 @@ final class FailoverCommand implements Callable<Integer> {
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Of the market (default: ${DEFAULT-VALUE}).")
+            description = "Random seed of the market (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "For logs, archives and the ledger; new or empty, and kept (default: a temporary directory).")
+            description = "Directory to keep logs, archives and the ledger in; must be new or empty (default: a"
+                    + " temporary directory).")
     private @Nullable Path dataDir;
 
     @Spec

@@ -16,8 +16,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Turns raw messages of Binance into inputs of the cluster.",
-            "Beside it, Jackson makes objects of the same messages, and keeps books of them."
+            "Throughput of decoding Binance's messages into cluster inputs.",
+            "The baseline is Jackson, which binds the same messages to objects and maintains order books."
         })
 final class FeedCommand implements Callable<Integer> {
     @Mixin
@@ -31,10 +31,16 @@ final class FeedCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     private String source;
 
-    @Option(names = "--frames", paramLabel = "N", description = "At most (default: 300000; 20000 with --quick).")
+    @Option(
+            names = "--frames",
+            paramLabel = "N",
+            description = "Maximum number of messages (default: 300000; 20000 with --quick).")
     private @Nullable Integer frames;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "How often each (default: 7; 1 with --quick).")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Rounds of each measurement (default: 7; 1 with --quick).")
     private @Nullable Integer rounds;
 
     @Spec

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
         version = Release.NAME,
         description = {
             "How long an order takes from the outbox to the socket, against a paper venue in another process.",
-            "Beside it, what a task without an order takes to the same thread."
+            "The baseline is an empty task submitted to the same thread."
         })
 final class GatewayCommand implements Callable<Integer> {
     @Mixin
@@ -29,7 +29,7 @@ final class GatewayCommand implements Callable<Integer> {
             description = "Orders a second (default: ${DEFAULT-VALUE}).")
     private int rate;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "How long (default: 30; 2 with --quick).")
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration in seconds (default: 30; 2 with --quick).")
     private @Nullable Integer seconds;
 
     @Spec

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
         version = Release.NAME,
         description = {
             "Replays a recorded log into an engine, and compares that with only reading it.",
-            "Also how long archive why and archive state take in it."
+            "Also measures archive why and archive state on that log."
         })
 final class ReplayCommand implements Callable<Integer> {
     @Mixin
@@ -37,15 +37,17 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "N", description = "How long to record (default: 30; 3 with --quick).")
     private @Nullable Integer seconds;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "How often each (default: 7; 2 with --quick).")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Rounds of each measurement (default: 7; 2 with --quick).")
     private @Nullable Integer rounds;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description =
-                    "A run's data, whose members have stopped; where there is none, a log is recorded and kept there"
-                            + " (default: one is recorded and not kept).")
+            description = "Data directory of a stopped cell. If it has no log, one is recorded and kept there (default:"
+                    + " a temporary log).")
     private @Nullable Path dataDir;
 
     @Spec

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
         name = "snapshot",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "How long a cluster with many open orders answers nobody while it takes a snapshot.")
+        description = "Duration of the pause while a cluster with many open orders takes a snapshot.")
 final class SnapshotCommand implements Callable<Integer> {
     @Mixin
     private BenchOptions options = new BenchOptions();

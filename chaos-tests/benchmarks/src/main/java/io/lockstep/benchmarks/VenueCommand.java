@@ -25,14 +25,17 @@ final class VenueCommand implements Callable<Integer> {
     @Mixin
     private BenchOptions options = new BenchOptions();
 
-    @Option(names = "--seconds", paramLabel = "N", description = "How long each (default: 20; 2 with --quick).")
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description = "Duration of each measurement in seconds (default: 20; 2 with --quick).")
     private @Nullable Integer seconds;
 
     @Option(
             names = "--window",
             paramLabel = "N",
             defaultValue = "64",
-            description = "Orders on their way at a time, from 1 to 200 (default: 64).")
+            description = "Orders in flight, from 1 to 200 (default: 64).")
     private int window;
 
     @Spec

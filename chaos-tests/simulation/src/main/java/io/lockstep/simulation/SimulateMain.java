@@ -26,10 +26,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Runs whole cells in virtual time, each on one thread: three engines behind a model of cluster, network"
-                    + " and disks, two order gateways, ZooKeeper, the paper venue, a feed and an operator. A seed decides"
-                    + " which faults happen when. At the end a majority is healed, everything must end, and everything is"
-                    + " checked. A failing run is repeated with fewer and fewer faults, and what remains is printed.",
+            "Deterministic simulation of whole cells in virtual time: three engines on a model of"
+                    + " cluster, network and disks, two order gateways, ZooKeeper, the paper venue, a feed and an"
+                    + " operator. The seed determines the faults. At the end a majority is restored, all orders must"
+                    + " complete, and all checkers run. A failing run is shrunk to a minimal trace.",
             "",
             "Exit code 1 if a check failed; 2 if at least " + SimulateMain.SEEDS_THAT_COVER
                     + " seeds did not cover every situation that they must."
@@ -57,13 +57,13 @@ public final class SimulateMain implements Callable<Integer> {
             description = "Number of seeds (default: 100, or until --minutes are over).")
     private long seeds;
 
-    @Option(names = "--minutes", paramLabel = "N", description = "Start no further seed after this time.")
+    @Option(names = "--minutes", paramLabel = "N", description = "Start no new seed after this many minutes.")
     private long minutes;
 
     @Option(
             names = "--threads",
             paramLabel = "N",
-            description = "Runs at the same time (default: one for each processor).")
+            description = "Number of parallel runs (default: one per processor).")
     private int threads = Runtime.getRuntime().availableProcessors();
 
     @Option(names = "--trace", paramLabel = "FILE", description = "Run a stored trace of a failed run.")
@@ -77,8 +77,8 @@ public final class SimulateMain implements Callable<Integer> {
 
     @Option(
             names = "--mutants",
-            description =
-                    "Plant known defects, one at a time, and search for each in up to --seeds runs (default: 300).")
+            description = "Mutation test: inject known defects one at a time, and search for each in up to --seeds runs"
+                    + " (default: 300).")
     private boolean isOfMutants;
 
     @Option(

@@ -24,14 +24,15 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Runs cells in containers, three members, two feeds, two order gateways, ZooKeeper and paper venue,"
-                    + " attacks them, heals them, and checks that nothing was lost, sent twice or invented and that all"
-                    + " members are equal. Needs a Docker engine on this machine; the image is built from ops/docker."
+            "Runs cells in containers (three members, two feeds, two order gateways, ZooKeeper, paper"
+                    + " venue) and injects faults. After recovery it checks that no order was lost, duplicated or"
+                    + " invented, and that all members have the same state. Needs a local Docker engine; the image"
+                    + " is built from ops/docker."
         },
         footer = {
             "",
             "Durations are written like 500ms, 60s, 5m or 1h.",
-            "Exit codes: 0 good; 1 a run failed or did not end; 2 it could not run."
+            "Exit codes: 0 passed; 1 a run failed or timed out; 2 it could not run."
         })
 public final class ChaosMain implements Callable<Integer> {
     @Option(
@@ -58,8 +59,8 @@ public final class ChaosMain implements Callable<Integer> {
             names = "--attack",
             paramLabel = "DURATION",
             defaultValue = "40s",
-            description =
-                    "How long faults are applied in each run, or until each has struck once (default: ${DEFAULT-VALUE}).")
+            description = "Minimum duration of the faults in each run; every fault is applied at least once (default:"
+                    + " ${DEFAULT-VALUE}).")
     @SuppressWarnings("NullAway.Init")
     private Duration attack;
 

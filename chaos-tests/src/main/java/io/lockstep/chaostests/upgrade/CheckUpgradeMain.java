@@ -17,9 +17,9 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Starts a cell of a released build, which is made from its commit first, and upgrades it to this build"
-                    + " while it trades: one member after the other, then gateway, feed and behaviour level. The first"
-                    + " member also goes back once. In the end the venue's ledger is compared with the members' logs.",
+            "Builds a released commit, starts a cell with it, and performs a rolling upgrade to this"
+                    + " build while it trades: the members, then gateway, feed and behaviour level. The first member"
+                    + " is also rolled back once. Finally the venue's ledger is compared with the members' logs.",
             "",
             "Exit codes: 0 nothing was lost or sent twice, and all members are equal; 1 otherwise; 2 it could not run."
         })

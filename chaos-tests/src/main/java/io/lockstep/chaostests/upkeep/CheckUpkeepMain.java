@@ -27,17 +27,18 @@ import picocli.CommandLine.Spec;
         name = "lockstep check-upkeep",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description =
-                "Lets a cell trade on this machine with small files, a snapshot every two seconds and a cold copy of the old log, so"
-                        + " that the upkeep of years happens in minutes. In turns, as the seed says, a member is killed; a member loses its data"
-                        + " and is replaced with the leader's, from a backup that follows the cell, or over the network; a process stands still for 15 s; all do; the disks of all members are filled;"
-                        + " a process is upgraded, or set back. In the end the venue's ledger is compared with the members' logs, what the members keep on their disks must not have grown, and the"
-                        + " first order must still be explained.%n",
+        description = "Accelerated ageing test: a local cell trades with small segments, a snapshot every two"
+                + " seconds and a cold copy of the old log. The seed selects the faults: a member is killed; a"
+                + " member loses its data and is restored from the leader, a live backup or the network; one"
+                + " process or all are paused for 15 s; all disks fill up; a process is upgraded or rolled back."
+                + " Finally the venue's ledger must match the log, disk usage must be bounded, and the first"
+                + " order must still be explainable.%n",
         footer = {
             "",
             "To fill disks it needs root, loop devices and mkfs.ext4. The cell's data grows by some gigabytes an hour.",
             "Durations are written like 90s, 20m or 2h.",
-            "Exit codes: 0 good; 1 something was lost, sent twice, not equal or not well again; 2 it could not run."
+            "Exit codes: 0 passed; 1 an order was lost or duplicated, members differ, or the cell did not"
+                    + " recover; 2 it could not run."
         })
 public final class CheckUpkeepMain implements Callable<Integer> {
     @Option(
@@ -52,29 +53,27 @@ public final class CheckUpkeepMain implements Callable<Integer> {
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Of the market and of what happens when (default: ${DEFAULT-VALUE}).")
+            description = "Random seed of market and faults (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(
             names = "--speed",
             paramLabel = "N",
             defaultValue = "10",
-            description =
-                    "How many times as fast as a real market this one is, and the log grows (default: ${DEFAULT-VALUE}).")
+            description = "Speed of the market, as a multiple of real time (default: ${DEFAULT-VALUE}).")
     private int speed;
 
     @Option(
             names = "--fault",
             paramLabel = "NAME",
-            description = "Only this: ${COMPLETION-CANDIDATES}; may be repeated (default: all).")
+            description = "Only this fault: ${COMPLETION-CANDIDATES}; may be repeated (default: all).")
     private List<Blow> faults = new ArrayList<>();
 
     @Option(
             names = "--from",
             paramLabel = "COMMIT",
-            description =
-                    "A released build that knows the retain settings: made from its commit first, it runs the cell in the beginning, and"
-                            + " its processes are upgraded and set back (default: this build alone).")
+            description = "Start the cell with this released commit, which must support the retain settings, and"
+                    + " include upgrades and rollbacks (default: only this build).")
     private @Nullable String from;
 
     @Option(
@@ -85,9 +84,8 @@ public final class CheckUpkeepMain implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description =
-                    "A directory for the cell's data, which stays there: a new one, or that of an earlier run, whose cell lives on"
-                            + " (default: one for temporary files, which is removed if all was good).")
+            description = "Data directory to keep: a new one, or that of an earlier run to continue (default: a"
+                    + " temporary one, deleted if the check passes).")
     private @Nullable Path dataDir;
 
     @Spec

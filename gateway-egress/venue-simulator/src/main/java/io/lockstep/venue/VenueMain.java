@@ -66,16 +66,15 @@ public final class VenueMain implements Callable<Integer> {
     @Option(
             names = "--symbols",
             paramLabel = "SYMBOL[,SYMBOL…]",
-            description =
-                    "Of a live market: BTCUSDT, or spot:BTCUSDT or usdm:BTCUSDT; same as --set symbols=[…] (default:"
-                            + " BTCUSDT,ETHUSDT).")
+            description = "Symbols of a live market: BTCUSDT, spot:BTCUSDT or usdm:BTCUSDT; same as --set symbols=[…]"
+                    + " (default: BTCUSDT,ETHUSDT).")
     private @Nullable String symbols;
 
     @Option(
             names = "--speed",
             paramLabel = "N|max",
             description =
-                    "Of the market: 1 is as recorded, max as fast as possible; same as --set speed=N (default: 1).")
+                    "Speed of the market: 1 is as recorded, max as fast as possible; same as --set speed=N (default: 1).")
     private @Nullable String speed;
 
     @Option(

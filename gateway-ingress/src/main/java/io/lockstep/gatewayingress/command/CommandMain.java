@@ -174,7 +174,7 @@ public final class CommandMain {
             mixinStandardHelpOptions = true,
             version = Release.NAME,
             name = "reduce",
-            description = "Lets only orders pass that reduce a position.")
+            description = "Reduce-only mode: accepts only orders that reduce a position.")
     int reduce(@ArgGroup @Nullable TradingScope scope) {
         return run((desk, commands) -> commands.trading(TradingState.REDUCING, TradingScope.target(scope, commands)));
     }
@@ -372,15 +372,15 @@ public final class CommandMain {
             version = Release.NAME,
             name = "upgrade",
             description = {
-                "Raises the behaviour level: from here on the cell decides as a newer build does.",
-                "A cell that an older build began decides as that build did until then. There is no way back. What"
-                        + " each level changes: ops/docs/reference.md."
+                "Raises the behaviour level, which enables the engine changes of a newer build.",
+                "Until then, a cell created by an older build keeps that build's behaviour. The level cannot"
+                        + " be lowered. The levels are listed in ops/docs/reference.md."
             })
     int upgrade(
             @Parameters(
                             arity = "0..1",
                             paramLabel = "LEVEL",
-                            description = "Default: the newest that every member's build knows.")
+                            description = "Target level (default: the highest that every member supports).")
                     @Nullable
                     Integer level) {
         return run((desk, commands) -> commands.upgrade(level));

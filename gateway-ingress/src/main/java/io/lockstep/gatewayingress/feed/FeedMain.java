@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Brings market data into the cluster until it is stopped (SIGTERM, Ctrl-C).",
-            "Waits for a venue that does not answer yet."
+            "Publishes market data to the cluster until it is stopped (SIGTERM, Ctrl-C).",
+            "Retries until the venue responds."
         },
         footer = {
             "",
@@ -46,9 +46,8 @@ public final class FeedMain implements Callable<Integer> {
     @Option(
             names = "--speed",
             paramLabel = "N|max",
-            description =
-                    "Of synthetic and file: 1 is as recorded, max as fast as possible; same as --set speed=N (default:"
-                            + " 1).")
+            description = "Speed of a synthetic or recorded market: 1 is as recorded, max as fast as possible; same as"
+                    + " --set speed=N (default: 1).")
     private @Nullable String speed;
 
     public static void main(String[] args) {

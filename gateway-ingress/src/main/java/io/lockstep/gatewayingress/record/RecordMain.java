@@ -17,9 +17,9 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Records Binance's public market data, until it is stopped (SIGTERM, Ctrl-C): each message as it came, in"
-                    + " a compressed file for each market and day. A recording that was stopped goes on when it is started"
-                    + " again. To play it:",
+            "Records Binance's raw public market data until it is stopped (SIGTERM, Ctrl-C), in one"
+                    + " compressed file per market and day. After a restart it continues the recording. To play it"
+                    + " back:",
             "",
             "  ./lockstep demo --source file:DIR",
             "  ./lockstep backtest --help",
@@ -51,13 +51,13 @@ public final class RecordMain implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "DIR",
-            description = "For the files; same as --set to=DIR (default: data/recording).")
+            description = "Output folder; same as --set to=DIR (default: data/recording).")
     private @Nullable Path to;
 
     @Option(
             names = "--for",
             paramLabel = "DURATION",
-            description = "Stop after this time, as in 90s or 24h (default: when it is told to).")
+            description = "Stop after this time, such as 90s or 24h (default: run until stopped).")
     private @Nullable String duration;
 
     public static void main(String[] args) {

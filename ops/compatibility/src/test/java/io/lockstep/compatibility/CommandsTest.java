@@ -3,16 +3,11 @@ package io.lockstep.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -20,13 +15,6 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Commands, their options and arguments, and exit codes: as the launcher and the programs that it starts have them. */
 final class CommandsTest {
-    private static final Path LAUNCHER = Path.of(System.getProperty("lockstep.root", ".."), "lockstep");
-
-    /** A case of the launcher: the command's name, and what it does. */
-    private static final Pattern CASE = Pattern.compile("(?ms)^ {4}([a-z-]+)\\)(.*?);;");
-
-    private static final Pattern MAIN = Pattern.compile("\\brun \\S+ ([\\w.]+Main) ");
-
     /** In a help text: a number and what it means, up to the next one. */
     private static final Pattern EXIT_CODE = Pattern.compile("(\\d) (.+?)(?=[,;] \\d |[.,;]?$)");
 
@@ -34,26 +22,10 @@ final class CommandsTest {
 
     @Test
     void shouldHaveAllThatWasReleased() throws IOException, ClassNotFoundException {
-        for (Map.Entry<String, String> command : commands().entrySet()) {
-            today.add(command.getKey());
-            if (!command.getValue().isEmpty()) {
-                final Class<?> main = Class.forName("io.lockstep." + command.getValue());
-                collect(command.getKey(), new CommandLine(main).getCommandSpec());
-            }
-        }
+        today.addAll(LauncherCommands.names());
+        LauncherCommands.programs().forEach(this::collect);
         assertThat(today).hasSizeGreaterThan(200);
         new ReleasedList("commands").check(today);
-    }
-
-    /** By name, with the class that each starts; "" where it is none. */
-    private static Map<String, String> commands() throws IOException {
-        final Map<String, String> commands = new TreeMap<>();
-        final Matcher each = CASE.matcher(Files.readString(LAUNCHER));
-        while (each.find()) {
-            final Matcher main = MAIN.matcher(each.group(2));
-            commands.put(each.group(1), main.find() ? main.group(1) : "");
-        }
-        return commands;
     }
 
     private void collect(String command, CommandSpec spec) {

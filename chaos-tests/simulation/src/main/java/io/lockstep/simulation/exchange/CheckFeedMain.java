@@ -19,13 +19,12 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Starts a TLS server on this machine that stands in for Binance, with its paths, stream names and limits,"
-                    + " and lets a cell trade on paper there, as ./lockstep demo --source binance does. The server cuts"
-                    + " all connections each minute, leaves out updates, falls silent, bans the address for a while, and"
-                    + " shuts down like an exchange after a day. Two feeds tell the cell the market, and every 20 seconds"
-                    + " one of them is killed. Once a second the cell's books are compared with the server's.",
+            "Paper-trades a cell against a local TLS server that imitates Binance's paths, stream names"
+                    + " and rate limits. The server closes all connections every minute, drops updates, goes silent,"
+                    + " bans the address temporarily, and performs the daily disconnect. One of two feeds is killed"
+                    + " every 20 seconds. The cell's order books are compared with the server's once a second.",
             "",
-            "Exit codes: 0 good; 1 a book was wrong, nothing was traded, or the feed did what Binance does not allow."
+            "Exit codes: 0 passed; 1 a book was wrong, nothing was traded, or the feed broke one of Binance's rules."
         })
 public final class CheckFeedMain implements Callable<Integer> {
     @Option(
@@ -42,14 +41,14 @@ public final class CheckFeedMain implements Callable<Integer> {
     @Option(
             names = "--serve",
             paramLabel = "PORT",
-            description = "Only start the server, without faults, to listen to it yourself. It prints how.")
+            description = "Only start the server, without faults, and print how to connect to it.")
     private int port = -1;
 
     @Option(
             names = "--source",
             paramLabel = "SOURCE",
             defaultValue = "synthetic",
-            description = "What the server plays: synthetic, or file:PATH[,PATH…] (default: ${DEFAULT-VALUE}).")
+            description = "Market data source: synthetic or file:PATH[,PATH…] (default: ${DEFAULT-VALUE}).")
     @SuppressWarnings("NullAway.Init")
     private String source;
 

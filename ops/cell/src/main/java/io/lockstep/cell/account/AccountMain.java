@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "lockstep account",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "Looks at accounts at a venue.",
+        description = "Checks venue accounts.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = AccountMain.Check.class)
 public final class AccountMain {
@@ -37,12 +37,11 @@ public final class AccountMain {
             name = "check",
             mixinStandardHelpOptions = true,
             version = Release.NAME,
-            description =
-                    "Connects to the accounts of gateway.conf as a gateway does, and says how they are set and what"
-                            + " would keep the cell from trading. Only reads, unless --place is given.",
+            description = "Connects to the accounts of gateway.conf as a gateway does, and reports their settings and"
+                    + " anything that would prevent trading. It is read-only unless --place is given.",
             footer = {
                 "",
-                "Exit codes: 0 the cell can trade, 1 it can not, and why is said, 2 wrong settings.",
+                "Exit codes: 0 the cell can trade, 1 it cannot, 2 invalid settings.",
                 "All settings with their defaults: ops/config/gateway.conf, ops/config/cell.conf"
             })
     static final class Check implements Callable<Integer> {
@@ -52,20 +51,19 @@ public final class AccountMain {
         @Option(
                 names = "--cell",
                 paramLabel = "FILE",
-                description = "The cell that is to trade there: what differs from ops/config/cell.conf.")
+                description = "The cell's file, with overrides of ops/config/cell.conf.")
         private @Nullable Path cell;
 
         @Option(names = "--account", paramLabel = "N", description = "Only this account (default: all).")
         private @Nullable Integer account;
 
-        @Option(names = "--live", description = "At the exchange itself. Same as --set venue-environment=LIVE.")
+        @Option(names = "--live", description = "Connect to the real exchange. Same as --set venue-environment=LIVE.")
         private boolean live;
 
         @Option(
                 names = "--place",
-                description =
-                        "Also place an order a few percent away from the market, and cancel it. Not where money is"
-                                + " real.")
+                description = "Also place an order a few percent away from the market, and cancel it. Refused for live"
+                        + " accounts.")
         private boolean place;
 
         @Option(names = "--json", description = "Print JSON instead of text.")

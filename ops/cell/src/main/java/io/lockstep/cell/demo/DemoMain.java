@@ -28,15 +28,15 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Runs a whole cell on this machine: three members of a cluster, a market-data feed, two order gateways"
-                    + " with a ZooKeeper that elects one of them, and a paper venue, each a process of its own. Keys: k"
-                    + " kills the leader, g the order gateway that trades, q stops."
+            "Runs a whole cell on this machine, in separate processes: three cluster members, a market"
+                    + " data feed, two order gateways with ZooKeeper, and a paper venue. Keys: k kills the leader, g"
+                    + " kills the active order gateway, q quits."
         },
         footer = {
             "",
             "Durations are written like 500ms, 60s, 5m or 1h.",
-            "Exit codes: 0 good; 1 something was lost, sent twice or differs, or a pair was not hedged; 2 it could not"
-                    + " run."
+            "Exit codes: 0 passed; 1 an order was lost or duplicated, members differ, or a pair was"
+                    + " unhedged; 2 it could not run."
         })
 public final class DemoMain implements Callable<Integer> {
     private static final String OKX = "okx";
@@ -49,8 +49,8 @@ public final class DemoMain implements Callable<Integer> {
             paramLabel = "SOURCE",
             defaultValue = "synthetic",
             description = {
-                "synthetic, binance or okx for their real prices of now, or file:PATH[,PATH…] with raw recordings"
-                        + " (default: ${DEFAULT-VALUE})."
+                "Market data: synthetic; binance or okx for live prices; or file:PATH[,PATH…] for raw"
+                        + " recordings (default: ${DEFAULT-VALUE})."
             })
     @SuppressWarnings("NullAway.Init")
     private String source;
@@ -59,8 +59,7 @@ public final class DemoMain implements Callable<Integer> {
             names = "--venue",
             paramLabel = "NAME",
             description = {
-                "binance or okx: whose protocols the paper venue speaks and the cell uses (default: okx with --source"
-                        + " okx, else binance)."
+                "Protocol of the paper venue: binance or okx (default: okx with --source okx, otherwise binance)."
             })
     private @Nullable String venue;
 
@@ -100,7 +99,7 @@ public final class DemoMain implements Callable<Integer> {
     @Option(
             names = "--for",
             paramLabel = "DURATION",
-            description = "Stop after this time (default: when it is told to).")
+            description = "Stop after this time (default: run until stopped).")
     private @Nullable Duration duration;
 
     @Option(
@@ -122,7 +121,7 @@ public final class DemoMain implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "For logs and data; must be new or empty (default: a temporary directory).")
+            description = "Directory for logs and data; must be new or empty (default: a temporary directory).")
     private @Nullable Path dataDir;
 
     @Option(
@@ -154,17 +153,17 @@ public final class DemoMain implements Callable<Integer> {
 
     private DemoOptions options() throws IOException {
         if (gateways < 1 || gateways > 2) {
-            throw new IOException("--gateways: 1 or 2");
+            throw new IOException("--gateways must be 1 or 2");
         }
         final boolean isHeadless = headless || !Screen.isPossible();
         if (isHeadless && duration == null) {
-            throw new IOException("without a screen it does not end: say how long with --for 60s");
+            throw new IOException("a headless demo needs a duration: add --for 60s, for example");
         }
         if (strategyJar == null ? !parameters.isEmpty() : strategy != null) {
             throw new IOException(
                     strategyJar == null
                             ? "--set needs --strategy-jar"
-                            : "--strategy and --strategy-jar: one of them, each trades alone");
+                            : "--strategy and --strategy-jar cannot be combined");
         }
         final OwnStrategies own = strategyJar == null ? null : OwnStrategies.of(strategyJar, parameters);
         final Path directory = dataDir == null ? Files.createTempDirectory("lockstep-demo-") : dataDir;
