@@ -105,7 +105,7 @@ public final class Backup implements AutoCloseable {
             LOG.info(FOLLOWS);
         } else if (watch.isStuck() && !said.equals(watch.trouble())) {
             said = watch.trouble();
-            LOG.warn("the backup does not follow, and goes on trying: {}", said);
+            LOG.warn("the backup cannot follow the cell, and will retry: {}", said);
         }
     }
 
@@ -117,7 +117,7 @@ public final class Backup implements AutoCloseable {
                 tidiedAt = -1;
             }
         } catch (IOException | RuntimeException e) {
-            LOG.warn("old log stays: {}", e.toString());
+            LOG.warn("cannot delete old log segments: {}", e.toString());
         }
     }
 

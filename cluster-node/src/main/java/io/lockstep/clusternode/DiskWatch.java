@@ -31,7 +31,7 @@ final class DiskWatch {
         isWarned = !warning.isEmpty();
         final DiskSpace now = byMarks();
         if (now != space) {
-            LOG.warn("room on the disk: {}, {} MB", now, free.bytes() >> 20);
+            LOG.warn("free disk space: {}, {} MB", now, free.bytes() >> 20);
             space = now;
         }
         return now;

@@ -57,9 +57,8 @@ final class NeededLog implements LongSupplier {
         if (!silent.isEmpty() && System.nanoTime() - warnedNs >= WARN_EVERY_NS) {
             warnedNs = System.nanoTime();
             LOG.warn(
-                    "old files of the log stay on this disk: these do not tell whether they need them: {}."
-                            + " Start those that do not run, and see that their page can be read from here (their setting"
-                            + " http-host)",
+                    "old log segments are retained, because the status of these members is unavailable: {}. Start"
+                            + " them, and check that their status port is reachable from here (setting http-host)",
                     String.join(", ", silent));
         }
     }

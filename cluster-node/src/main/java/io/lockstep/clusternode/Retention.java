@@ -119,7 +119,7 @@ final class Retention {
         logBegin = begin;
         delete(log.segments().headMap(begin).values());
         LOG.info(
-                "the log begins at {} now: what was before is in {}",
+                "the log now begins at position {}; older segments are in {}",
                 begin,
                 config.upkeep().coldDir());
     }

@@ -91,7 +91,7 @@ public final class AfterPowerCut {
             knowOf(voted, cluster);
         } catch (IllegalStateException e) {
             final File votes = new File(cluster, NodeStateFile.FILENAME);
-            LOG.warn("{} did not come to the disk before the power went, and begins anew", votes);
+            LOG.warn("{} was not fsynced before a power failure, and is recreated", votes);
             Files.delete(votes.toPath());
             knowOf(voted, cluster);
         }
@@ -127,7 +127,7 @@ public final class AfterPowerCut {
 
     private static void giveUp(RecordingLog raft, Set<Long> torn) {
         while (isTorn(raft, ConsensusModule.Configuration.SERVICE_ID, torn) || isTorn(raft, 0, torn)) {
-            LOG.warn("the snapshot at {} is not whole: the one before is used", snapshotPosition(raft));
+            LOG.warn("the snapshot at {} is incomplete: using the previous one", snapshotPosition(raft));
             raft.invalidateLatestSnapshot();
         }
     }
@@ -136,7 +136,7 @@ public final class AfterPowerCut {
     private static void giveUpBehind(RecordingLog raft, long end) {
         while (snapshotPosition(raft) > end) {
             LOG.warn(
-                    "the log ends at {}, before the snapshot at {}: the one before is used",
+                    "the log ends at {}, before the snapshot at {}: using the previous snapshot",
                     end,
                     snapshotPosition(raft));
             raft.invalidateLatestSnapshot();
@@ -148,7 +148,7 @@ public final class AfterPowerCut {
         final RecordingLog.Entry last = raft.findLastTerm();
         if (LostTerms.isLost(last, end)) {
             LOG.warn(
-                    "the log ends at {}, before term {} began: that comes again from the leader",
+                    "the log ends at {}, before the start of term {}: the leader will replicate it again",
                     end,
                     last.leadershipTermId);
             knowOf(last.leadershipTermId, cluster);

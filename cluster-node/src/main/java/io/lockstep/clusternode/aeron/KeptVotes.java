@@ -61,7 +61,7 @@ final class KeptVotes {
                 file.write(term);
                 newestTerm = term;
             } catch (IOException e) {
-                LOG.warn("no vote in term {}, since it cannot be written down: {}", term, e.toString());
+                LOG.warn("not voting in term {}, because the vote cannot be stored: {}", term, e.toString());
                 refusal.wrap(packet, body).vote(BooleanType.FALSE);
             }
         }

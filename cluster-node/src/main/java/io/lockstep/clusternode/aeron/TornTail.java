@@ -118,7 +118,7 @@ public final class TornTail {
             file.getFD().sync();
         }
         LOG.warn(
-                "{} ends in the middle of a frame at {}: removed what came behind it, which was never flushed{}",
+                "{} ends with an incomplete frame at {}: truncated the data that was never fsynced{}",
                 path,
                 content.wholeEnd,
                 Files.exists(kept(path))

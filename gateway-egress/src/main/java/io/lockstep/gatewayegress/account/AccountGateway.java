@@ -332,7 +332,8 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     }
 
     private void onUnworked(AttemptId id, VenueShard shard, VenueOrder order) {
-        LOG.warn("open order at the venue on {} that the engine does not work: {}, {}", shard.symbol(), id, order);
+        LOG.warn(
+                "the venue has an open order on {} that the engine does not manage: {}, {}", shard.symbol(), id, order);
         orders.unworked(id, order);
         if (id.orderId() == 0 && settings.isHaltedByForeignOrders()) {
             sender.stop("an order on " + shard.symbol() + " that is none of ours: " + order);
@@ -371,7 +372,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     }
 
     private void beginTrading() {
-        LOG.info("account {}: trades and open orders are compared, trading", accountId);
+        LOG.info("account {}: trades and open orders are reconciled, trading", accountId);
         lostOrders.stopChecking();
         state = State.TRADING;
         takeover.stop();

@@ -79,15 +79,15 @@ final class Definitions {
         final long sequence = writer.lastSequence() + 1; // of the definition: a rejection of its filters is harmless
         if (!hasRoomFor(instrument)) {
             LOG.error(
-                    "{} of {} is left out: the log has no room for such long names",
+                    "{} of {} is skipped: its names exceed the log's length limit",
                     instrument.symbol(),
                     instrument.venue());
         } else if (market.define(instrument)) {
             defined.put(sequence, instrument);
         } else {
             LOG.error(
-                    "{} of {} is left out: its venue's steps are finer now than the ticks and lots of this cell's log."
-                            + " What to do: ops/runbooks/no-orders.md",
+                    "{} of {} is skipped: the venue's tick or lot size is now finer than the one in this cell's"
+                            + " log. See ops/runbooks/no-orders.md",
                     instrument.symbol(),
                     instrument.venue());
         }
@@ -144,7 +144,7 @@ final class Definitions {
         if (refused != null) {
             market.forget(refused.instrumentId());
             LOG.error(
-                    "{} of {} is left out: the log refuses its definition ({}). {}",
+                    "{} of {} is skipped: the engine rejected its definition ({}). {}",
                     refused.symbol(),
                     refused.venue(),
                     reason,

@@ -120,7 +120,7 @@ public final class CellHistory implements Observer.Follower {
             begun.describeOpenOrders();
             earnings.begin(host.state(), begun.names());
         } catch (RuntimeException e) {
-            LOG.error("what the snapshot at position {} has cannot be shown", host.position(), e);
+            LOG.error("cannot display the snapshot at position {}", host.position(), e);
         }
         onNews.run();
     }
@@ -130,7 +130,7 @@ public final class CellHistory implements Observer.Follower {
         try {
             by.read(position, said);
         } catch (RuntimeException e) {
-            LOG.error("what happened at position {} cannot be shown", position, e);
+            LOG.error("cannot display the event at position {}", position, e);
         } finally {
             said.clear();
             onNews.run();

@@ -128,7 +128,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
 
     /** One that was not polled for a minute is given up by its driver, and never works again. */
     private void replaceClient(long nowNs) {
-        LOG.warn("{} stood still for too long: it connects anew", principal.name());
+        LOG.warn("{} was paused for too long, and reconnects", principal.name());
         CloseHelper.quietClose(connecting);
         connecting = null;
         if (cluster != null) {

@@ -54,14 +54,17 @@ public final class AddressBans {
             return;
         }
         known.put(venue.getHost(), new Known(untilMs, nowMs));
-        LOG.warn("{} wants no requests from this address until {}", venue.getHost(), Instant.ofEpochMilli(untilMs));
+        LOG.warn("{} has banned this IP address until {}", venue.getHost(), Instant.ofEpochMilli(untilMs));
         try {
             Files.createDirectories(directory);
             final Path draft = directory.resolve(venue.getHost() + "." + SystemUtil.getPid());
             Files.writeString(draft, untilMs + "\n");
             Files.move(draft, file(venue), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            LOG.warn("other processes cannot be told, because {} cannot be written: {}", directory, e.getMessage());
+            LOG.warn(
+                    "cannot share the ban with other processes, because {} cannot be written: {}",
+                    directory,
+                    e.getMessage());
         }
     }
 

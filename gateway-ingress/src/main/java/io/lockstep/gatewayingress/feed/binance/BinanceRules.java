@@ -112,7 +112,7 @@ public final class BinanceRules {
         final List<FeedInstrument> listed = ExchangeInfo.parse(venue, body, body.length, keys, unknown);
         for (final InstrumentKey key : keys) {
             if (key.venue() == venue && listed.stream().noneMatch(each -> each.instrumentId() == key.instrumentId())) {
-                LOG.error("{} is not listed at {}: nothing will be heard of it", key.symbol(), venue);
+                LOG.error("{} is not listed at {}: it gets no market data", key.symbol(), venue);
             }
         }
         return listed;

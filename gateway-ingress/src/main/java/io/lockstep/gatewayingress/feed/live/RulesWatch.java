@@ -87,7 +87,7 @@ public final class RulesWatch {
             mailbox.put(() -> {
                 isReading = false;
                 readNs += Math.min(0, RETRY_NS - periodNs);
-                LOG.warn("the rules of the instruments stay as they were: {}", e.getMessage());
+                LOG.warn("cannot refresh the instruments' trading rules: {}", e.getMessage());
             });
         }
     }
@@ -101,7 +101,7 @@ public final class RulesWatch {
             final FeedInstrument next = now == null ? closed(old) : inUnitsOf(old, now);
             if (!next.equals(old)) {
                 known.put(next.instrumentId(), next);
-                LOG.info("{} of {} has other rules: {}", next.symbol(), next.venue(), next);
+                LOG.info("{} of {} has new trading rules: {}", next.symbol(), next.venue(), next);
                 changed.accept(next);
             }
         }
@@ -114,7 +114,7 @@ public final class RulesWatch {
             return same;
         }
         LOG.error(
-                "{} of {} is closed until this feed is started again: its steps are finer now than what it counts in",
+                "{} of {} is closed until this feed is restarted: the venue's tick or lot size has become finer",
                 old.symbol(),
                 old.venue());
         return closed(old);
