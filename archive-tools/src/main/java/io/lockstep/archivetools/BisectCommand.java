@@ -71,7 +71,7 @@ final class BisectCommand implements Callable<Integer> {
                 + first.entry());
         print("good", first.original(), out);
         print("bad", first.changed(), out);
-        out.println("what they know behind it, good → bad");
+        out.println("state after this input, good → bad");
         states(builds, first.position()).forEach(line -> out.println("  " + line));
     }
 

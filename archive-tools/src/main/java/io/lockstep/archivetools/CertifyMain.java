@@ -59,9 +59,9 @@ public final class CertifyMain implements Callable<Integer> {
                             "member %d, position %d: %s%n", finding.memberId(), finding.position(), finding.what()));
             System.out.println(
                     verification.isOtherBuild()
-                            ? "Do not upgrade to this build. ./lockstep archive verify tells more."
-                            : "Do not upgrade before this is mended, which is not this build's doing: ./lockstep"
-                                    + " archive verify tells how.");
+                            ? "Do not upgrade to this build. Run ./lockstep archive verify for details."
+                            : "Repair the log before you upgrade; this build did not cause the fault. Run ./lockstep"
+                                    + " archive verify for instructions.");
             return 1;
         }
         if (verification.liveReportsCompared() == 0) {

@@ -180,7 +180,7 @@ final class WhyCommand implements Callable<Integer> {
 
     private void tell(@Nullable Moment moment, LineOutput out) {
         if (moment == null) {
-            throw new IllegalArgumentException("nothing stands there in the log");
+            throw new IllegalArgumentException("the log has no entry there");
         }
         if (isJson) {
             out.println(JsonText.object(json -> JsonValue.writeFields(moment, json)));

@@ -73,7 +73,7 @@ final class BisectCommandTest {
                         "  bad",
                         "    > order 1 WORKING",
                         "    > rejected 2",
-                        "what they know behind it, good → bad",
+                        "state after this input, good → bad",
                         "  orders 2 state: PENDING → none");
     }
 

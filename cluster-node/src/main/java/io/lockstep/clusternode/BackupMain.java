@@ -65,7 +65,7 @@ public final class BackupMain implements Callable<Integer> {
     @Override
     public Integer call() {
         if (follow == (from != null)) {
-            throw new CommandLine.ParameterException(command.commandLine(), "either --from DIR or --follow is wanted");
+            throw new CommandLine.ParameterException(command.commandLine(), "give either --from DIR or --follow");
         }
         if (from != null) {
             return copy(from);
@@ -75,8 +75,8 @@ public final class BackupMain implements Callable<Integer> {
             final NodeConfig config = NodeConfig.load(file, all);
             if (config.backup() == null) {
                 throw new IllegalArgumentException(
-                        "--follow needs an address of its own: --set backup=127.0.0.1:20030, say."
-                                + " Give members the same setting, so that they keep the log that it needs");
+                        "--follow needs its own address, such as --set backup=127.0.0.1:20030. Give the members the"
+                                + " same setting, so that they retain the log that it needs");
             }
             return () -> follow(config);
         });

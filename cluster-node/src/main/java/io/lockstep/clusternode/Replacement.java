@@ -88,7 +88,7 @@ final class Replacement {
         }
         final LogSample ofLeader = others.sample(leader.id(), ofCopy.position());
         if (ofLeader == null) {
-            progress.accept("not checked whether the copy is of this cell: the leader's build is too old to tell");
+            progress.accept("cannot check that the copy belongs to this cell: the leader's build is too old");
         } else if (!ofLeader.equals(ofCopy)) {
             throw new IOException(source
                     + " is of another cell, or ends with what was never committed: its log differs from the leader's at position "

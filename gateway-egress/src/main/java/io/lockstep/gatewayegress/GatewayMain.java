@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
         description = "Sends orders to the venue until it is stopped (SIGTERM, Ctrl-C).",
         footer = {
             "",
-            "Exit codes: 0 stopped on request (143 or 130 by a signal), 2 wrong settings, 3 stopped because of an"
-                    + " error: its log says why.",
+            "Exit codes: 0 stopped on request (143 or 130 by a signal), 2 invalid settings, 3 stopped by"
+                    + " an error (see the log).",
             "All settings with their defaults: ops/config/gateway.conf"
         })
 public final class GatewayMain implements Callable<Integer> {

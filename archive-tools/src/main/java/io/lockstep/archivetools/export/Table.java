@@ -9,12 +9,15 @@ import org.jspecify.annotations.Nullable;
  * what there is none of.
  */
 public enum Table {
-    ORDERS(Order.class, "orders, as they ended; one that a late fill changed is there again, and its last row counts"),
+    ORDERS(
+            Order.class,
+            "orders in their final state; an order that a late fill changed appears again, and its last"
+                    + " row counts"),
     FILLS(Fill.class, "trades of our orders, and trades that the venue made for us"),
     LEDGER(Posting.class, "postings: those of one position of the log sum to zero for each asset"),
     POSITIONS(Holding.class, "positions of shards, after each change"),
     MARKET(Quote.class, "best quotes, after each change of a book"),
-    DECISIONS(Decision.class, "what strategies and operators wanted, and what the engine answered");
+    DECISIONS(Decision.class, "orders proposed by strategies and operators, with the engine's decision");
 
     private final Class<? extends Record> row;
     private final String meaning;

@@ -244,8 +244,7 @@ public final class LogReader {
             isEmpty = buffer.getLong(i) == 0;
         }
         if (!isEmpty) {
-            throw new DamagedLogException(
-                    position, segment.file(), "the log ends here, and something stands behind its end");
+            throw new DamagedLogException(position, segment.file(), "there is data after the end of the log");
         }
         if (isCutOff(buffer)) {
             throw cutOff(segment, buffer);

@@ -62,7 +62,7 @@ final class StoryBuilder {
     /** What should be there and is not. */
     private void findHoles(String journals) {
         if (cause == null) {
-            holes.add("what led to it stands before the part of the log that is here");
+            holes.add("its cause precedes the available part of the log");
         }
         for (final AttemptBuilder attempt : attempts.values()) {
             final boolean mayBeSilent = attempt.state.equals(NOT_SENT) || attempt.state.equals("PENDING");

@@ -147,7 +147,7 @@ public final class WireReader {
 
     private static void check(long position, boolean isPossible) {
         if (!isPossible) {
-            throw new DamagedLogException(position, "the record that ends here is not whole");
+            throw new DamagedLogException(position, "the record that ends here is incomplete");
         }
     }
 }

@@ -142,7 +142,7 @@ final class LogReaderTest {
         final LogCopy log = LogCopy.of(recorded, dataDir, 0);
         final Frame victim = frame(10);
         log.flip(victim.begin(), victim.length() + 32);
-        expectDamage(log, victim.begin(), "something stands behind its end");
+        expectDamage(log, victim.begin(), "data after the end of the log");
     }
 
     @Test
@@ -203,7 +203,7 @@ final class LogReaderTest {
         final long end = frame(100).position();
         java.util.Arrays.fill(bytes, (int) end, bytes.length, (byte) 0);
         Files.write(first, bytes);
-        expectDamage(log, end, "something stands behind its end");
+        expectDamage(log, end, "data after the end of the log");
     }
 
     private static void expectDamage(LogCopy log, long position, String what) {

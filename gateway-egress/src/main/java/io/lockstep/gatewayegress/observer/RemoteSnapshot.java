@@ -48,7 +48,7 @@ final class RemoteSnapshot {
             while (!snapshot.rows.isComplete()) {
                 if (image.poll(assembler, FRAGMENTS) == 0) {
                     if (image.isClosed() || image.isEndOfStream() || System.nanoTime() > untilNs) {
-                        throw new IOException("the snapshot does not come whole");
+                        throw new IOException("the snapshot was not received completely");
                     }
                     LockSupport.parkNanos(PAUSE_NS);
                 }

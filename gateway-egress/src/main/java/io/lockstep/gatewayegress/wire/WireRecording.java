@@ -69,7 +69,9 @@ public final class WireRecording implements AutoCloseable {
         final boolean hasChanged = hardlyAnyRoom.look();
         if (hasChanged) {
             LOG.warn(
-                    hardlyAnyRoom.isBelow() ? "the wire journal pauses: its disk is full" : "the wire journal goes on");
+                    hardlyAnyRoom.isBelow()
+                            ? "the wire journal pauses: its disk is full"
+                            : "the wire journal has resumed");
         }
         if (looks++ % LOOKS_BETWEEN_TIDYING != 0 && !hasChanged) {
             return;

@@ -35,8 +35,8 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "",
-            "Exit codes: 0 stopped on request (143 or 130 by a signal), 2 wrong settings or source, 3 stopped because"
-                    + " of an error: its log says why.",
+            "Exit codes: 0 stopped on request (143 or 130 by a signal), 2 invalid settings or source, 3"
+                    + " stopped by an error (see the log).",
             "All settings with their defaults: ops/config/venue.conf, live.conf"
         })
 public final class VenueMain implements Callable<Integer> {

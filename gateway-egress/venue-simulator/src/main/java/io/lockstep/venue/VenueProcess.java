@@ -186,7 +186,10 @@ public final class VenueProcess implements WorkLoop.Worker {
         pulse.beat(ProcessClock.epochNs());
         status = VenueStatus.of(venue, server, player, faults);
         if (hardlyAnyRoom.look()) {
-            LOG.warn(hardlyAnyRoom.isBelow() ? "the venue stands still: no room for its ledger" : "the venue goes on");
+            LOG.warn(
+                    hardlyAnyRoom.isBelow()
+                            ? "the venue is paused: no disk space for its ledger"
+                            : "the venue has resumed");
         }
         if (player.isFinished() && !finishedTold) {
             finishedTold = true;

@@ -221,7 +221,7 @@ public final class CommandMain {
             mixinStandardHelpOptions = true,
             version = Release.NAME,
             name = "approve",
-            description = "Approves a change that somebody else asked for.")
+            description = "Approves a change that another person requested.")
     int approve(@Parameters(paramLabel = "CHANGE", description = "Its number.") long change) {
         return run((desk, commands) ->
                 commands.decide(change, true) + RiskReport.query(desk, commands, RiskReport::remaining));

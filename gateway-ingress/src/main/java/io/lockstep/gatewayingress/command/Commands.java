@@ -75,8 +75,8 @@ public final class Commands {
             if (directory == null && System.nanoTime() > untilNs) {
                 throw new IOException(
                         reason == RejectReason.MALFORMED
-                                ? "a member runs an older build, which cannot say what there is: start all members with"
-                                        + " this build first"
+                                ? "a member runs an older build that cannot answer queries: upgrade all members to this build"
+                                        + " first"
                                 : "the cell did not tell what there is in time: " + reason);
             }
             if (directory == null) {

@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "",
-            "Exit codes: 0 stopped on request (143 or 130 by a signal), 2 wrong settings, source or folder, 3 stopped"
-                    + " because of an error: its log says why.",
+            "Exit codes: 0 stopped on request (143 or 130 by a signal), 2 invalid settings, source or"
+                    + " folder, 3 stopped by an error (see the log).",
             "All settings with their defaults: ops/config/record.conf, live.conf"
         })
 public final class RecordMain implements Callable<Integer> {

@@ -164,7 +164,7 @@ public final class TradingCell implements AutoCloseable {
         while (!condition.holds()) {
             if (System.nanoTime() > untilNs) {
                 throw new IOException(
-                        what + ": waited for two minutes in vain. The processes' logs are in " + cell.logs());
+                        what + ": timed out after two minutes. The processes' logs are in " + cell.logs());
             }
             poll();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));

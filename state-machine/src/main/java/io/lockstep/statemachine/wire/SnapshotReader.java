@@ -140,7 +140,7 @@ public final class SnapshotReader {
         version = header.version();
         if (templateId == SnapshotEndDecoder.TEMPLATE_ID) {
             if (available != HEADER + header.blockLength()) {
-                throw corrupt("the end is not as long as it says");
+                throw corrupt("the end marker has the wrong length");
             }
             return end(wrap(new SnapshotEndDecoder(), buffer, at));
         }
@@ -348,7 +348,7 @@ public final class SnapshotReader {
 
     static <T> T latest(@Nullable T thing) {
         if (thing == null) {
-            throw corrupt("a row speaks of something that no row before it told of");
+            throw corrupt("a row refers to something that no earlier row defines");
         }
         return thing;
     }

@@ -77,7 +77,7 @@ public final class MergedSource implements FrameSource {
 
     private FrameSource current() {
         if (current == null) {
-            throw new IllegalStateException("there is no frame: next() was not called or said false");
+            throw new IllegalStateException("there is no frame: next() was not called or returned false");
         }
         return current;
     }

@@ -238,10 +238,7 @@ public abstract class LiveStream {
             onUp(nowNs);
         }
         if (socket.isOpen && !isHeard) {
-            LOG.warn(
-                    "{}: the connection is lost; the next begins in {} ms",
-                    uri,
-                    TimeUnit.NANOSECONDS.toMillis(pauseNs));
+            LOG.warn("{}: connection lost; reconnecting in {} ms", uri, TimeUnit.NANOSECONDS.toMillis(pauseNs));
             onDown(nowNs);
         }
     }

@@ -170,7 +170,7 @@ public final class DemoMain implements Callable<Integer> {
         if (Files.exists(directory)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
                 if (files.iterator().hasNext()) {
-                    throw new IOException(directory + " is not empty: a demo starts anew");
+                    throw new IOException(directory + " is not empty: the demo needs a new or empty directory");
                 }
             }
         }
