@@ -2,6 +2,7 @@ package io.lockstep.chaostests.chaos;
 
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.RestoreDrill;
+import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
 import io.lockstep.chaostests.chaos.faults.Fault;
@@ -51,6 +52,9 @@ final class ChaosRun {
     private final SplittableRandom random;
     private final Map<FaultKind, Integer> faults = new EnumMap<>(FaultKind.class);
     private final List<String> findings = new ArrayList<>();
+    private int leaderChanges;
+    private long orders;
+    private long fills;
     private int next;
     private boolean hasDisks;
     private boolean hasClocks;
@@ -77,7 +81,7 @@ final class ChaosRun {
     /** What was not seen to be right is wrong. */
     ChaosOutcome run() {
         final long startNs = System.nanoTime();
-        CellReport report = null;
+
         List<String> violations;
         try (ContainerCell cell = new ContainerCell(directory, settings(), timeline::say)) {
             cell.keepDisks(true);
@@ -85,7 +89,10 @@ final class ChaosRun {
                 violations = judge(restore(cell));
             } else {
                 withClients(cell);
-                report = cell.finish();
+                final CellReport report = cell.finish();
+                leaderChanges = report.leaderChanges();
+                orders = report.ordersSent();
+                fills = report.fills();
                 noteHungStops(cell); // now all were asked to
                 violations = judge(RunChecks.of(findings, report, history, directory));
                 Files.writeString(directory.resolve("report.json"), report.json());
@@ -101,9 +108,9 @@ final class ChaosRun {
                 seed,
                 faults,
                 TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs),
-                report == null ? 0 : report.leaderChanges(),
-                report == null ? 0 : report.ordersSent(),
-                report == null ? 0 : report.fills(),
+                leaderChanges,
+                orders,
+                fills,
                 violations,
                 directory);
     }
@@ -111,14 +118,23 @@ final class ChaosRun {
     /** A restore loses acknowledged inputs on purpose, so only the venue's ledger judges it. */
     private Checks restore(ContainerCell cell) throws IOException {
         final RestoreDrill drill = new RestoreDrill(cell.cell(), () -> cell.hold(Duration.ZERO));
-        timeline.add("strike", scenario.word(), "all members are restored from a stale backup");
+        noteDataLoss("all members are restored from a stale backup");
         final List<String> violations = new ArrayList<>(drill.restore(false));
-        timeline.add("strike", scenario.word(), "the same backup is restored again, without the send journals");
+        noteDataLoss("the same backup is restored again, without the send journals");
         violations.addAll(drill.restore(true));
-        timeline.add("strike", scenario.word(), "the gateways start with empty send journals");
+        noteDataLoss("the gateways start with empty send journals");
         violations.addAll(drill.loseJournals());
         noteExits(cell, Set.of());
+        final List<VenueLedgerFile.Line> ledger =
+                VenueLedgerFile.read(cell.cell().ledger());
+        orders = ledger.stream().filter(VenueLedgerFile.Line::isOrder).count();
+        fills = ledger.stream().filter(VenueLedgerFile.Line::isFill).count();
         return RunChecks.ofRecovery(findings, violations);
+    }
+
+    private void noteDataLoss(String what) {
+        faults.merge(FaultKind.DISK_LOST, 1, Integer::sum);
+        timeline.add("strike", scenario.word(), what);
     }
 
     private List<String> brokenOff() {
