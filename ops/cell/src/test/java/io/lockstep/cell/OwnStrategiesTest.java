@@ -64,7 +64,7 @@ final class OwnStrategiesTest {
                         "--source=" + dataDir,
                         "--symbol=BTCUSDT.usdm",
                         "--set=quantityLots=0.01"))
-                .contains("those of the cell's log")
+                .contains("come from the cell's log")
                 .containsPattern("fills +[1-9]");
     }
 

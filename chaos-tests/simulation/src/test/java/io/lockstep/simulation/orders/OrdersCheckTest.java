@@ -68,7 +68,7 @@ final class OrdersCheckTest {
                 .execute("--attempts", "100", "--no-faults", "--json");
         assertThat(status).isZero();
         assertThat(out.toString())
-                .startsWith("{\"attempts\":10") // a hundred, and what makes the positions flat
+                .containsPattern("^\\{\"attempts\":1[01]\\d,") // 100, plus those that close the positions
                 .contains("\"duplicates\":0,\"forgotten\":0,\"ledgerDifferences\":0,\"inDoubt\":0,")
                 .contains("\"gatewayDeaths\":0")
                 .contains("\"wrong\":[]");
