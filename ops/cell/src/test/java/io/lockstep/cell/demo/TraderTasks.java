@@ -33,9 +33,14 @@ final class TraderTasks {
         return "fetch('/v1/" + path + "').then((r) => r.json()).then((r) => r.data)";
     }
 
+    /** On a phone, notifications cover the bottom of the page. */
+    private void dismissNotifications() throws IOException {
+        you.await("import('/live.js').then(({ cell, forget }) => cell.notes.forEach(({ id }) => forget(id)))"
+                + ".then(() => !document.querySelector('.note, .loading'))");
+    }
+
     private void look(String name) throws IOException {
-        you.ask("import('/live.js').then(({ cell, forget }) => cell.notes.forEach(({ id }) => forget(id)))");
-        you.await("!document.querySelector('.note, .loading')");
+        dismissNotifications();
         you.page().screenshot(SCREENSHOTS.resolve(name + "-" + width + ".png"));
         if (you.ask(OVERFLOWS).equals("true")) {
             you.obstacles().add(name + " scrolls sideways at " + width + " px");
@@ -111,6 +116,7 @@ final class TraderTasks {
 
     private void send() throws IOException {
         you.await("document.querySelector('button.send:enabled')");
+        dismissNotifications();
         you.page().point("button.send", 1);
     }
 
@@ -120,6 +126,8 @@ final class TraderTasks {
         you.fill("stop", priceTimes("1.2"));
         send();
         you.await("document.querySelector('" + OPEN_ORDERS + " .price small')?.textContent.startsWith('trigger')");
+        you.awaitText("Risk checks are previewed here"); // the cleared ticket moves everything below it
+        dismissNotifications();
         you.page().point(OPEN_ORDERS + " .more", 1);
         you.await("document.querySelector('button[aria-label^=\"Trigger price\"]')");
         you.page().point("button[aria-label^=\"Trigger price\"]", 1);
@@ -182,6 +190,7 @@ final class TraderTasks {
         you.go("strategies");
         final String interval = "button[aria-label^=\"requoteIntervalNs: ";
         you.await("document.querySelector('" + interval + "\"]')");
+        dismissNotifications();
         you.page().point(interval + "\"]", 1);
         you.awaitText("Minimum time between two reprices");
         assertThat(you.ask("document.querySelector('[name=value]').value")).endsWith("ms");
