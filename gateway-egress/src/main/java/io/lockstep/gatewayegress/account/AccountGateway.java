@@ -96,8 +96,9 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         killSwitch = new KillSwitch(gate.killFiles(), session, shards, orders, this::doubt, this::send);
         deadMan = new DeadManSwitch(session, shards, settings.countdownNs());
         books = new AccountBooks(session, shards.values(), tradeReader, bookings::book);
+        final UnmanagedOrders unmanaged = new UnmanagedOrders(orders, sender, settings.isHaltedByForeignOrders());
         openOrders = new OpenOrders(
-                session, shards.values(), tradeReader, orders, doubts, settings.openOrdersEveryNs(), this::onUnworked);
+                session, shards.values(), tradeReader, orders, doubts, settings.openOrdersEveryNs(), unmanaged);
         margins = new MarginReporter(session, reports);
         takeover = new Takeover(session, tradeReader, shards.values(), new Reconciled());
         holdingsCheck = new HoldingsCheck(session, bookings::count, books, bookings::seen, bookings.holdings());
@@ -329,15 +330,6 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     @Override
     public void onPosition(VenuePosition position) {
         bookings.seen(position);
-    }
-
-    private void onUnworked(AttemptId id, VenueShard shard, VenueOrder order) {
-        LOG.warn(
-                "the venue has an open order on {} that the engine does not manage: {}, {}", shard.symbol(), id, order);
-        orders.unworked(id, order);
-        if (id.orderId() == 0 && settings.isHaltedByForeignOrders()) {
-            sender.stop("an order on " + shard.symbol() + " that is none of ours: " + order);
-        }
     }
 
     private void takeOver() {
