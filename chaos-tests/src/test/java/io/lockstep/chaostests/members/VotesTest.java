@@ -49,8 +49,8 @@ final class VotesTest {
             final boolean isFirst = others.get(0).isIn(ElectionState.FOLLOWER_BALLOT);
             final MemberUnderTest voter = others.get(isFirst ? 0 : 1);
             final MemberUnderTest candidate = others.get(isFirst ? 1 : 0);
+            cluster.pass(HEARD_NS);
             if (isKilled) {
-                cluster.pass(HEARD_NS);
                 voter.kill();
             }
             cluster.network().cutStream(candidate.id(), voter.id(), FaultyNetwork.ANY);
