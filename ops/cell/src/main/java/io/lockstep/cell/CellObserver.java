@@ -134,6 +134,13 @@ public final class CellObserver implements Observer.Listener, AutoCloseable {
     }
 
     @Override
+    public void onInput(long timeNs, DirectBuffer buffer, int offset, int length) {
+        if (also != null) {
+            also.onInput(timeNs, buffer, offset, length);
+        }
+    }
+
+    @Override
     public void onApplied(EngineHost host) {
         if (also != null) {
             also.onApplied(host);

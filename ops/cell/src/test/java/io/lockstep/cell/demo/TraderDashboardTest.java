@@ -30,6 +30,8 @@ final class TraderDashboardTest {
             you.await("document.querySelector('section[aria-label=\"Latest fills\"] tbody tr')");
 
             you.awaitText("synthetic market");
+            you.await(
+                    "fetch('/v1/volumes/1?length=5s').then((r) => r.json()).then((r) => r.data.some((bar) => Number(bar[1]) > 0))");
             run.poll();
             assertThat(run.status().events())
                     .as("a new link after the first was used")
