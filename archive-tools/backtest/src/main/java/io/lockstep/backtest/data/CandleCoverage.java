@@ -2,7 +2,7 @@ package io.lockstep.backtest.data;
 
 import java.util.Arrays;
 
-/** What finer data has already shown of one instrument's price, for each length of candle that the files contain. */
+/** The coverage of one instrument's candles by finer data, for each candle interval in the files. */
 final class CandleCoverage {
     /** The price range since the previous candle of one length. */
     static final class Range {

@@ -65,7 +65,7 @@ public final class WhyNot {
         return lines;
     }
 
-    /** What the options of a backtest can do about a rejection. */
+    /** The backtest option that avoids a rejection. */
     private static String remedy(RejectReason reason) {
         return switch (reason) {
             case BALANCE -> ". A purchase may need more --capital; a short sale needs a perpetual (--market linear)";

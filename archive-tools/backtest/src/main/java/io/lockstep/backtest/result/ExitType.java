@@ -4,7 +4,7 @@ import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import java.util.Locale;
 
-/** What closed a trade. */
+/** The exit reason of a trade. */
 public enum ExitType {
     /** A stop, stop-limit or trailing stop order. */
     STOP,

@@ -64,7 +64,7 @@ public final class Funnel {
             return shardId;
         }
 
-        /** What it passed to {@code because}, by name. */
+        /** The strategy's {@code because} values, by name. */
         public Map<String, Reason> reasons() {
             return reasons;
         }

@@ -117,7 +117,7 @@ final class Advice {
         return text.matches("1\\d{9}(?:\\d{3}){0,3}(?:\\.\\d+)?");
     }
 
-    /** Of numbers only recent Unix times count, because a price can look like a spreadsheet's serial date. */
+    /** A number counts only if it is a recent Unix time, because a price can look like a spreadsheet's serial date. */
     private static boolean isTime(String text) {
         return isNumber(text)
                 ? isUnixTime(text)

@@ -38,7 +38,7 @@ final class Invariants {
     /**
      * Position and working orders of a side pass the limit only by fills: no order is let through that makes it so.
      *
-     * <p>A fill may, at most by its quantity: one that nobody ordered, or more than was ordered. So may an approved correction of the position.
+     * <p>An unexpected fill or an overfill may exceed the limit by its quantity, and so may an approved position correction.
      */
     private void checkReach() {
         final BigInteger[] reached = new BigInteger[engine.state().shards().end() * SIDES];
