@@ -23,7 +23,7 @@
     <module>gateway-egress/venue-simulator</module>
     <module>gateway-egress</module>
     <module>gateway-egress/edge</module>
-    <module>archive-tools/backtest</module>
+    <module>ops/backtest</module>
     <module>ops/cell</module>
     <module>chaos-tests</module>
     <module>chaos-tests/simulation</module>

@@ -32,7 +32,7 @@ final class ModulesTest {
         gateway-egress/venue-simulator: codecs gateway-ingress process
         gateway-egress: archive-tools codecs process state-machine
         gateway-egress/edge: archive-tools codecs gateway-egress process state-machine strategies
-        archive-tools/backtest: archive-tools codecs gateway-egress gateway-ingress market-files process state-machine strategies venue-simulator
+        ops/backtest: archive-tools codecs gateway-egress gateway-ingress market-files process state-machine strategies venue-simulator
         ops/cell: archive-tools backtest cluster-node codecs edge gateway-egress gateway-ingress market-files process state-machine\
          strategies venue-simulator
         chaos-tests: archive-tools cell cluster-node codecs gateway-egress gateway-ingress process state-machine venue-simulator
