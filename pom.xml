@@ -13,6 +13,7 @@
 
   <modules>
     <module>codecs</module>
+    <module>state-machine/strategy-api</module>
     <module>state-machine</module>
     <module>state-machine/strategies</module>
     <module>gateway-ingress/process</module>
@@ -99,6 +100,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>strategy-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>process</artifactId><version>${project.version}</version></dependency>

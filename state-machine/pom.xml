@@ -10,6 +10,7 @@
 
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>strategy-api</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
   </dependencies>
 

@@ -22,7 +22,8 @@ final class ModulesTest {
     /** What each module's main code uses of the others. What is shipped uses nothing of {@code chaos-tests}. */
     private static final String USES = """
         codecs:
-        state-machine: codecs
+        state-machine/strategy-api:
+        state-machine: codecs strategy-api
         state-machine/strategies: state-machine
         gateway-ingress/process: codecs
         cluster-node: codecs process state-machine strategies

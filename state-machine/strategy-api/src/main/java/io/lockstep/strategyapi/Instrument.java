@@ -1,0 +1,142 @@
+package io.lockstep.strategyapi;
+
+/**
+ * One instrument on one account, with the strategy's own position in it. Other strategies on the same account and instrument have
+ * separate positions.
+ *
+ * <p>Orders are sent after the callback returns, and must pass the risk checks. Quantities are rounded toward zero to the venue's
+ * lot size, and prices to its tick size. A NaN or infinite argument throws an {@link IllegalArgumentException}.
+ */
+public interface Instrument extends Explainer {
+    /** {@return the venue's symbol, such as {@code BTCUSDT}} */
+    String symbol();
+
+    /** {@return whether the position can be negative, which it cannot on spot} */
+    boolean canShort();
+
+    /**
+     * {@return this instrument's bars}
+     *
+     * @param timeframe one that the strategy has declared
+     */
+    Bars bars(Timeframe timeframe);
+
+    /**
+     * Declares a persistent number for this instrument.
+     *
+     * @param name unique for the instrument
+     * @param initial its first value
+     * @return the variable
+     */
+    Variable variable(String name, double initial);
+
+    /** {@return whether every time frame has its warm-up bars} Until then, orders that would add to the position are ignored. */
+    boolean isWarm();
+
+    /** {@return the last trade price, kept between the best bid and ask; NaN without market data} */
+    double price();
+
+    /** {@return the best bid; NaN without a quote} */
+    double bid();
+
+    /** {@return the best ask; NaN without a quote} */
+    double ask();
+
+    /** {@return the fraction of its value that a long position pays at the next funding time; 0 on spot} */
+    double fundingRate();
+
+    /** {@return the position in whole lots; negative if short} */
+    double position();
+
+    /** {@return whether there is no position, or only a remainder below the venue's minimum order} */
+    boolean isFlat();
+
+    /** {@return the average entry price without fees; NaN without a position} */
+    double entryPrice();
+
+    /** {@return the position's value as a fraction of equity; negative if short} */
+    double weight();
+
+    /** {@return the realised and unrealised PnL since the strategy was defined, after fees and funding} */
+    double pnl();
+
+    /**
+     * Trades at market until the position has a size. The latest target replaces an earlier one, and cancels the limit orders that
+     * were placed before it. Across the portfolio, positions are reduced before others are increased. A difference below the venue's
+     * minimum order is not traded.
+     *
+     * <p>A reduction is retried until it succeeds or trading is halted. An increase is retried for up to a minute, and only while
+     * the obstacle is temporary, such as a failover.
+     *
+     * @param quantity negative for a short position
+     * @throws IllegalArgumentException if the quantity is negative on spot
+     */
+    void targetPosition(double quantity);
+
+    /**
+     * Like {@link #targetPosition}, for a fraction of {@linkplain Portfolio#equity equity} at the current {@link #price}. A spot
+     * purchase is reduced to the cash that is available.
+     *
+     * @param weight 0.25 is 25 %; negative for a short position; at most 100 either way
+     */
+    void targetWeight(double weight);
+
+    /** Cancels the exits and limit orders, and closes the position at market. If that fails, the exits are restored. */
+    void close();
+
+    /**
+     * Sets or moves the stop-loss of the position, or of the entry that is being made. It closes the whole position at market when
+     * the bid (for a long) or the ask (for a short) reaches the price. Exits follow the position's size, and end with it.
+     *
+     * @param price the trigger price; 0 removes the stop
+     */
+    void stopLoss(double price);
+
+    /**
+     * Sets or moves the take-profit, which works like {@link #stopLoss}.
+     *
+     * @param price the trigger price; 0 removes the take-profit
+     */
+    void takeProfit(double price);
+
+    /**
+     * Sets or changes the trailing stop, which works like {@link #stopLoss} and can be combined with it.
+     *
+     * @param distance from the best price since it was first set, as a fraction of at most 0.5; 0 removes the trailing stop
+     */
+    void trailingStop(double distance);
+
+    /** {@return the price of the stop-loss; NaN if there is none} */
+    double stopPrice();
+
+    /**
+     * Places a limit order to buy, good until cancelled.
+     *
+     * @param quantity must be positive
+     * @param price rounded down
+     * @return the order's id; 0 if the instrument is not warm
+     */
+    long buyLimit(double quantity, double price);
+
+    /**
+     * Places a limit order to sell, good until cancelled. On spot it is reduced to the part of the position that is not yet on offer.
+     *
+     * @param quantity must be positive
+     * @param price rounded up
+     * @return the order's id; 0 if the instrument is not warm
+     */
+    long sellLimit(double quantity, double price);
+
+    /**
+     * Cancels a limit order, if it is still open.
+     *
+     * @param orderId as returned by {@link #buyLimit} or {@link #sellLimit}
+     */
+    void cancel(long orderId);
+
+    /** Cancels the limit orders that were placed before this call. The exits stay. */
+    void cancelOrders();
+
+    /** {@return the number of open limit orders; those of the current callback are not counted yet} */
+    int openOrders();
+}
