@@ -11,6 +11,8 @@ import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.venue.exchange.Fees;
 import io.lockstep.venue.exchange.Latency;
 import java.io.IOException;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.Map;
 final class SearchBench {
     private static final String STRATEGY = "momentum";
     private static final long CAPITAL_UNITS = 100_000_000_000_000L;
+    private static final double IDLE_COMPILER_SHARE = 0.1;
     private static final Grid GRID = Grid.of(Map.of("thresholdPpm", "5ppm..20ppm..1ppm"));
 
     private SearchBench() {}
@@ -32,7 +35,7 @@ final class SearchBench {
         final double[] one = new double[rounds];
         final double[] two = new double[rounds];
         final double[] ratios = new double[rounds];
-        seconds(market, 2); // JVM warm-up
+        warmUp(market, 2 * rounds);
         for (int round = 0; round < rounds; round++) {
             one[round] = (double) rows * GRID.size() / seconds(market, 1);
             two[round] = (double) rows * GRID.size() / seconds(market, 2);
@@ -41,6 +44,21 @@ final class SearchBench {
         figures.add("backtest.search.oneCore", Median.of(one), "events/s");
         figures.add("backtest.search.twoCores", Median.of(two), "events/s");
         figures.add("backtest.search.twoCoreRatio", Median.of(ratios), "ratio");
+    }
+
+    /**
+     * Searches until the JIT compiler has finished. Until then the compiler has a core of its own beside one worker, but takes it
+     * from the second worker, and the ratio would measure the compiler.
+     */
+    private static void warmUp(PastMarket market, int maxRounds) throws IOException {
+        final CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        for (int round = 0; round < maxRounds; round++) {
+            final long compiledMillis = compiler.getTotalCompilationTime();
+            final double seconds = seconds(market, 1);
+            if ((compiler.getTotalCompilationTime() - compiledMillis) / 1e3 < IDLE_COMPILER_SHARE * seconds) {
+                return;
+            }
+        }
     }
 
     private static Plan plan(PastMarket market) {
