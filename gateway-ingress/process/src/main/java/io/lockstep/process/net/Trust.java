@@ -66,7 +66,7 @@ public final class Trust {
         }
     }
 
-    synchronized SSLContext context() {
+    public synchronized SSLContext context() {
         if (context == null) {
             context = context(managers(store));
         }

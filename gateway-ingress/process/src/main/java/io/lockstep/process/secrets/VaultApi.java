@@ -1,0 +1,133 @@
+package io.lockstep.process.secrets;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigSyntax;
+import com.typesafe.config.ConfigValueFactory;
+import io.lockstep.process.net.Trust;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Requests to Vault's HTTP API. Redirects are not followed, so a token goes only to the configured address. */
+final class VaultApi {
+    static final int FORBIDDEN = 403;
+    static final int NOT_FOUND = 404;
+
+    private static final int OK = 200;
+    private static final int SEALED = 503;
+    private static final int MAX_RESPONSE_BYTES = 4 << 20;
+
+    /** Vault responded with an error. */
+    static final class StatusException extends IOException {
+        private final int status;
+
+        private StatusException(int status, String message) {
+            super(message);
+            this.status = status;
+        }
+
+        int status() {
+            return status;
+        }
+    }
+
+    private final VaultSettings settings;
+    private @Nullable HttpClient http;
+
+    VaultApi(VaultSettings settings) {
+        this.settings = settings;
+    }
+
+    Config get(String path, String token) throws IOException {
+        return send(request(path, token).GET());
+    }
+
+    /** @param token empty for a login */
+    Config post(String path, String token, Map<String, String> body) throws IOException {
+        final String json = ConfigValueFactory.fromMap(body).render(ConfigRenderOptions.concise());
+        return send(request(path, token).POST(HttpRequest.BodyPublishers.ofString(json)));
+    }
+
+    private HttpRequest.Builder request(String path, String token) throws IOException {
+        final HttpRequest.Builder request =
+                HttpRequest.newBuilder(settings.address().resolve(path));
+        if (!token.matches("[!-~]*")) { // HttpRequest would print the value in its own error
+            throw new IOException("the Vault token must be one word of ASCII characters");
+        }
+        if (!token.isEmpty()) {
+            request.header("X-Vault-Token", token);
+        }
+        if (!settings.namespace().isEmpty()) {
+            request.header("X-Vault-Namespace", settings.namespace());
+        }
+        return request;
+    }
+
+    private Config send(HttpRequest.Builder request) throws IOException {
+        final HttpResponse<String> response = exchange(request.build());
+        final Config body = parse(response.body());
+        final int status = response.statusCode();
+        if (status == OK) {
+            return body;
+        }
+        final String errors = body.hasPath("errors")
+                ? String.valueOf(body.getValue("errors").unwrapped()).replaceAll("\\s+", " ")
+                : "";
+        throw new StatusException(
+                status,
+                status == SEALED
+                        ? "Vault is sealed or unavailable (HTTP 503)"
+                        : ("Vault responded with HTTP " + status + " " + errors).strip());
+    }
+
+    /** A request's own timeout would not cover the body of the response. */
+    private HttpResponse<String> exchange(HttpRequest request) throws IOException {
+        final CompletableFuture<HttpResponse<String>> response = http().sendAsync(
+                        request,
+                        HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MAX_RESPONSE_BYTES));
+        final String vault = "Vault at " + settings.address().getAuthority();
+        try {
+            return response.get(settings.timeout().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            response.cancel(true);
+            throw new IOException(
+                    vault + " did not respond within " + settings.timeout().toMillis() + " ms", e);
+        } catch (ExecutionException e) {
+            throw new IOException(vault + " is unreachable: " + e.getCause(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for " + vault);
+        }
+    }
+
+    private static Config parse(String json) {
+        try {
+            return ConfigFactory.parseString(json, ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON));
+        } catch (ConfigException _) {
+            return ConfigFactory.empty(); // the parser's message could quote a secret
+        }
+    }
+
+    private synchronized HttpClient http() throws IOException {
+        if (http == null) {
+            final HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+            if (settings.caFile() != null) {
+                builder.sslContext(Trust.only(settings.caFile()).context());
+            }
+            http = builder.build();
+        }
+        return http;
+    }
+}
