@@ -2,7 +2,6 @@ package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.log.CheckpointRequestDecoder;
 import io.lockstep.codecs.log.DiskReportDecoder;
-import io.lockstep.codecs.log.InstrumentDefinedDecoder;
 import io.lockstep.codecs.log.InstrumentQueryDecoder;
 import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns messages of {@code log.xml} into calls of {@link Inputs}. Before it comes to that, a message must be whole, its
  * session must be allowed to say it, and it must be the next of its source; then it goes to the dispatcher of its family,
- * which the tens of its number tell. Nothing that an outsider can send makes it throw.
+ * as {@link InputTable} lists it. Nothing that an outsider can send makes it throw.
  */
 public final class InputDispatcher {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -214,7 +213,7 @@ public final class InputDispatcher {
         }
     }
 
-    /** Who may say what: feeds the market and the instruments, gateways what theirs is, operators the rest. */
+    /** Applies {@link InputTable}, with the exceptions that depend on the behaviour level. */
     private boolean mayNot(@Nullable Role role, int templateId) {
         if (templateId == InstrumentQueryDecoder.TEMPLATE_ID && role == Role.FEED) {
             return !levels.has(Behaviour.FEEDS_ASK_FOR_UNITS);
@@ -222,12 +221,7 @@ public final class InputDispatcher {
         if (isUnknownToAMember(templateId)) {
             return role != Role.OPERATOR;
         }
-        final Role needed = switch (InputFamily.of(templateId)) {
-            case MARKET -> Role.FEED;
-            case GATEWAYS -> Role.GATEWAY;
-            default -> templateId == InstrumentDefinedDecoder.TEMPLATE_ID ? Role.FEED : Role.OPERATOR;
-        };
-        return role != needed;
+        return role != InputTable.sender(templateId);
     }
 
     /** During an upgrade, every member rejects a new message exactly as a member of the older build does. */

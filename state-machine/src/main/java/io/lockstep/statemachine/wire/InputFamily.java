@@ -1,6 +1,6 @@
 package io.lockstep.statemachine.wire;
 
-/** The families of inputs. Each family has its own ranges of message ids, and one role that may send it. */
+/** The families of inputs. Each has its own dispatcher; {@link InputTable} assigns the messages. */
 public enum InputFamily {
     HOST,
     CONFIGURATION,
@@ -9,12 +9,6 @@ public enum InputFamily {
     GATEWAYS;
 
     public static InputFamily of(int templateId) {
-        return switch (templateId / 10) {
-            case 1, 8 -> CONFIGURATION;
-            case 2, 5 -> COMMANDS;
-            case 3, 7 -> MARKET;
-            case 4, 6 -> GATEWAYS;
-            default -> HOST;
-        };
+        return InputTable.family(templateId);
     }
 }

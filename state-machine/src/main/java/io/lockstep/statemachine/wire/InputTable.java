@@ -1,0 +1,169 @@
+package io.lockstep.statemachine.wire;
+
+import static io.lockstep.statemachine.engine.session.Role.FEED;
+import static io.lockstep.statemachine.engine.session.Role.GATEWAY;
+import static io.lockstep.statemachine.engine.session.Role.OPERATOR;
+import static io.lockstep.statemachine.wire.InputFamily.COMMANDS;
+import static io.lockstep.statemachine.wire.InputFamily.CONFIGURATION;
+import static io.lockstep.statemachine.wire.InputFamily.GATEWAYS;
+import static io.lockstep.statemachine.wire.InputFamily.HOST;
+import static io.lockstep.statemachine.wire.InputFamily.MARKET;
+
+import io.lockstep.codecs.log.AdjustmentRequestedDecoder;
+import io.lockstep.codecs.log.AmendOrderDecoder;
+import io.lockstep.codecs.log.BalanceReportDecoder;
+import io.lockstep.codecs.log.BestQuoteDecoder;
+import io.lockstep.codecs.log.CalculationResultDecoder;
+import io.lockstep.codecs.log.CancelAllDecoder;
+import io.lockstep.codecs.log.CancelOrderDecoder;
+import io.lockstep.codecs.log.ChangeDecidedDecoder;
+import io.lockstep.codecs.log.CheckpointRequestDecoder;
+import io.lockstep.codecs.log.CorrectionRequestedDecoder;
+import io.lockstep.codecs.log.DepthUpdateDecoder;
+import io.lockstep.codecs.log.DirectoryQueryDecoder;
+import io.lockstep.codecs.log.ExecutionReportDecoder;
+import io.lockstep.codecs.log.FeedStatusDecoder;
+import io.lockstep.codecs.log.FundingReportDecoder;
+import io.lockstep.codecs.log.FundsMovedDecoder;
+import io.lockstep.codecs.log.GateClosedDecoder;
+import io.lockstep.codecs.log.HoldingsSampledDecoder;
+import io.lockstep.codecs.log.InstrumentDefinedDecoder;
+import io.lockstep.codecs.log.InstrumentQueryDecoder;
+import io.lockstep.codecs.log.LeaseReleaseDecoder;
+import io.lockstep.codecs.log.LeaseRenewDecoder;
+import io.lockstep.codecs.log.LeaseRequestDecoder;
+import io.lockstep.codecs.log.LedgerQueryDecoder;
+import io.lockstep.codecs.log.LevelRaisedDecoder;
+import io.lockstep.codecs.log.LimitSetDecoder;
+import io.lockstep.codecs.log.MarginBracketsSetDecoder;
+import io.lockstep.codecs.log.MarginReportDecoder;
+import io.lockstep.codecs.log.MarkPriceDecoder;
+import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
+import io.lockstep.codecs.log.OrderFiltersSetDecoder;
+import io.lockstep.codecs.log.OutboxResumeDecoder;
+import io.lockstep.codecs.log.ParametersQueryDecoder;
+import io.lockstep.codecs.log.PositionReportDecoder;
+import io.lockstep.codecs.log.ReportingAssetSetDecoder;
+import io.lockstep.codecs.log.RiskLimitSetDecoder;
+import io.lockstep.codecs.log.RiskLimitsSetDecoder;
+import io.lockstep.codecs.log.RiskStatusQueryDecoder;
+import io.lockstep.codecs.log.ShardDefinedDecoder;
+import io.lockstep.codecs.log.ShardMarginSetDecoder;
+import io.lockstep.codecs.log.StrategyCommandDecoder;
+import io.lockstep.codecs.log.StrategyDefinedDecoder;
+import io.lockstep.codecs.log.StrategyParameterSetDecoder;
+import io.lockstep.codecs.log.SubmitOrdersDecoder;
+import io.lockstep.codecs.log.ToleranceSetDecoder;
+import io.lockstep.codecs.log.TradeDecoder;
+import io.lockstep.codecs.log.TradingStateSetDecoder;
+import io.lockstep.codecs.log.TransferReportDecoder;
+import io.lockstep.statemachine.engine.session.Role;
+import java.util.Arrays;
+
+/** For each sequenced input: the family that decodes it, and the role that may send it. */
+final class InputTable {
+    private record Row(InputFamily family, Role sender) {}
+
+    private static final Row UNLISTED = new Row(HOST, OPERATOR);
+    private static final Row[] ROWS = new Row[256];
+
+    static {
+        Arrays.fill(ROWS, UNLISTED);
+        addMessages();
+        addReservedIds();
+    }
+
+    private InputTable() {}
+
+    private static void addMessages() {
+        add(CheckpointRequestDecoder.TEMPLATE_ID, HOST, OPERATOR);
+
+        add(InstrumentDefinedDecoder.TEMPLATE_ID, CONFIGURATION, FEED);
+
+        add(LimitSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(ShardDefinedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(RiskLimitsSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(StrategyDefinedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(StrategyParameterSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(RiskLimitSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(MarginBracketsSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(ShardMarginSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(ReportingAssetSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(ToleranceSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+
+        add(StrategyCommandDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(TradingStateSetDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(SubmitOrdersDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(CancelOrderDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(InstrumentQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(AmendOrderDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(CancelAllDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(ChangeDecidedDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(AdjustmentRequestedDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(FundsMovedDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(LevelRaisedDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(DirectoryQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(ParametersQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(RiskStatusQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(CorrectionRequestedDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(LedgerQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(OpenAttemptsQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+
+        add(BestQuoteDecoder.TEMPLATE_ID, MARKET, FEED);
+        add(TradeDecoder.TEMPLATE_ID, MARKET, FEED);
+        add(DepthUpdateDecoder.TEMPLATE_ID, MARKET, FEED);
+        add(FeedStatusDecoder.TEMPLATE_ID, MARKET, FEED);
+        add(MarkPriceDecoder.TEMPLATE_ID, MARKET, FEED);
+        add(CalculationResultDecoder.TEMPLATE_ID, MARKET, FEED);
+        add(OrderFiltersSetDecoder.TEMPLATE_ID, MARKET, FEED);
+
+        add(LeaseRequestDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(LeaseRenewDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(LeaseReleaseDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(OutboxResumeDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(ExecutionReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(FundingReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(TransferReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(BalanceReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(PositionReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(GateClosedDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(HoldingsSampledDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(MarginReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+    }
+
+    /**
+     * Released builds reject these unused ids as MALFORMED for one role, and as NOT_AUTHORISED for all others. A replay must do the
+     * same, so a new message takes an id that is reserved for its role.
+     */
+    private static void addReservedIds() {
+        reserve(CONFIGURATION, OPERATOR, 81, 82, 83, 84, 85, 86, 87, 88, 89);
+        reserve(COMMANDS, OPERATOR, 54, 58, 59);
+        reserve(MARKET, FEED, 36, 37, 38, 39, 70, 71, 73, 74, 75, 76, 77, 78, 79);
+        reserve(GATEWAYS, GATEWAY, 60, 61, 63, 64, 66, 67, 68, 69);
+    }
+
+    private static void reserve(InputFamily family, Role sender, int... templateIds) {
+        for (final int templateId : templateIds) {
+            add(templateId, family, sender);
+        }
+    }
+
+    private static void add(int templateId, InputFamily family, Role sender) {
+        if (!ROWS[templateId].equals(UNLISTED)) {
+            throw new IllegalStateException("message id " + templateId + " is listed twice");
+        }
+        ROWS[templateId] = new Row(family, sender);
+    }
+
+    static InputFamily family(int templateId) {
+        return row(templateId).family();
+    }
+
+    static Role sender(int templateId) {
+        return row(templateId).sender();
+    }
+
+    private static Row row(int templateId) {
+        return templateId < ROWS.length ? ROWS[templateId] : UNLISTED;
+    }
+}
