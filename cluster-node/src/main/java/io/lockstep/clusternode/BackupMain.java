@@ -1,5 +1,8 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.clusternode.backup.Backup;
+import io.lockstep.clusternode.backup.CopySource;
+import io.lockstep.clusternode.backup.MemberCopy;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.SettingsOptions;

@@ -2,6 +2,19 @@ package io.lockstep.clusternode;
 
 import io.aeron.AeronCounters;
 import io.lockstep.clusternode.aeron.LogSync;
+import io.lockstep.clusternode.maintenance.Maintenance;
+import io.lockstep.clusternode.maintenance.ReaderPositions;
+import io.lockstep.clusternode.maintenance.Retention;
+import io.lockstep.clusternode.maintenance.Snapshots;
+import io.lockstep.clusternode.monitoring.EngineWatchdog;
+import io.lockstep.clusternode.monitoring.MemberMetrics;
+import io.lockstep.clusternode.monitoring.NodeCounters;
+import io.lockstep.clusternode.peers.LogGapDetector;
+import io.lockstep.clusternode.service.EngineService;
+import io.lockstep.clusternode.service.HashReporter;
+import io.lockstep.clusternode.storage.LogFingerprint;
+import io.lockstep.clusternode.storage.LogLayout;
+import io.lockstep.clusternode.storage.LogTerms;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.StatusServer;
@@ -27,18 +40,18 @@ public final class Member implements AutoCloseable {
     private final HashReporter reporter;
     private final Node node;
     private final NodeCounters counters;
-    private final Health health;
+    private final EngineWatchdog health;
     private final LogSync logSync;
-    private final Upkeep upkeep;
-    private final LeftBehind leftBehind;
+    private final Maintenance upkeep;
+    private final LogGapDetector leftBehind;
     private final StatusServer statusServer;
 
     public Member(NodeConfig config) throws IOException {
-        this(config, Surroundings.REAL);
+        this(config, NodeEnvironment.REAL);
     }
 
     /** One that is shown other surroundings than the machine's. */
-    public Member(NodeConfig config, Surroundings surroundings) throws IOException {
+    public Member(NodeConfig config, NodeEnvironment surroundings) throws IOException {
         this.config = config;
 
         reporter = new HashReporter(config, state);
@@ -58,10 +71,10 @@ public final class Member implements AutoCloseable {
                 config.durability() == NodeConfig.Durability.FORCED ? 0 : config.syncIntervalNs());
         reporter.start(node.aeronDirectory(), node.login());
         node.peers().start(counters::takesPart, stopped::countDown);
-        health = new Health(state, counters, config.stallTimeoutNs(), stopped::countDown);
+        health = new EngineWatchdog(state, counters, config.stallTimeoutNs(), stopped::countDown);
         final FreeSpace free =
                 surroundings.disk(config.dataDir(), config.upkeep().warnBelow());
-        upkeep = new Upkeep(
+        upkeep = new Maintenance(
                 config,
                 node.data(),
                 state,
@@ -69,11 +82,11 @@ public final class Member implements AutoCloseable {
                 reporter,
                 free,
                 new Retention(config, node.data(), node::connectToArchive));
-        leftBehind = new LeftBehind(config, node.data(), counters::takesPart, stopped::countDown);
+        leftBehind = new LogGapDetector(config, node.data(), counters::takesPart, stopped::countDown);
         statusServer = new StatusServer(
                 config.httpHost(),
                 config.members().get(config.id()).httpPort(),
-                Metrics.registry(state, counters, upkeep, logSync),
+                MemberMetrics.registry(state, counters, upkeep, logSync),
                 this::statusJson,
                 health::isHealthy);
         statusServer.watch(free);
@@ -81,7 +94,7 @@ public final class Member implements AutoCloseable {
         statusServer.route(ReaderPositions.ROUTE, upkeep.readers()::handle);
         statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
         statusServer.livesWhile(health::isAlive);
-        statusServer.show(LogSample.ROUTE, position -> LogSample.answer(position, node.data()));
+        statusServer.show(LogFingerprint.ROUTE, position -> LogFingerprint.answer(position, node.data()));
         statusServer.show(LogLayout.ROUTE, _ -> LogLayout.of(node.data()).text());
         statusServer.show(LogTerms.ROUTE, _ -> LogTerms.text(node.clusterDirectory()));
         LOG.info("member {} runs, status at http://{}:{}/status", config.id(), config.httpHost(), statusServer.port());

@@ -12,12 +12,19 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.security.CredentialsSupplier;
+import io.lockstep.clusternode.access.MemberAccess;
 import io.lockstep.clusternode.access.PrincipalsFile;
 import io.lockstep.clusternode.aeron.AeronVersionCheck;
 import io.lockstep.clusternode.aeron.AfterPowerCut;
 import io.lockstep.clusternode.aeron.ArchivingDriver;
 import io.lockstep.clusternode.aeron.ElectionGuards;
 import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.config.PortCheck;
+import io.lockstep.clusternode.config.ThreadMode;
+import io.lockstep.clusternode.peers.PeerMonitor;
+import io.lockstep.clusternode.storage.DataDirectory;
+import io.lockstep.clusternode.storage.LogEndMarkers;
+import io.lockstep.clusternode.storage.LogLengths;
 import io.lockstep.process.PatientAeron;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.RuntimeDirectory;
@@ -43,7 +50,7 @@ public final class Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
     /** Control messages between a member's own parts. */
-    static final String LOCAL_CONTROL = "aeron:ipc?term-length=64k";
+    public static final String LOCAL_CONTROL = "aeron:ipc?term-length=64k";
 
     /** For votes, terms and the catalog, whatever the durability: they are written rarely, and never for an input. */
     private static final int ALWAYS_FSYNC = 1;
@@ -55,7 +62,7 @@ public final class Node implements AutoCloseable {
     private static final int BATCH = 256;
 
     /** With less room the archive begins no recording, and a member ends that needs one: for an election, or a snapshot. */
-    static final long LEAST_SPACE = 16 << 20;
+    public static final long LEAST_SPACE = 16 << 20;
 
     /**
      * How often the driver clears away what has ended, which takes it three looks. Until then the leader cannot send its log anew to a
@@ -66,11 +73,11 @@ public final class Node implements AutoCloseable {
     private final NodeConfig config;
     private final PrincipalsFile principals;
     private final MemberAccess access;
-    private final PeerWatch peers;
+    private final PeerMonitor peers;
     private final ErrorHandler errors;
     private final RuntimeDirectory runtime;
     private final DataDirectory data;
-    private final LogEndMarks marks;
+    private final LogEndMarkers marks;
     private final ArchivingDriver driver;
 
     /** Wakes the thread that drives the media driver. */
@@ -89,14 +96,14 @@ public final class Node implements AutoCloseable {
      * @param onTermination called when a part stops by itself: the member must be closed then
      */
     public Node(NodeConfig config, ClusteredService service, Runnable onTermination) throws IOException {
-        this(config, _ -> service, onTermination, Surroundings.REAL, new NodeState());
+        this(config, _ -> service, onTermination, NodeEnvironment.REAL, new NodeState());
     }
 
     Node(
             NodeConfig config,
             Function<PrincipalsFile, ClusteredService> service,
             Runnable onTermination,
-            Surroundings surroundings,
+            NodeEnvironment surroundings,
             NodeState state)
             throws IOException {
         this.config = config;
@@ -110,17 +117,17 @@ public final class Node implements AutoCloseable {
             opened.push(data);
             final ElectionGuards guards = prepare();
 
-            peers = new PeerWatch(config, state, principals, data);
+            peers = new PeerMonitor(config, state, principals, data);
             opened.push(peers);
-            marks = new LogEndMarks(data.path());
-            marks.onStart(LogEndMarks.bootId(), config.durability() == NodeConfig.Durability.FORCED)
+            marks = new LogEndMarkers(data.path());
+            marks.onStart(LogEndMarkers.bootId(), config.durability() == NodeConfig.Durability.FORCED)
                     .ifPresent(reason -> state.logLoss().arm(marks, reason));
             runtime = new RuntimeDirectory("node-" + config.id());
             opened.push(runtime);
             access = new MemberAccess(config, state, principals);
             final PacketCheck check = guards.packetCheck();
             driver = ArchivingDriver.launch(
-                    config.threads() == Threads.MANY,
+                    config.threads() == ThreadMode.MANY,
                     bell,
                     check,
                     surroundings.network(driverContext(), check),
@@ -140,7 +147,7 @@ public final class Node implements AutoCloseable {
      * A part calls no hook where it ends while it starts, or by an error, which ends its thread: a member whose snapshot is spoiled, or
      * that has no memory left, would be there and do nothing.
      */
-    private static void onError(Throwable error, Surroundings surroundings, Runnable onTermination) {
+    private static void onError(Throwable error, NodeEnvironment surroundings, Runnable onTermination) {
         surroundings.onError(ElectionGuards.explain(error));
         if (error instanceof AgentTerminationException || error instanceof Error) {
             onTermination.run();
@@ -149,7 +156,7 @@ public final class Node implements AutoCloseable {
 
     private ElectionGuards prepare() throws IOException {
         AeronVersionCheck.requireSupported();
-        Ports.check(config);
+        PortCheck.check(config);
         data.checkWhole();
         AfterPowerCut.repair(
                 data.archive(), data.cluster(), data.forcedLog(), config.durability() == NodeConfig.Durability.FORCED);
@@ -273,7 +280,7 @@ public final class Node implements AutoCloseable {
     }
 
     /** For a client of the archive that has the same media driver. */
-    static AeronArchive.Context localArchive(String aeronDirectory) {
+    public static AeronArchive.Context localArchive(String aeronDirectory) {
         return new AeronArchive.Context()
                 .aeronDirectoryName(aeronDirectory)
                 .controlRequestChannel(LOCAL_CONTROL)
@@ -285,7 +292,7 @@ public final class Node implements AutoCloseable {
     }
 
     private IdleStrategy engineIdle() {
-        return config.threads() == Threads.FEW
+        return config.threads() == ThreadMode.FEW
                 ? engineBell.sleeper(bell)
                 : config.idle().strategy();
     }
@@ -308,7 +315,7 @@ public final class Node implements AutoCloseable {
         return access.login();
     }
 
-    PeerWatch peers() {
+    PeerMonitor peers() {
         return peers;
     }
 

@@ -2,6 +2,10 @@ package io.lockstep.clusternode;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.lockstep.clusternode.config.IdleMode;
+import io.lockstep.clusternode.config.MaintenanceConfig;
+import io.lockstep.clusternode.config.MemberAddresses;
+import io.lockstep.clusternode.config.ThreadMode;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.ConfigFiles;
 import java.nio.file.Path;
@@ -17,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeConfig(
         int id,
-        Members members,
-        Members.@Nullable Address backup,
+        MemberAddresses members,
+        MemberAddresses.@Nullable Address backup,
         long cellIdentity,
         Path dataDir,
         Path principals,
@@ -37,10 +41,10 @@ public record NodeConfig(
         int mtu,
         int logTermLength,
         int segmentLength,
-        Idle idle,
-        Threads threads,
+        IdleMode idle,
+        ThreadMode threads,
         long stallTimeoutNs,
-        UpkeepConfig upkeep,
+        MaintenanceConfig upkeep,
         String httpHost) {
 
     /** What a committed entry survives. */
@@ -56,7 +60,7 @@ public record NodeConfig(
             this.fileSyncLevel = fileSyncLevel;
         }
 
-        int fileSyncLevel() {
+        public int fileSyncLevel() {
             return fileSyncLevel;
         }
 
@@ -95,12 +99,12 @@ public record NodeConfig(
     /** @throws IllegalArgumentException or a ConfigException that says what is wrong */
     public static NodeConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("node", file, settings);
-        final Idle idle = word(config, "idle", "backoff, sleep or spin", Idle::parse);
+        final IdleMode idle = word(config, "idle", "backoff, sleep or spin", IdleMode::parse);
         final String backup = config.getString("backup");
         return new NodeConfig(
                 config.getInt("id"),
-                Members.parse(config.getStringList("members")),
-                backup.isEmpty() ? null : Members.Address.parse("backup", backup),
+                MemberAddresses.parse(config.getStringList("members")),
+                backup.isEmpty() ? null : MemberAddresses.Address.parse("backup", backup),
                 CellIdentity.parse(config.getString("cell-identity")),
                 Path.of(config.getString("data-dir")),
                 Path.of(config.getString("principals")),
@@ -124,9 +128,10 @@ public record NodeConfig(
                         config,
                         "threads",
                         "auto, few or many",
-                        name -> Threads.parse(name, idle, Runtime.getRuntime().availableProcessors())),
+                        name -> ThreadMode.parse(
+                                name, idle, Runtime.getRuntime().availableProcessors())),
                 nanos(config, "stall-timeout"),
-                UpkeepConfig.of(config),
+                MaintenanceConfig.of(config),
                 config.getString("http-host"));
     }
 

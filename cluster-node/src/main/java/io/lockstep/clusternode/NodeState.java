@@ -1,6 +1,9 @@
 package io.lockstep.clusternode;
 
 import io.aeron.cluster.service.Cluster;
+import io.lockstep.clusternode.monitoring.RejectionCounters;
+import io.lockstep.clusternode.monitoring.TradingMetrics;
+import io.lockstep.clusternode.service.LogLossGuard;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -11,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** What the engine's thread lets the member's other threads know; written by it alone. */
 public final class NodeState {
     private final AtomicLong egressDropped = new AtomicLong();
-    private final AtomicLongArray refusals = Refusals.newCounts();
+    private final AtomicLongArray refusals = RejectionCounters.newCounts();
     private final AtomicLong position = new AtomicLong();
     private final AtomicLong reached = new AtomicLong();
     private final AtomicLong inputCount = new AtomicLong();
@@ -32,7 +35,7 @@ public final class NodeState {
     private volatile boolean terminated;
     private volatile @Nullable Throwable failure;
 
-    void applied(EngineHost engine) {
+    public void applied(EngineHost engine) {
         position.lazySet(engine.position());
         reached(engine.position());
         inputCount.lazySet(engine.inputCount());
@@ -47,7 +50,7 @@ public final class NodeState {
      *
      * @param heard of this member's; null where its level has no use for it
      */
-    void disks(DiskSpace ofCell, @Nullable DiskSpace heard) {
+    public void disks(DiskSpace ofCell, @Nullable DiskSpace heard) {
         if (ofCell != diskOfCell) {
             diskOfCell = ofCell;
         }
@@ -57,48 +60,48 @@ public final class NodeState {
     }
 
     /** What most members have. */
-    DiskSpace diskOfCell() {
+    public DiskSpace diskOfCell() {
         return diskOfCell;
     }
 
     /** Whether the log does not know yet that this member's disk is so. */
-    boolean isDiskNews(DiskSpace space) {
+    public boolean isDiskNews(DiskSpace space) {
         final DiskSpace heard = diskHeard;
         return heard != null && heard != space;
     }
 
-    void reached(long newPosition) {
+    public void reached(long newPosition) {
         reached.lazySet(newPosition);
     }
 
     /** Called by the watchdog, not by the engine's thread. */
-    void caughtUp() {
+    public void caughtUp() {
         caughtUp = true;
     }
 
     /** Whether the member has joined the cluster and applied what was committed then. */
-    boolean isCaughtUp() {
+    public boolean isCaughtUp() {
         return caughtUp;
     }
 
-    TradingMetrics tradingMetrics() {
+    public TradingMetrics tradingMetrics() {
         return tradingMetrics;
     }
 
-    void role(Cluster.Role newRole) {
+    public void role(Cluster.Role newRole) {
         role = newRole;
     }
 
     /** Until the next call of {@link #identified}, the cell may have an identity that this member does not know. */
-    void awaitFirstTerm() {
+    public void awaitFirstTerm() {
         awaitsFirstTerm = true;
     }
 
-    boolean awaitsFirstTerm() {
+    public boolean awaitsFirstTerm() {
         return awaitsFirstTerm;
     }
 
-    void identified(long identity) {
+    public void identified(long identity) {
         cellIdentity = identity;
         awaitsFirstTerm = false;
     }
@@ -107,32 +110,32 @@ public final class NodeState {
         return cellIdentity;
     }
 
-    LogLossGuard logLoss() {
+    public LogLossGuard logLoss() {
         return logLoss;
     }
 
-    void snapshotTaken() {
+    public void snapshotTaken() {
         snapshots.incrementAndGet();
     }
 
-    void snapshotFailed() {
+    public void snapshotFailed() {
         failedSnapshots.incrementAndGet();
     }
 
-    void terminated() {
+    public void terminated() {
         terminated = true;
     }
 
-    void failed(Throwable t) {
+    public void failed(Throwable t) {
         failure = t;
     }
 
-    AtomicLong egressDropped() {
+    public AtomicLong egressDropped() {
         return egressDropped;
     }
 
     /** What the engine refused, by the number of the reason. */
-    AtomicLongArray refusals() {
+    public AtomicLongArray refusals() {
         return refusals;
     }
 

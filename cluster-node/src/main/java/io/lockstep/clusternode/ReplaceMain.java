@@ -1,5 +1,6 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.clusternode.backup.MemberReplacement;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.SettingsOptions;
@@ -90,7 +91,7 @@ public final class ReplaceMain implements Callable<Integer> {
     private int replace(NodeConfig config) {
         final PrintWriter out = command.commandLine().getOut();
         try {
-            new Replacement(config, Duration.ofSeconds(waitSeconds), out::println).carryOut(from, fetch);
+            new MemberReplacement(config, Duration.ofSeconds(waitSeconds), out::println).carryOut(from, fetch);
             out.println("member " + id + " is replaced. Start it as before: it takes the rest from the others");
             return 0;
         } catch (IOException e) {

@@ -1,4 +1,4 @@
-/** One member of the cluster: Aeron wiring around the engine. */
+/** A cluster member: its commands, its settings, and the wiring of Aeron around the engine. */
 @NullMarked
 package io.lockstep.clusternode;
 

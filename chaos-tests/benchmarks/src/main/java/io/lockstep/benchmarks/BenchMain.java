@@ -1,5 +1,17 @@
 package io.lockstep.benchmarks;
 
+import io.lockstep.benchmarks.backtest.BacktestCommand;
+import io.lockstep.benchmarks.cell.CellCommand;
+import io.lockstep.benchmarks.cell.FailoverCommand;
+import io.lockstep.benchmarks.cluster.ClusterCommand;
+import io.lockstep.benchmarks.cluster.DurabilityCommand;
+import io.lockstep.benchmarks.cluster.SnapshotCommand;
+import io.lockstep.benchmarks.data.DataCommand;
+import io.lockstep.benchmarks.data.FeedCommand;
+import io.lockstep.benchmarks.engine.EngineCommand;
+import io.lockstep.benchmarks.replay.ReplayCommand;
+import io.lockstep.benchmarks.venue.GatewayCommand;
+import io.lockstep.benchmarks.venue.VenueCommand;
 import io.lockstep.codecs.Release;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;

@@ -1,4 +1,4 @@
-/** {@code ./lockstep bench}: measures speed and memory; whether results are correct is tested elsewhere. */
+/** {@code ./lockstep bench}: measures speed and memory. Correctness is tested elsewhere. */
 @NullMarked
 package io.lockstep.benchmarks;
 

@@ -19,7 +19,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
-import io.lockstep.venue.exchange.VenueLedger;
+import io.lockstep.venue.exchange.ledger.VenueLedger;
 import io.lockstep.venue.faults.Fault;
 import java.io.IOException;
 import java.nio.file.Path;

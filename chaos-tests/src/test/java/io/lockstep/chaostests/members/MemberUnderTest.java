@@ -9,9 +9,9 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.clusternode.Member;
 import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.clusternode.NodeEnvironment;
 import io.lockstep.clusternode.NodeState;
 import io.lockstep.clusternode.ReplaceMain;
-import io.lockstep.clusternode.Surroundings;
 import io.lockstep.process.driver.PacketCheck;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** A member as it runs in production, in surroundings that do as they are told. Used by one thread. */
-final class MemberUnderTest implements Surroundings, AutoCloseable {
+final class MemberUnderTest implements NodeEnvironment, AutoCloseable {
     /** What was sent has arrived by then. */
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -235,7 +235,7 @@ final class MemberUnderTest implements Surroundings, AutoCloseable {
     @Override
     public void onError(Throwable error) {
         errors.add(id(), error);
-        Surroundings.super.onError(error);
+        NodeEnvironment.super.onError(error);
     }
 
     @Override

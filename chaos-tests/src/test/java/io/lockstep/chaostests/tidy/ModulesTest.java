@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The graph of the modules: a new arrow in it is a decision, not an import. */
@@ -70,6 +76,31 @@ final class ModulesTest {
             found.append(uses(module));
         }
         assertThat(found).hasToString(USES);
+    }
+
+    /** Modules without a cycle can still make one between their folders, and then the folders hide the architecture. */
+    @Test
+    void shouldHaveNoCycleBetweenTopLevelFolders() throws IOException {
+        final Map<String, String> folderByArtifact = new HashMap<>();
+        for (final String module : modules()) {
+            folderByArtifact.put(module.substring(module.lastIndexOf('/') + 1), module.split("/")[0]);
+        }
+        final Map<String, Set<String>> remaining = new TreeMap<>();
+        for (final String module : modules()) {
+            final String folder = module.split("/")[0];
+            final Set<String> used = remaining.computeIfAbsent(folder, _ -> new TreeSet<>());
+            Stream.of(uses(module).strip().split(" "))
+                    .skip(1)
+                    .map(folderByArtifact::get)
+                    .forEach(used::add);
+            used.remove(folder);
+        }
+        // Each round removes the folders that use no remaining one, so only cycles and their users are left.
+        for (int round = remaining.size(); round > 0; round--) {
+            remaining.values().removeIf(Set::isEmpty);
+            remaining.values().forEach(used -> used.retainAll(remaining.keySet()));
+        }
+        assertThat(remaining).isEmpty();
     }
 
     @Test

@@ -1,4 +1,4 @@
-/** Members exchange a profile outside the log, to detect an empty data directory, a different cell, and mismatched settings. */
+/** Checks against the other members, outside the log: empty data directory, different cell, mismatched settings, log gap. */
 @NullMarked
 package io.lockstep.clusternode.peers;
 

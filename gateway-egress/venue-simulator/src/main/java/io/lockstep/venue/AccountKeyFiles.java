@@ -1,8 +1,8 @@
 package io.lockstep.venue;
 
 import com.typesafe.config.Config;
-import io.lockstep.venue.exchange.AccountKey;
-import io.lockstep.venue.exchange.AccountKeys;
+import io.lockstep.venue.exchange.request.AccountKey;
+import io.lockstep.venue.exchange.request.AccountKeys;
 import io.lockstep.venue.okx.Passphrases;
 import java.io.IOException;
 import java.nio.file.Files;

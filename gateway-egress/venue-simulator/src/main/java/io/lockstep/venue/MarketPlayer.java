@@ -4,7 +4,7 @@ import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.FrameSource;
 import io.lockstep.gatewayingress.feed.Speed;
 import io.lockstep.gatewayingress.feed.binance.BinanceProtocol;
-import io.lockstep.venue.exchange.Market;
+import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.server.MarketStreams;
 import java.io.IOException;
 import java.io.UncheckedIOException;

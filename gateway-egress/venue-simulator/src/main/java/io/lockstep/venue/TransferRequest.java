@@ -1,10 +1,10 @@
 package io.lockstep.venue;
 
 import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.TransferDesk;
+import io.lockstep.venue.exchange.account.Transfers;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.request.Json;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URLDecoder;
@@ -37,7 +37,7 @@ record TransferRequest(String account, Market market, String asset, BigDecimal a
                         "\"" + part + "\" must be NAME=VALUE, with each of " + NAMES + " at most once");
             }
         }
-        final BigDecimal amount = TransferDesk.amount(values.getOrDefault("amount", ""));
+        final BigDecimal amount = Transfers.amount(values.getOrDefault("amount", ""));
         return new TransferRequest(
                 values.getOrDefault("account", DEFAULT_ACCOUNT),
                 choice(values, "market", "spot", "usdm") ? Market.USDM : Market.SPOT,

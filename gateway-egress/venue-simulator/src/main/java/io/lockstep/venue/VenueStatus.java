@@ -1,7 +1,7 @@
 package io.lockstep.venue;
 
-import io.lockstep.venue.exchange.Json;
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.request.Json;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
 import io.lockstep.venue.server.VenueServer;

@@ -7,7 +7,7 @@ import io.aeron.driver.MediaDriver;
 import io.lockstep.archivetools.verify.Verification;
 import io.lockstep.clusternode.Member;
 import io.lockstep.clusternode.NodeConfig;
-import io.lockstep.clusternode.Surroundings;
+import io.lockstep.clusternode.NodeEnvironment;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.CheckpointRequestEncoder;
 import io.lockstep.edge.desk.ClusterDesk;
@@ -95,7 +95,7 @@ final class OneMemberTest {
                 "retain.cold-dir=" + directory.resolve("store"),
                 "retain.days=0",
                 "retain.snapshots=1");
-        return new Member(NodeConfig.load(null, settings), new Surroundings() {
+        return new Member(NodeConfig.load(null, settings), new NodeEnvironment() {
             @Override
             public FreeSpace disk(Path dataDir, long warnBelow) {
                 return new FreeSpace(dataDir, warnBelow, () -> left);

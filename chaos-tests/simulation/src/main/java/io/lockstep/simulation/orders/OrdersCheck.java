@@ -18,7 +18,7 @@ import io.lockstep.simulation.world.World;
 import io.lockstep.simulation.world.WorldSettings;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
-import io.lockstep.venue.exchange.VenueLedger;
+import io.lockstep.venue.exchange.ledger.VenueLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.lockstep.simulation.world;
 
 import io.lockstep.process.net.Mailbox;
-import io.lockstep.venue.exchange.Fees;
-import io.lockstep.venue.exchange.Latency;
-import io.lockstep.venue.exchange.Listings;
-import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.VenueLedger;
+import io.lockstep.venue.exchange.ledger.VenueLedger;
+import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.listing.Listings;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.request.Latency;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
 import io.lockstep.venue.server.RateLimit;

@@ -8,7 +8,7 @@ import io.lockstep.codecs.outbox.PostedDecoder;
 import io.lockstep.codecs.outbox.PostingReason;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
-import io.lockstep.venue.exchange.Market;
+import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.faults.Fault;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -3,7 +3,7 @@ package io.lockstep.chaostests.chaos.faults;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.ContainerProcess;
 import io.lockstep.chaostests.chaos.faults.Fault.Struck;
-import io.lockstep.clusternode.LogEndMarks;
+import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.process.log.StatusPages;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.IOException;
@@ -41,7 +41,7 @@ final class DiskFaults {
 
     /** A real power failure changes the kernel's boot id. Here the kernel keeps running, so the recorded id is changed instead. */
     private static void reboot(Path member) throws IOException {
-        final Path recorded = member.resolve(LogEndMarks.UNSYNCED);
+        final Path recorded = member.resolve(LogEndMarkers.UNSYNCED);
         if (Files.exists(recorded)) {
             Files.writeString(recorded, "before the power failure");
         }

@@ -18,7 +18,7 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.process.ProcessClock;
-import io.lockstep.venue.exchange.VenueLedger;
+import io.lockstep.venue.exchange.ledger.VenueLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,10 +9,10 @@ public final class Decimals {
     public static final int MONEY_EXPONENT = -8;
 
     /** What {@link #parse} answers for a value between two whole numbers. */
-    static final long INEXACT = -1;
+    public static final long INEXACT = -1;
 
     /** What {@link #parse} answers for a value that does not fit. */
-    static final long TOO_LARGE = -2;
+    public static final long TOO_LARGE = -2;
 
     private static final BigInteger LONG_MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
@@ -28,7 +28,7 @@ public final class Decimals {
      * @param text digits with at most one point between them, without sign
      * @return the multiple, or {@link #INEXACT}, or {@link #TOO_LARGE}
      */
-    static long parse(String text, int exponent) {
+    public static long parse(String text, int exponent) {
         final BigDecimal multiple = new BigDecimal(text).scaleByPowerOfTen(-exponent);
         if (multiple.stripTrailingZeros().scale() > 0) {
             return INEXACT;
@@ -48,7 +48,7 @@ public final class Decimals {
     }
 
     /** {@code a * b / c}, rounded toward zero; beyond 2^63 it stays there. */
-    static long share(long a, long b, long c) {
+    public static long share(long a, long b, long c) {
         final long low = a * b;
         if (c > 0 && isProduct(a, b, low)) {
             return low / c;
@@ -56,12 +56,12 @@ public final class Decimals {
         return clamp(BigInteger.valueOf(a).multiply(BigInteger.valueOf(b)).divide(BigInteger.valueOf(c)));
     }
 
-    static long clamp(BigInteger number) {
+    public static long clamp(BigInteger number) {
         return number.bitLength() < Long.SIZE ? number.longValue() : number.signum() * Long.MAX_VALUE;
     }
 
     /** How many decimals of a text are not just trailing zeros. */
-    static int places(String text) {
+    public static int places(String text) {
         return Math.max(0, new BigDecimal(text).stripTrailingZeros().scale());
     }
 
@@ -88,7 +88,7 @@ public final class Decimals {
     }
 
     /** {@code a * b * 10^exponent} in whole numbers, rounded toward zero; beyond 2^63 it stays there. */
-    static long product(long a, long b, int exponent) {
+    public static long product(long a, long b, int exponent) {
         final long low = a * b;
         if (Math.abs(exponent) < POWERS_OF_TEN.length && isProduct(a, b, low)) {
             // nearly always
@@ -115,7 +115,7 @@ public final class Decimals {
     }
 
     /** The sum; beyond 2^63 it stays there. */
-    static long sum(long a, long b) {
+    public static long sum(long a, long b) {
         final long sum = a + b;
         final boolean hasOverflown = ((a ^ sum) & (b ^ sum)) < 0;
         return hasOverflown ? (a < 0 ? -Long.MAX_VALUE : Long.MAX_VALUE) : sum;

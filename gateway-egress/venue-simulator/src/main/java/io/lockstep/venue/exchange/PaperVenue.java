@@ -1,17 +1,56 @@
 package io.lockstep.venue.exchange;
 
 import io.lockstep.gatewayingress.feed.MarketData;
+import io.lockstep.venue.exchange.account.AccountService;
+import io.lockstep.venue.exchange.account.OrderHistory;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.Transfers;
+import io.lockstep.venue.exchange.book.MarketTape;
+import io.lockstep.venue.exchange.book.PaperBook;
+import io.lockstep.venue.exchange.book.PaperMarket;
+import io.lockstep.venue.exchange.conditional.AlgoOrder;
+import io.lockstep.venue.exchange.conditional.AlgoOrders;
+import io.lockstep.venue.exchange.conditional.OrderList;
+import io.lockstep.venue.exchange.conditional.OrderLists;
+import io.lockstep.venue.exchange.conditional.StopOrders;
+import io.lockstep.venue.exchange.entry.BatchOrders;
+import io.lockstep.venue.exchange.entry.GoodTillDateExpiry;
+import io.lockstep.venue.exchange.entry.ImmediateOrders;
+import io.lockstep.venue.exchange.entry.OrderChanges;
+import io.lockstep.venue.exchange.entry.OrderEntry;
+import io.lockstep.venue.exchange.entry.OrderRequests;
+import io.lockstep.venue.exchange.entry.ReduceOnlyRules;
+import io.lockstep.venue.exchange.entry.SpotBalanceCheck;
+import io.lockstep.venue.exchange.entry.UnifiedAccountOrders;
+import io.lockstep.venue.exchange.ledger.OrderRecorder;
+import io.lockstep.venue.exchange.ledger.OrderTable;
+import io.lockstep.venue.exchange.ledger.VenueLedger;
+import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Listings;
+import io.lockstep.venue.exchange.margin.FundingPayments;
+import io.lockstep.venue.exchange.margin.Liquidation;
+import io.lockstep.venue.exchange.margin.MarginControl;
+import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.request.AccountKeys;
+import io.lockstep.venue.exchange.request.Caller;
+import io.lockstep.venue.exchange.request.Lane;
+import io.lockstep.venue.exchange.request.Latency;
+import io.lockstep.venue.exchange.request.Operation;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.request.RequestPipeline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The exchange: two markets, their books, their accounts. Whoever drives it tells it the time before anything else, calls
- * it from one thread, and calls {@link #advance} again when {@link #nextDeadlineNs} has come.
+ * The exchange: two markets with their books and accounts. The caller uses one thread, sets the time with {@link #advance}
+ * before each call, and calls it again at {@link #nextDeadlineNs}.
  *
- * <p>A request of an account is checked when it arrives, travels for the entry latency, is checked once more and takes
- * effect; its answer travels for the response latency. A venue that is late, because its process was paused say, judges by
- * the time that it is and not by the time that it should have been.
+ * <p>A request is validated on arrival, delayed by the entry latency, validated again and executed; its response is delayed by
+ * the response latency. A venue that runs late, for example after a pause, validates against the actual time.
  */
 public final class PaperVenue implements AutoCloseable {
     private final VenueTime time;
@@ -19,20 +58,19 @@ public final class PaperVenue implements AutoCloseable {
     private final VenueLedger ledger;
     private final OrderTable table;
     private final OrderRecorder recorder;
-    private final FundingDesk funding;
+    private final FundingPayments funding;
     private final PaperMarket market;
-    private final MarginDesk margins;
+    private final MarginControl margins;
     private final OrderEntry entry;
-    private final OrderChanges changes;
-    private final RequestPath path;
-    private final DeadMan deadMan;
-    private final AlgoDesk algos;
-    private final AccountDesk accounts;
-    private final ListDesk lists;
+    private final RequestPipeline path;
+    private final OrderRequests orderRequests;
+    private final AlgoOrders algos;
+    private final AccountService accounts;
+    private final OrderLists lists;
     private final OrderHistory history;
-    private final BatchDesk batches;
-    private final UnifiedDesk unified;
-    private final Funds funds = new Funds();
+    private final BatchOrders batches;
+    private final UnifiedAccountOrders unified;
+    private final SpotBalanceCheck funds = new SpotBalanceCheck();
     private long clockSkewNs;
 
     private PaperVenue(
@@ -42,28 +80,28 @@ public final class PaperVenue implements AutoCloseable {
         this.ledger = ledger;
         this.table = table;
         recorder = new OrderRecorder(time, ledger, table, fees);
-        funding = new FundingDesk(time, ledger, table);
+        funding = new FundingPayments(time, ledger, table);
         market = new PaperMarket(time, listings, recorder, funding);
-        margins = new MarginDesk(table, funding, new Liquidation(table, recorder, market, funding));
-        path = new RequestPath(time, latency, table, recorder);
-        final GoodTill goodTill = new GoodTill(time, path, market, recorder);
-        final StopDesk stops = new StopDesk(market, recorder, goodTill);
+        margins = new MarginControl(table, funding, new Liquidation(table, recorder, market, funding));
+        path = new RequestPipeline(time, latency, table, recorder);
+        final GoodTillDateExpiry goodTill = new GoodTillDateExpiry(time, path, market, recorder);
+        final StopOrders stops = new StopOrders(market, recorder, goodTill);
         entry = new OrderEntry(time, listings, table, recorder, market, margins, stops, funds);
-        changes = new OrderChanges(time, listings, recorder, market, entry);
-        deadMan = new DeadMan(path, changes);
-        algos = new AlgoDesk(time, listings, table, recorder, entry, market);
-        accounts = new AccountDesk(path, listings, funding, fees, margins, new TransferDesk(time, ledger, table));
+        final OrderChanges changes = new OrderChanges(time, listings, recorder, market, entry);
+        algos = new AlgoOrders(time, listings, table, recorder, entry, market);
+        accounts = new AccountService(path, listings, funding, fees, margins, new Transfers(time, ledger, table));
+        orderRequests = new OrderRequests(time, listings, path, recorder, entry, changes, algos, accounts);
         history = new OrderHistory(path, listings);
-        batches = new BatchDesk(path, recorder, entry, changes);
-        unified = new UnifiedDesk(path, listings, recorder, entry, changes);
+        batches = new BatchOrders(path, recorder, entry, changes);
+        unified = new UnifiedAccountOrders(path, listings, recorder, entry, changes);
         market.listenToTape(algos);
         market.listenToTape(stops);
         market.listenToMarks(listing -> {
             margins.onMark(listing);
             algos.onMark(listing);
         });
-        lists = new ListDesk(time, table, listings, path, recorder, market, entry, stops);
-        recorder.settle(new Reductions(market, recorder), lists::settle);
+        lists = new OrderLists(time, table, listings, path, recorder, market, entry, stops);
+        recorder.settle(new ReduceOnlyRules(market, recorder), lists::settle);
     }
 
     /**
@@ -98,49 +136,43 @@ public final class PaperVenue implements AutoCloseable {
                 time, listings, fees, latency, VenueLedger.unwritten(), new OrderTable(time, listings, startUnits));
     }
 
-    /** From here on these accounts must sign. */
+    /** Requires these accounts to sign their requests. */
     public void keys(AccountKeys keys) {
         path.keys(keys);
     }
 
-    /** From here on spot orders must be covered by the account's balance. */
+    /** Requires spot orders to be covered by the account's balance. */
     public void checkFunds() {
         funds.check();
     }
 
-    /** From here on somebody is told of every execution while it happens. */
     public void listen(Execution.Listener listener) {
         recorder.listen(listener);
     }
 
-    /** From here on somebody is told of every funding payment while it happens. */
-    public void listenToFunding(FundingDesk.Listener listener) {
+    public void listenToFunding(FundingPayments.Listener listener) {
         funding.listen(listener);
     }
 
-    /** From here on somebody is told of every trade of the market. */
     public void listenToTape(MarketTape.Listener listener) {
         market.listenToTape(listener);
     }
 
-    /** From here on somebody is told when a conditional order changes. */
     public void listenToAlgos(AlgoOrder.Listener listener) {
         algos.listen(listener);
     }
 
-    /** From here on somebody is told when an order list begins, and when it has ended. */
     public void listenToLists(OrderList.Listener listener) {
         recorder.listenToLists(listener);
     }
 
-    /** From here on somebody is told when an account nears its liquidation. */
-    public void listenToMargins(MarginDesk.Listener listener) {
+    public void listenToMargins(MarginControl.Listener listener) {
         margins.listen(listener);
     }
 
     // Time
 
-    /** It is so late: does all that is due. */
+    /** Sets the time, and runs everything that is due. */
     public void advance(long monotonicNs, long epochNs) {
         time.advance(monotonicNs, epochNs + clockSkewNs);
         path.run();
@@ -155,104 +187,15 @@ public final class PaperVenue implements AutoCloseable {
         return time;
     }
 
-    /** From here on the venue's clock goes wrong by so much. */
+    /** Offsets the venue's wall clock. */
     public void skewClock(long skewNs) {
         clockSkewNs = skewNs;
     }
 
     // Orders
 
-    /** It was refused before it came so far; that it arrived is written down all the same. */
-    public void refuseOrder(Caller caller, Parameters parameters, VenueError error) {
-        final Fact.Received order = recorder.receive(caller.market(), caller.apiKey(), parameters);
-        recorder.reject(order.orderId(), error);
-        recorder.commit();
-    }
-
-    public void place(Caller caller, Parameters parameters, Outcome.Answer answer) {
-        final Fact.Received order = recorder.receive(caller.market(), caller.apiKey(), parameters);
-        try {
-            final ReceiveWindow window = path.admit(caller, Operation.PLACE, parameters);
-            final OrderTerms terms = entry.checkOnArrival(caller.market(), order, parameters);
-            path.enter(caller, answer, () -> entry.place(order, terms, window));
-        } catch (Refusal refusal) {
-            recorder.reject(order.orderId(), refusal.error());
-            path.answer(caller.lane(), answer, new Outcome.Refused(refusal.error()));
-        }
-        recorder.commit();
-    }
-
-    /** An order is checked as if it were placed, and is not. */
-    public void test(Caller caller, Parameters parameters, Outcome.Answer answer) {
-        path.ask(caller, Operation.PLACE, parameters, answer, _ -> {
-            entry.checkOnArrival(
-                    caller.market(), recorder.describe(0, caller.market(), caller.apiKey(), parameters), parameters);
-            return parameters.isTrue("computeCommissionRates") ? accounts.commissionOfOrder() : new Outcome.Done();
-        });
-    }
-
-    public void cancel(Caller caller, Parameters parameters, Outcome.Answer answer) {
-        askAboutOrder(caller, Operation.CANCEL, parameters, answer, window -> entry.cancel(caller, parameters, window));
-    }
-
-    /** All open orders of a symbol. */
-    public void cancelAll(Caller caller, Parameters parameters, Outcome.Answer answer) {
-        path.ask(caller, Operation.CANCEL_ALL, parameters, answer, window -> {
-            window.checkAtMatching(caller.market(), time.epochNs());
-            final Holding holding = holding(caller, parameters);
-            if (caller.market() == Market.SPOT && holding.open().isEmpty()) {
-                throw new Refusal(VenueError.UNKNOWN_ORDER);
-            }
-            return changes.cancelAll(holding);
-        });
-    }
-
-    public void cancelReplace(Caller caller, Parameters parameters, Outcome.Answer answer) {
-        final Fact.Received order = recorder.receive(caller.market(), caller.apiKey(), parameters);
-        try {
-            final ReceiveWindow window = path.admit(caller, Operation.CANCEL_REPLACE, parameters);
-            parameters.require("cancelReplaceMode");
-            final OrderTerms terms = entry.checkOnArrival(caller.market(), order, parameters);
-            path.enter(caller, answer, () -> changes.replace(caller, parameters, order, terms, window));
-        } catch (Refusal refusal) {
-            recorder.reject(order.orderId(), refusal.error());
-            path.answer(caller.lane(), answer, new Outcome.Refused(refusal.error()));
-        }
-        recorder.commit();
-    }
-
-    /** Spot: an order becomes smaller and keeps its place. */
-    public void shrink(Caller caller, Parameters parameters, Outcome.Answer answer) {
-        askAboutOrder(
-                caller, Operation.SHRINK, parameters, answer, window -> changes.shrink(caller, parameters, window));
-    }
-
-    /** USD-M: an order gets another price and size, and loses its place. */
-    public void modify(Caller caller, Parameters parameters, Outcome.Answer answer) {
-        askAboutOrder(
-                caller, Operation.MODIFY, parameters, answer, window -> changes.modify(caller, parameters, window));
-    }
-
-    public void status(Caller caller, Parameters parameters, Outcome.Answer answer) {
-        askAboutOrder(
-                caller,
-                Operation.STATUS,
-                parameters,
-                answer,
-                _ -> new Outcome.Found(entry.find(caller, parameters, VenueError.NO_SUCH_ORDER)));
-    }
-
-    private void askAboutOrder(
-            Caller caller, Operation operation, Parameters parameters, Outcome.Answer answer, RequestPath.Step step) {
-        try {
-            final ReceiveWindow window = path.admit(caller, operation, parameters);
-            listings.require(caller.market(), parameters.find("symbol"));
-            OrderEntry.checkNamesOrder(parameters);
-            ClientOrderIds.check(caller.market(), "newClientOrderId", parameters.find("newClientOrderId"));
-            path.enter(caller, answer, () -> step.run(window));
-        } catch (Refusal refusal) {
-            path.answer(caller.lane(), answer, new Outcome.Refused(refusal.error()));
-        }
+    public OrderRequests orderRequests() {
+        return orderRequests;
     }
 
     /** What accounts ask of their orders and trades. */
@@ -261,31 +204,18 @@ public final class PaperVenue implements AutoCloseable {
     }
 
     /** Spot's order lists. */
-    public ListDesk lists() {
+    public OrderLists lists() {
         return lists;
     }
 
-    /** The countdown to the cancellation of all orders of a USD-M symbol. */
-    public void countDown(Caller caller, Parameters parameters, Outcome.Answer answer) {
-        path.ask(caller, Operation.COUNTDOWN, parameters, answer, _ -> {
-            parameters.require("countdownTime");
-            return deadMan.set(holding(caller, parameters), parameters.findNumber("countdownTime", 0));
-        });
-    }
-
     /** Several orders of USD-M in one request. */
-    public BatchDesk batches() {
+    public BatchOrders batches() {
         return batches;
     }
 
     /** For accounts with one wallet. */
-    public UnifiedDesk unified() {
+    public UnifiedAccountOrders unified() {
         return unified;
-    }
-
-    /** Conditional orders of USD-M. */
-    public void algo(Caller caller, AlgoRequest request, Parameters parameters, Outcome.Answer answer) {
-        path.ask(caller, Operation.ALGO, parameters, answer, _ -> request.run(algos, caller, parameters));
     }
 
     // Accounts
@@ -300,7 +230,7 @@ public final class PaperVenue implements AutoCloseable {
     }
 
     /** What accounts ask of themselves. */
-    public AccountDesk accounts() {
+    public AccountService accounts() {
         return accounts;
     }
 
@@ -333,10 +263,6 @@ public final class PaperVenue implements AutoCloseable {
         }
     }
 
-    private Holding holding(Caller caller, Parameters parameters) throws Refusal {
-        return path.account(caller).holding(listings.require(caller.market(), parameters.find("symbol")));
-    }
-
     /** Runs something on its way to a connection when the response latency is over. */
     public void deliver(Lane lane, Runnable delivery) {
         path.deliver(lane, delivery);
@@ -361,16 +287,16 @@ public final class PaperVenue implements AutoCloseable {
         return market.tape(listing);
     }
 
-    public FundingDesk funding() {
+    public FundingPayments funding() {
         return funding;
     }
 
-    public MarginDesk margins() {
+    public MarginControl margins() {
         return margins;
     }
 
-    public BacktestDesk backtestDesk() {
-        return new BacktestDesk(table, recorder, funding, margins);
+    public BacktestControls backtestControls() {
+        return new BacktestControls(table, recorder, funding, margins);
     }
 
     public ImmediateOrders immediateOrders() {

@@ -54,10 +54,10 @@ public final class VenueLimits {
     public static final int WAITING_REQUESTS = 100_000;
 
     /** How far a request's timestamp may lie ahead of the venue's clock. */
-    static final long AHEAD_NS = TimeUnit.SECONDS.toNanos(1);
+    public static final long AHEAD_NS = TimeUnit.SECONDS.toNanos(1);
 
-    static final long RECEIVE_WINDOW_NS = TimeUnit.SECONDS.toNanos(5);
-    static final long RECEIVE_WINDOW_NS_MAX = TimeUnit.SECONDS.toNanos(60);
+    public static final long RECEIVE_WINDOW_NS = TimeUnit.SECONDS.toNanos(5);
+    public static final long RECEIVE_WINDOW_NS_MAX = TimeUnit.SECONDS.toNanos(60);
 
     private VenueLimits() {}
 }

@@ -1,14 +1,13 @@
 /**
- * The exchange itself, without sockets, threads or clocks: whoever drives it tells it the time, the market and the
- * requests, and delivers what it answers.
+ * The simulated exchange, without sockets, threads or clocks. The caller supplies the time, the market data and the requests,
+ * and delivers the responses.
  *
  * <pre>
- *   request ──► PaperVenue ──(entry latency)──► PaperVenue ──► PaperBook ◄── MarketData
- *               checks on arrival               checks before       │ fills
- *                     │                         matching            ▼
- *                     └──────────────► facts ◄── OrderRecorder ◄────┘
- *                                       │
- *                       VenueLedger (file, first) and OrderTable (what the facts add up to)
+ *   request ──► entry, conditional ──► book ◄── market data
+ *                       │               │ fills
+ *                       └──► ledger ◄───┘
+ *                              │
+ *                 order, account, margin (the state that the ledger's facts add up to)
  * </pre>
  */
 @NullMarked

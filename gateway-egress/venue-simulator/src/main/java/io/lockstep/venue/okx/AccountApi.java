@@ -1,17 +1,17 @@
 package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.Fees;
-import io.lockstep.venue.exchange.Holding;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.Outcome;
-import io.lockstep.venue.exchange.PaperAccount;
-import io.lockstep.venue.exchange.PaperOrder;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Parameters;
-import io.lockstep.venue.exchange.Refusal;
-import io.lockstep.venue.exchange.UnifiedDesk;
+import io.lockstep.venue.exchange.account.Holding;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.entry.UnifiedAccountOrders;
+import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.order.PaperOrder;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +87,7 @@ final class AccountApi {
         };
     }
 
-    private void ask(Asker asker, Reply reply, UnifiedDesk.Question question) {
+    private void ask(Asker asker, Reply reply, UnifiedAccountOrders.Question question) {
         venue.unified().ask(asker.on(Market.SPOT), Asker.now(venue), answer(reply), question);
     }
 

@@ -1,13 +1,13 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Holding;
-import io.lockstep.venue.exchange.Margin;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.MarketTape;
-import io.lockstep.venue.exchange.PaperAccount;
-import io.lockstep.venue.exchange.PaperMark;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Position;
+import io.lockstep.venue.exchange.account.Holding;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.Position;
+import io.lockstep.venue.exchange.book.MarketTape;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.margin.Margin;
+import io.lockstep.venue.exchange.margin.PaperMark;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

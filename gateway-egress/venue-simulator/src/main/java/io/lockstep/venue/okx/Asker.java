@@ -1,12 +1,12 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Caller;
-import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Parameters;
-import io.lockstep.venue.exchange.Proof;
-import io.lockstep.venue.exchange.Refusal;
-import io.lockstep.venue.exchange.VenueError;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.request.Caller;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.request.RequestSignature;
+import io.lockstep.venue.exchange.request.VenueError;
 import io.lockstep.venue.server.Connection;
 import io.lockstep.venue.server.Face;
 import java.time.DateTimeException;
@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param apiKey empty where none was sent
  */
-record Asker(Connection connection, String apiKey, Proof proof) {
+record Asker(Connection connection, String apiKey, RequestSignature proof) {
     /** A request or a log-on is good for so long. */
     private static final long GOOD_MS = TimeUnit.SECONDS.toMillis(30);
 
@@ -41,7 +41,9 @@ record Asker(Connection connection, String apiKey, Proof proof) {
         }
         final String payload = time + request.method() + request.target() + request.body();
         return new Asker(
-                connection, apiKey, new Proof(payload, hexadecimal(headers.getOrDefault("ok-access-sign", "")), false));
+                connection,
+                apiKey,
+                new RequestSignature(payload, hexadecimal(headers.getOrDefault("ok-access-sign", "")), false));
     }
 
     /** One that logs a web socket on. */
@@ -56,7 +58,9 @@ record Asker(Connection connection, String apiKey, Proof proof) {
             throw new Refusal(OkxErrors.WRONG_PASSPHRASE);
         }
         return new Asker(
-                connection, apiKey, new Proof(time + "GET/users/self/verify", hexadecimal(logOn.text("sign")), false));
+                connection,
+                apiKey,
+                new RequestSignature(time + "GET/users/self/verify", hexadecimal(logOn.text("sign")), false));
     }
 
     private static long millis(String time) throws Refusal {

@@ -1,8 +1,8 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.PaperBook;
-import io.lockstep.venue.exchange.PaperBook.Level;
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.book.PaperBook;
+import io.lockstep.venue.exchange.book.PaperBook.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -3,8 +3,8 @@ package io.lockstep.venue.okx;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Market;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
 import java.math.BigDecimal;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Outcome;
-import io.lockstep.venue.exchange.VenueError;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.VenueError;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -2,12 +2,12 @@ package io.lockstep.venue.okx;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.Outcome;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Refusal;
-import io.lockstep.venue.exchange.VenueError;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.request.VenueError;
 import io.lockstep.venue.faults.FaultPlan;
 import io.lockstep.venue.server.Connection;
 import io.lockstep.venue.server.EventFaults;

@@ -1,11 +1,11 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Bracket;
 import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.OrderSide;
-import io.lockstep.venue.exchange.PaperBook;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Refusal;
+import io.lockstep.venue.exchange.book.PaperBook;
+import io.lockstep.venue.exchange.margin.MarginBracket;
+import io.lockstep.venue.exchange.order.OrderSide;
+import io.lockstep.venue.exchange.request.Refusal;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class PositionTiers {
         final int contractValueExponent = price.precision() - price.scale() + instrument.contractExponent();
         final BigDecimal step = new BigDecimal(instrument.size(1));
         BigDecimal minSize = BigDecimal.ZERO;
-        for (Bracket bracket : Bracket.ALL) {
+        for (MarginBracket bracket : MarginBracket.ALL) {
             final BigDecimal maxSize = BigDecimal.valueOf(bracket.capUsdt())
                     .scaleByPowerOfTen(-contractValueExponent)
                     .divideToIntegralValue(step)

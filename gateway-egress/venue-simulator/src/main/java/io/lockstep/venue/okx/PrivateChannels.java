@@ -1,13 +1,13 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Execution;
-import io.lockstep.venue.exchange.FundingDesk;
-import io.lockstep.venue.exchange.Holding;
-import io.lockstep.venue.exchange.PaperAccount;
-import io.lockstep.venue.exchange.PaperIncome;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Position;
-import io.lockstep.venue.exchange.Refusal;
+import io.lockstep.venue.exchange.account.Holding;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperIncome;
+import io.lockstep.venue.exchange.account.Position;
+import io.lockstep.venue.exchange.margin.FundingPayments;
+import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.server.EventFaults;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * What accounts are told unasked: orders, fills, balances, positions. An event goes behind the answer to the request that led to
  * it.
  */
-final class PrivateChannels implements Execution.Listener, FundingDesk.Listener {
+final class PrivateChannels implements Execution.Listener, FundingPayments.Listener {
     private static final String ORDERS = "orders";
     private static final String FILLS = "fills";
     private static final String ACCOUNT = "account";

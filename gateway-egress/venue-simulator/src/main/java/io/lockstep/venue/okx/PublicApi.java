@@ -1,12 +1,12 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Candle;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.MarketTape;
-import io.lockstep.venue.exchange.PaperBook;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Refusal;
+import io.lockstep.venue.exchange.book.Candle;
+import io.lockstep.venue.exchange.book.MarketTape;
+import io.lockstep.venue.exchange.book.PaperBook;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Refusal;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

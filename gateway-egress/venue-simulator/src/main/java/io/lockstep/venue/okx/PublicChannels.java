@@ -1,11 +1,11 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.MarketTape;
-import io.lockstep.venue.exchange.OrderSide;
-import io.lockstep.venue.exchange.PaperBook;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Refusal;
+import io.lockstep.venue.exchange.book.MarketTape;
+import io.lockstep.venue.exchange.book.PaperBook;
+import io.lockstep.venue.exchange.order.OrderSide;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Refusal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

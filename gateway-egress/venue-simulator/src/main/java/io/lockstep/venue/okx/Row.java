@@ -1,7 +1,7 @@
 package io.lockstep.venue.okx;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.venue.exchange.Json;
+import io.lockstep.venue.exchange.request.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

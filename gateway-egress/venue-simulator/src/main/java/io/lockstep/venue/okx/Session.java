@@ -1,7 +1,7 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Proof;
-import io.lockstep.venue.exchange.VenueError;
+import io.lockstep.venue.exchange.request.RequestSignature;
+import io.lockstep.venue.exchange.request.VenueError;
 import io.lockstep.venue.server.Connection;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -60,7 +60,7 @@ final class Session {
     }
 
     Asker asker() {
-        return new Asker(connection, apiKey, Proof.LOGGED_ON);
+        return new Asker(connection, apiKey, RequestSignature.LOGGED_ON);
     }
 
     /** Something was said, by either side. */

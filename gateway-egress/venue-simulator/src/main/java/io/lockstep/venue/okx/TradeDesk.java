@@ -1,12 +1,12 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.Outcome;
-import io.lockstep.venue.exchange.PaperOrder;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Parameters;
-import io.lockstep.venue.exchange.Refusal;
-import io.lockstep.venue.exchange.VenueError;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.order.PaperOrder;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.request.VenueError;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +110,7 @@ final class TradeDesk {
             final Market market =
                     instrument == null ? Market.SPOT : instrument.listing().market();
             if (kind == Kind.PLACE) {
-                venue.refuseOrder(asker.on(market), parameters, refusal.error());
+                venue.orderRequests().refuseOrder(asker.on(market), parameters, refusal.error());
             }
             venue.deliver(asker.connection().lane(), results.failed(index, named(order), kind.of(refusal.error())));
             return;
@@ -120,7 +120,7 @@ final class TradeDesk {
         switch (kind) {
             case PLACE -> venue.unified().place(asker.on(market), parameters, answer);
             case AMEND -> venue.unified().amend(asker.on(market), parameters, answer);
-            case CANCEL -> venue.cancel(asker.on(market), parameters, answer);
+            case CANCEL -> venue.orderRequests().cancel(asker.on(market), parameters, answer);
         }
     }
 
@@ -164,7 +164,7 @@ final class TradeDesk {
         try {
             final Instrument instrument = instruments.require(args);
             OrderWords.name(instrument, args, OkxErrors.NO_ORDER_NAMED, parameters);
-            venue.status(asker.on(instrument.listing().market()), parameters, outcome -> {
+            venue.orderRequests().status(asker.on(instrument.listing().market()), parameters, outcome -> {
                 if (outcome instanceof Outcome.Found(var order)) {
                     final byte[] json = reply.bytes(0, "", Row.array(List.of(rows.order(instrument, order))));
                     return () -> reply.send(Outcome.OK, json);

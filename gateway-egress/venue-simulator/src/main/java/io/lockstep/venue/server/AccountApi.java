@@ -1,12 +1,12 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.AlgoRequest;
-import io.lockstep.venue.exchange.Caller;
-import io.lockstep.venue.exchange.ListKind;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.Outcome;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Parameters;
+import io.lockstep.venue.exchange.conditional.AlgoRequest;
+import io.lockstep.venue.exchange.conditional.ListKind;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.request.Caller;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.Parameters;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -140,14 +140,15 @@ enum AccountApi {
 
     void ask(PaperVenue venue, Caller caller, Parameters parameters, Outcome.Answer answer) {
         switch (this) {
-            case PLACE -> venue.place(caller, parameters, ResponseDetail.of(parameters, answer));
-            case TEST -> venue.test(caller, parameters, answer);
-            case CANCEL -> venue.cancel(caller, parameters, answer);
-            case STATUS -> venue.status(caller, parameters, answer);
-            case CANCEL_REPLACE -> venue.cancelReplace(caller, parameters, ResponseDetail.of(parameters, answer));
-            case SHRINK -> venue.shrink(caller, parameters, answer);
-            case MODIFY -> venue.modify(caller, parameters, answer);
-            case SPOT_CANCEL_ALL, USDM_CANCEL_ALL -> venue.cancelAll(caller, parameters, answer);
+            case PLACE -> venue.orderRequests().place(caller, parameters, ResponseDetail.of(parameters, answer));
+            case TEST -> venue.orderRequests().test(caller, parameters, answer);
+            case CANCEL -> venue.orderRequests().cancel(caller, parameters, answer);
+            case STATUS -> venue.orderRequests().status(caller, parameters, answer);
+            case CANCEL_REPLACE ->
+                venue.orderRequests().cancelReplace(caller, parameters, ResponseDetail.of(parameters, answer));
+            case SHRINK -> venue.orderRequests().shrink(caller, parameters, answer);
+            case MODIFY -> venue.orderRequests().modify(caller, parameters, answer);
+            case SPOT_CANCEL_ALL, USDM_CANCEL_ALL -> venue.orderRequests().cancelAll(caller, parameters, answer);
             case OPEN_ORDERS -> venue.history().open(caller, parameters, answer);
             case ALL_ORDERS -> venue.history().all(caller, parameters, answer);
             case SPOT_TRADES, USDM_TRADES -> venue.history().trades(caller, parameters, answer);
@@ -169,13 +170,13 @@ enum AccountApi {
             case LIST_STATUS -> venue.lists().status(caller, parameters, answer);
             case LIST_OPEN -> venue.lists().open(caller, parameters, answer);
             case LIST_ALL -> venue.lists().all(caller, parameters, answer);
-            case COUNTDOWN -> venue.countDown(caller, parameters, answer);
-            case ALGO_PLACE -> venue.algo(caller, AlgoRequest.PLACE, parameters, answer);
-            case ALGO_CANCEL -> venue.algo(caller, AlgoRequest.CANCEL, parameters, answer);
-            case ALGO_CANCEL_ALL -> venue.algo(caller, AlgoRequest.CANCEL_ALL, parameters, answer);
-            case ALGO_STATUS -> venue.algo(caller, AlgoRequest.STATUS, parameters, answer);
-            case ALGO_OPEN -> venue.algo(caller, AlgoRequest.OPEN, parameters, answer);
-            case ALGO_ALL -> venue.algo(caller, AlgoRequest.ALL, parameters, answer);
+            case COUNTDOWN -> venue.orderRequests().countDown(caller, parameters, answer);
+            case ALGO_PLACE -> venue.orderRequests().algo(caller, AlgoRequest.PLACE, parameters, answer);
+            case ALGO_CANCEL -> venue.orderRequests().algo(caller, AlgoRequest.CANCEL, parameters, answer);
+            case ALGO_CANCEL_ALL -> venue.orderRequests().algo(caller, AlgoRequest.CANCEL_ALL, parameters, answer);
+            case ALGO_STATUS -> venue.orderRequests().algo(caller, AlgoRequest.STATUS, parameters, answer);
+            case ALGO_OPEN -> venue.orderRequests().algo(caller, AlgoRequest.OPEN, parameters, answer);
+            case ALGO_ALL -> venue.orderRequests().algo(caller, AlgoRequest.ALL, parameters, answer);
             case ACCOUNT -> venue.accounts().account(caller, parameters, answer);
             case COMMISSION, USDM_COMMISSION -> venue.accounts().commission(caller, parameters, answer);
             case ORDER_LIMITS -> throw new IllegalStateException("whoever counts knows: AccountRequests");

@@ -1,12 +1,12 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Caller;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.Outcome;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Parameters;
-import io.lockstep.venue.exchange.VenueError;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.request.Caller;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.VenueError;
 
 /** What accounts ask, over REST and over web socket alike: within the limits, and past the faults, to the venue. */
 final class AccountRequests {
@@ -31,7 +31,7 @@ final class AccountRequests {
         if (error == null && api.newOrders() > 0) {
             error = limits.admitOrders(caller.market(), caller.apiKey(), api.newOrders(), nowMs);
             if (error != null && (api == AccountApi.PLACE || api == AccountApi.CANCEL_REPLACE)) {
-                venue.refuseOrder(caller, parameters, error);
+                venue.orderRequests().refuseOrder(caller, parameters, error);
             }
         }
         if (error == null && api == AccountApi.ORDER_LIMITS) {

@@ -2,12 +2,12 @@ package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Outcome;
-import io.lockstep.venue.exchange.PaperOrder;
-import io.lockstep.venue.exchange.VenueError;
 import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.order.PaperOrder;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.VenueError;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Lane;
+import io.lockstep.venue.exchange.request.Lane;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -5,12 +5,12 @@ import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.MarketTape;
-import io.lockstep.venue.exchange.Stop;
 import io.lockstep.venue.exchange.VenueLimits;
+import io.lockstep.venue.exchange.book.MarketTape;
+import io.lockstep.venue.exchange.conditional.Stop;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.request.Json;
 import java.io.IOException;
 
 /** The rules that an order must keep, as exchangeInfo lists them; of each that is listed, orders are refused by it. */

@@ -1,15 +1,15 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.FundingDesk;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.PaperMark;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Parameters;
-import io.lockstep.venue.exchange.Refusal;
-import io.lockstep.venue.exchange.VenueError;
 import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.margin.FundingPayments;
+import io.lockstep.venue.exchange.margin.PaperMark;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.request.VenueError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -82,14 +82,14 @@ final class FundingApi {
         final long startMs = parameters.findNumber("startTime", 0);
         final long endMs = parameters.findNumber("endTime", Long.MAX_VALUE);
         final int limit = Math.clamp(parameters.findNumber("limit", LISTED), 1, LISTED_MAX);
-        final List<FundingDesk.Paid> found = new ArrayList<>();
-        for (final FundingDesk.Paid each : venue.funding().history()) {
+        final List<FundingPayments.Paid> found = new ArrayList<>();
+        for (final FundingPayments.Paid each : venue.funding().history()) {
             final long timeMs = VenueTime.toMs(each.timeNs());
             if ((wanted == null || each.listing() == wanted) && timeMs >= startMs && timeMs <= endMs) {
                 found.add(each);
             }
         }
-        final List<FundingDesk.Paid> listed = startMs > 0 || found.size() <= limit
+        final List<FundingPayments.Paid> listed = startMs > 0 || found.size() <= limit
                 ? found.subList(0, Math.min(limit, found.size()))
                 : found.subList(found.size() - limit, found.size());
         return CommonJson.array(listed.stream()

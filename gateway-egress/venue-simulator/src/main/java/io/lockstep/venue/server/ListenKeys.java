@@ -1,6 +1,6 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Market;
+import io.lockstep.venue.exchange.listing.Market;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

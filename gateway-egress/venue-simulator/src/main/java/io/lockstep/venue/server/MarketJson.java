@@ -1,14 +1,14 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Execution;
-import io.lockstep.venue.exchange.FundingDesk;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.Outcome;
-import io.lockstep.venue.exchange.PaperAccount;
-import io.lockstep.venue.exchange.PaperOrder;
-import io.lockstep.venue.exchange.PaperTrade;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.margin.FundingPayments;
+import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.order.PaperOrder;
+import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** How one of the two markets writes what it tells. Each body is one JSON value. */
@@ -37,7 +37,7 @@ interface MarketJson {
     Json.Body event(Execution execution);
 
     /** The event of what an execution changed in the account; null where it changed nothing that is told. */
-    Json.@Nullable Body balances(Execution execution, PaperAccount account, FundingDesk funding);
+    Json.@Nullable Body balances(Execution execution, PaperAccount account, FundingPayments funding);
 
     Json.Body commission(Outcome.Commission commission);
 

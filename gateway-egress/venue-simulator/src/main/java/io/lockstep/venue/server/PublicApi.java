@@ -1,16 +1,16 @@
 package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.MarketTape;
-import io.lockstep.venue.exchange.OrderSide;
-import io.lockstep.venue.exchange.PaperBook;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Parameters;
-import io.lockstep.venue.exchange.Refusal;
-import io.lockstep.venue.exchange.VenueError;
+import io.lockstep.venue.exchange.book.MarketTape;
+import io.lockstep.venue.exchange.book.PaperBook;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.order.OrderSide;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.request.VenueError;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Json;
+import io.lockstep.venue.exchange.request.Json;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -1,9 +1,9 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.OrderType;
-import io.lockstep.venue.exchange.Outcome;
-import io.lockstep.venue.exchange.Parameters;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.order.OrderType;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.Parameters;
 import org.jspecify.annotations.Nullable;
 
 /** How much an answer tells of a spot order: as {@code newOrderRespType} says, or else as the venue does by itself. */

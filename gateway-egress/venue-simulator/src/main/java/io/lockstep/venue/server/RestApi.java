@@ -1,13 +1,13 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Caller;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.Outcome;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Parameters;
-import io.lockstep.venue.exchange.Refusal;
-import io.lockstep.venue.exchange.VenueError;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.request.Caller;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.request.VenueError;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
 import java.util.Map;

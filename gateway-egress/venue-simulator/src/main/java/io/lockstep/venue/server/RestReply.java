@@ -1,7 +1,7 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.listing.Market;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

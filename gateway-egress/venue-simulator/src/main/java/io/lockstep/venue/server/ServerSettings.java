@@ -1,6 +1,6 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Market;
+import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.faults.FaultPlan;
 import java.util.List;
 import java.util.Map;

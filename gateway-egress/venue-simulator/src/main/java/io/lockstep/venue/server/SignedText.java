@@ -1,7 +1,7 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Parameters;
-import io.lockstep.venue.exchange.Proof;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.RequestSignature;
 import java.util.TreeMap;
 
 /** What a client signed, as the venue reads it. */
@@ -15,9 +15,9 @@ final class SignedText {
      *
      * @param query without the question mark, not decoded
      */
-    static Proof of(String query, String body, Parameters parameters) {
+    static RequestSignature of(String query, String body, Parameters parameters) {
         final String signature = parameters.find(SIGNATURE);
-        return new Proof(without(query) + without(body), signature == null ? "" : signature, false);
+        return new RequestSignature(without(query) + without(body), signature == null ? "" : signature, false);
     }
 
     private static String without(String text) {
@@ -31,12 +31,12 @@ final class SignedText {
     }
 
     /** Of a web socket request: all parameters in the order of their names. */
-    static Proof of(Parameters parameters) {
+    static RequestSignature of(Parameters parameters) {
         final TreeMap<String, String> sorted = new TreeMap<>(parameters.all());
         final String signature = sorted.remove(SIGNATURE);
         final StringBuilder text = new StringBuilder();
         sorted.forEach((name, value) ->
                 text.append(text.isEmpty() ? "" : "&").append(name).append('=').append(value));
-        return new Proof(text.toString(), signature == null ? "" : signature, false);
+        return new RequestSignature(text.toString(), signature == null ? "" : signature, false);
     }
 }

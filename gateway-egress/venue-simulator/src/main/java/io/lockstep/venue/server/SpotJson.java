@@ -2,20 +2,20 @@ package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.Execution;
-import io.lockstep.venue.exchange.FundingDesk;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.OrderSide;
-import io.lockstep.venue.exchange.OrderStatus;
-import io.lockstep.venue.exchange.OrderType;
-import io.lockstep.venue.exchange.Outcome;
-import io.lockstep.venue.exchange.PaperAccount;
-import io.lockstep.venue.exchange.PaperOrder;
-import io.lockstep.venue.exchange.PaperTrade;
-import io.lockstep.venue.exchange.Stop;
-import io.lockstep.venue.exchange.VenueError;
 import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.conditional.Stop;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.margin.FundingPayments;
+import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.order.OrderSide;
+import io.lockstep.venue.exchange.order.OrderStatus;
+import io.lockstep.venue.exchange.order.OrderType;
+import io.lockstep.venue.exchange.order.PaperOrder;
+import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.VenueError;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -242,7 +242,7 @@ final class SpotJson implements MarketJson {
     }
 
     @Override
-    public Json.Body balances(Execution execution, PaperAccount account, FundingDesk funding) {
+    public Json.Body balances(Execution execution, PaperAccount account, FundingPayments funding) {
         return SpotAccountJson.balances(execution, account);
     }
 

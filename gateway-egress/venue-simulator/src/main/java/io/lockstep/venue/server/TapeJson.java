@@ -1,16 +1,16 @@
 package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.venue.exchange.Candle;
 import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.Execution;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.MarketTape;
-import io.lockstep.venue.exchange.PaperOrder;
-import io.lockstep.venue.exchange.PaperTrade;
 import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.book.Candle;
+import io.lockstep.venue.exchange.book.MarketTape;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.order.PaperOrder;
+import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.request.Json;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

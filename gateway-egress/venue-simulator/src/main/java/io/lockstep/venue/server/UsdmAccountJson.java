@@ -1,23 +1,23 @@
 package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.venue.exchange.Bracket;
 import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.Execution;
-import io.lockstep.venue.exchange.FundingDesk;
-import io.lockstep.venue.exchange.Holding;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Margin;
-import io.lockstep.venue.exchange.MarginDesk;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.Outcome;
-import io.lockstep.venue.exchange.PaperAccount;
-import io.lockstep.venue.exchange.PaperIncome;
-import io.lockstep.venue.exchange.PaperMark;
-import io.lockstep.venue.exchange.Position;
-import io.lockstep.venue.exchange.PositionSide;
 import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.account.Holding;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperIncome;
+import io.lockstep.venue.exchange.account.Position;
+import io.lockstep.venue.exchange.account.PositionSide;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.margin.FundingPayments;
+import io.lockstep.venue.exchange.margin.Margin;
+import io.lockstep.venue.exchange.margin.MarginBracket;
+import io.lockstep.venue.exchange.margin.MarginControl;
+import io.lockstep.venue.exchange.margin.PaperMark;
+import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Outcome;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -152,7 +152,7 @@ final class UsdmAccountJson {
             Holding holding,
             Position position,
             @Nullable PaperMark mark,
-            MarginDesk margins)
+            MarginControl margins)
             throws IOException {
         final Listing listing = holding.listing();
         final boolean isIsolated = account.settings().isIsolated(listing);
@@ -180,12 +180,12 @@ final class UsdmAccountJson {
         final long notionalUnits = Math.abs(listing.notionalUnits(markTicks, position.lots()));
         final int leverage = account.settings().leverage(listing);
         json.writeStringField("initialMargin", Decimals.money(notionalUnits / leverage));
-        json.writeStringField("maintMargin", Decimals.money(Bracket.maintenanceUnits(notionalUnits)));
+        json.writeStringField("maintMargin", Decimals.money(MarginBracket.maintenanceUnits(notionalUnits)));
         json.writeStringField("positionInitialMargin", Decimals.money(notionalUnits / leverage));
         json.writeStringField("openOrderInitialMargin", NONE);
         json.writeStringField("bidNotional", "0");
         json.writeStringField("askNotional", "0");
-        json.writeStringField("maxNotionalValue", Long.toString(Bracket.capUsdt(leverage)));
+        json.writeStringField("maxNotionalValue", Long.toString(MarginBracket.capUsdt(leverage)));
         json.writeNumberField("adl", 0);
         json.writeNumberField("updateTime", VenueTime.toMs(holding.updatedNs()));
         json.writeEndObject();
@@ -198,7 +198,7 @@ final class UsdmAccountJson {
     static Json.Body leverage(Outcome.Leverage leverage) {
         return Json.object(json -> {
             json.writeNumberField("leverage", leverage.leverage());
-            json.writeStringField("maxNotionalValue", Long.toString(Bracket.capUsdt(leverage.leverage())));
+            json.writeStringField("maxNotionalValue", Long.toString(MarginBracket.capUsdt(leverage.leverage())));
             json.writeStringField("symbol", leverage.listing().symbol());
         });
     }
@@ -217,12 +217,12 @@ final class UsdmAccountJson {
                     json.writeStringField("symbol", listing.symbol());
                     json.writeNumberField("notionalCoef", 1);
                     json.writeFieldName("brackets");
-                    CommonJson.array(Bracket.ALL.stream().map(UsdmAccountJson::bracket))
+                    CommonJson.array(MarginBracket.ALL.stream().map(UsdmAccountJson::bracket))
                             .write(json);
                 })));
     }
 
-    private static Json.Body bracket(Bracket bracket) {
+    private static Json.Body bracket(MarginBracket bracket) {
         return Json.object(json -> {
             json.writeNumberField("bracket", bracket.number());
             json.writeNumberField("initialLeverage", bracket.leverageMax());
@@ -235,7 +235,7 @@ final class UsdmAccountJson {
     }
 
     /** The event of an account that nears its liquidation: all that it has open, and what each must have at least. */
-    static Json.Body marginCall(PaperAccount account, String asset, FundingDesk funding, long timeMs) {
+    static Json.Body marginCall(PaperAccount account, String asset, FundingPayments funding, long timeMs) {
         return Json.object(json -> {
             json.writeStringField("e", "MARGIN_CALL");
             json.writeNumberField("E", timeMs);
@@ -264,12 +264,12 @@ final class UsdmAccountJson {
         json.writeStringField("iw", "0");
         json.writeStringField("mp", listing.price(markTicks));
         json.writeStringField("up", Decimals.money(unrealisedUnits(position, mark)));
-        json.writeStringField("mm", Decimals.money(Bracket.maintenanceUnits(notionalUnits)));
+        json.writeStringField("mm", Decimals.money(MarginBracket.maintenanceUnits(notionalUnits)));
         json.writeEndObject();
     }
 
     /** The event of a fill: the balance, and the one position that changed. */
-    static Json.Body filled(Execution execution, PaperAccount account, FundingDesk funding) {
+    static Json.Body filled(Execution execution, PaperAccount account, FundingPayments funding) {
         final Listing listing = execution.order().listing();
         final String asset = listing.rules().terms().settleAsset();
         final String wallet = Decimals.money(account.balance(Market.USDM, asset));

@@ -3,17 +3,17 @@ package io.lockstep.venue.server;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.Execution;
-import io.lockstep.venue.exchange.FundingDesk;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.OrderSide;
-import io.lockstep.venue.exchange.Outcome;
-import io.lockstep.venue.exchange.PaperAccount;
-import io.lockstep.venue.exchange.PaperOrder;
-import io.lockstep.venue.exchange.PaperTrade;
 import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.margin.FundingPayments;
+import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.order.OrderSide;
+import io.lockstep.venue.exchange.order.PaperOrder;
+import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Outcome;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,7 @@ final class UsdmJson implements MarketJson {
     }
 
     @Override
-    public Json.@Nullable Body balances(Execution execution, PaperAccount account, FundingDesk funding) {
+    public Json.@Nullable Body balances(Execution execution, PaperAccount account, FundingPayments funding) {
         return execution.trade() == null ? null : UsdmAccountJson.filled(execution, account, funding);
     }
 

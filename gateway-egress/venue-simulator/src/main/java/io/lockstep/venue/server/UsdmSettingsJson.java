@@ -1,11 +1,11 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Bracket;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Outcome;
-import io.lockstep.venue.exchange.PaperAccount;
-import io.lockstep.venue.exchange.UsdmSettings;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.UsdmSettings;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.margin.MarginBracket;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Outcome;
 
 /** Binance USD-M's shapes of what an account set for its positions. */
 final class UsdmSettingsJson {
@@ -35,7 +35,7 @@ final class UsdmSettingsJson {
             json.writeStringField("marginType", settings.isIsolated(listing) ? "ISOLATED" : "CROSSED");
             json.writeBooleanField("isAutoAddMargin", false);
             json.writeNumberField("leverage", settings.leverage(listing));
-            json.writeStringField("maxNotionalValue", Long.toString(Bracket.capUsdt(settings.leverage(listing))));
+            json.writeStringField("maxNotionalValue", Long.toString(MarginBracket.capUsdt(settings.leverage(listing))));
         });
     }
 

@@ -1,17 +1,17 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.AlgoOrder;
-import io.lockstep.venue.exchange.Execution;
-import io.lockstep.venue.exchange.Fact;
-import io.lockstep.venue.exchange.FundingDesk;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.MarginDesk;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.OrderList;
-import io.lockstep.venue.exchange.PaperAccount;
-import io.lockstep.venue.exchange.PaperIncome;
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperIncome;
+import io.lockstep.venue.exchange.conditional.AlgoOrder;
+import io.lockstep.venue.exchange.conditional.OrderList;
+import io.lockstep.venue.exchange.ledger.Fact;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.margin.FundingPayments;
+import io.lockstep.venue.exchange.margin.MarginControl;
+import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.request.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Who listens to which account. An event travels for the response latency, in order with the answers on its connection. */
 final class UserStreams
         implements Execution.Listener,
-                FundingDesk.Listener,
+                FundingPayments.Listener,
                 AlgoOrder.Listener,
-                MarginDesk.Listener,
+                MarginControl.Listener,
                 OrderList.Listener {
     /** How an event is wrapped. */
     enum Wrapping {

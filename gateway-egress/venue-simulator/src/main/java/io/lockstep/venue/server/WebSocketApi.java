@@ -1,14 +1,14 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.Caller;
-import io.lockstep.venue.exchange.Json;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.Outcome;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Parameters;
-import io.lockstep.venue.exchange.Proof;
-import io.lockstep.venue.exchange.Refusal;
-import io.lockstep.venue.exchange.VenueError;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.request.Caller;
+import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.request.RequestSignature;
+import io.lockstep.venue.exchange.request.VenueError;
 import java.util.Map;
 
 /** Requests over a web socket: {@code {"id":…,"method":"order.place","params":{…}}}. */
@@ -89,7 +89,7 @@ final class WebSocketApi {
         final String apiKey = parameters.find("apiKey");
         final String loggedOn = sessions.loggedOn(connection);
         if (apiKey == null && !loggedOn.isEmpty()) {
-            return new Caller(connection.lane(), market, loggedOn, Proof.LOGGED_ON);
+            return new Caller(connection.lane(), market, loggedOn, RequestSignature.LOGGED_ON);
         }
         return new Caller(connection.lane(), market, apiKey == null ? "" : apiKey, SignedText.of(parameters));
     }

@@ -3,7 +3,7 @@ package io.lockstep.venue.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.process.ProcessClock;
-import io.lockstep.venue.exchange.AccountKey;
+import io.lockstep.venue.exchange.request.AccountKey;
 import io.lockstep.venue.faults.Fault;
 import java.net.URI;
 import java.net.http.HttpClient;

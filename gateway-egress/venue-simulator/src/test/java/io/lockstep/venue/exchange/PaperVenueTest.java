@@ -8,6 +8,19 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
+import io.lockstep.venue.exchange.ledger.VenueLedger;
+import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.listing.Listings;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.order.OrderStatus;
+import io.lockstep.venue.exchange.order.PaperOrder;
+import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.request.Caller;
+import io.lockstep.venue.exchange.request.Lane;
+import io.lockstep.venue.exchange.request.Latency;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +134,7 @@ final class PaperVenueTest {
 
     private Outcome place(Parameters order) {
         final List<Outcome> outcomes = new ArrayList<>();
-        venue.place(new Caller(lane, Market.SPOT, KEY), order, outcome -> {
+        venue.orderRequests().place(new Caller(lane, Market.SPOT, KEY), order, outcome -> {
             outcomes.add(outcome);
             return () -> {};
         });
@@ -268,7 +281,8 @@ final class PaperVenueTest {
     @Test
     void anOrderOnItsWayWhenTheVenueStopsIsRefusedAfterwards() throws Refusal, IOException {
         market();
-        venue.place(new Caller(lane, Market.SPOT, KEY), order("a", "BUY", "LIMIT", "99.90", "1"), _ -> () -> {});
+        venue.orderRequests()
+                .place(new Caller(lane, Market.SPOT, KEY), order("a", "BUY", "LIMIT", "99.90", "1"), _ -> () -> {});
         venue.close();
         open();
         assertThat(venue.orders().rejectedCount()).isEqualTo(1);

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.process.net.Mailbox;
-import io.lockstep.venue.exchange.Fees;
-import io.lockstep.venue.exchange.Latency;
-import io.lockstep.venue.exchange.Listings;
-import io.lockstep.venue.exchange.Market;
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.listing.Listings;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.request.Latency;
 import io.lockstep.venue.faults.FaultPlan;
 import io.lockstep.venue.server.Restrictions;
 import io.lockstep.venue.server.ServerSettings;

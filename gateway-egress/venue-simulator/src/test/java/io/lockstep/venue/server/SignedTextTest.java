@@ -2,9 +2,9 @@ package io.lockstep.venue.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.venue.exchange.AccountKey;
-import io.lockstep.venue.exchange.Parameters;
-import io.lockstep.venue.exchange.Proof;
+import io.lockstep.venue.exchange.request.AccountKey;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.RequestSignature;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +38,7 @@ final class SignedTextTest {
                 parameters.put(each.getKey(), each.getValue().getFirst());
             }
         }
-        final Proof proof = SignedText.of(query, body, parameters);
+        final RequestSignature proof = SignedText.of(query, body, parameters);
         assertThat(KEY.verifies(proof.payload(), proof.signature())).isTrue();
         assertThat(KEY.verifies(proof.payload() + " ", proof.signature())).isFalse();
         assertThat(AccountKey.ofSecret("t").verifies(proof.payload(), proof.signature()))
@@ -61,7 +61,7 @@ final class SignedTextTest {
         }) {
             parameters.put(each.substring(0, each.indexOf('=')), each.substring(each.indexOf('=') + 1));
         }
-        final Proof proof = SignedText.of(parameters);
+        final RequestSignature proof = SignedText.of(parameters);
         assertThat(proof.payload()).startsWith("apiKey=k&price=59000").endsWith("&type=LIMIT");
         assertThat(KEY.verifies(proof.payload(), proof.signature())).isTrue();
     }

@@ -5,8 +5,8 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.CandleInputs;
-import io.lockstep.venue.exchange.BacktestDesk;
-import io.lockstep.venue.exchange.Latency;
+import io.lockstep.venue.exchange.BacktestControls;
+import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
  */
 final class CandleFeed {
     private final VirtualLog log;
-    private final BacktestDesk venue;
+    private final BacktestControls venue;
     private final Latency latency;
     private final DeferredOrders deferred;
     private final CandleInputs engine;
@@ -30,7 +30,7 @@ final class CandleFeed {
     /** @param settle delivers all pending requests and reports */
     CandleFeed(
             VirtualLog log,
-            BacktestDesk venue,
+            BacktestControls venue,
             Latency latency,
             Slots<SimulatedInstrument> instruments,
             DeferredOrders deferred,

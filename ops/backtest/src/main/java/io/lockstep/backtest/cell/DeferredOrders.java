@@ -11,8 +11,8 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
-import io.lockstep.venue.exchange.BacktestDesk;
-import io.lockstep.venue.exchange.OrderSide;
+import io.lockstep.venue.exchange.BacktestControls;
+import io.lockstep.venue.exchange.order.OrderSide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,13 +30,13 @@ final class DeferredOrders {
 
     private final EngineState engine;
     private final Slots<SimulatedInstrument> instruments;
-    private final BacktestDesk venue;
+    private final BacktestControls venue;
     private final List<Deferred> deferred = new ArrayList<>();
 
     /** The first order id that is assigned during the current candle. */
     private long firstOrderId = NO_CANDLE;
 
-    DeferredOrders(EngineState engine, Slots<SimulatedInstrument> instruments, BacktestDesk venue) {
+    DeferredOrders(EngineState engine, Slots<SimulatedInstrument> instruments, BacktestControls venue) {
         this.engine = engine;
         this.instruments = instruments;
         this.venue = venue;

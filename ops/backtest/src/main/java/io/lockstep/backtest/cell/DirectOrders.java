@@ -7,14 +7,14 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.Side;
-import io.lockstep.venue.exchange.Fees;
-import io.lockstep.venue.exchange.ImmediateOrders;
-import io.lockstep.venue.exchange.Latency;
-import io.lockstep.venue.exchange.OrderSide;
-import io.lockstep.venue.exchange.OrderTerms;
-import io.lockstep.venue.exchange.PaperTrade;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.PositionSide;
+import io.lockstep.venue.exchange.account.PositionSide;
+import io.lockstep.venue.exchange.entry.ImmediateOrders;
+import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.order.OrderSide;
+import io.lockstep.venue.exchange.order.OrderTerms;
+import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.request.Latency;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -90,8 +90,10 @@ final class DirectOrders {
         final boolean isMarket = request.type() == OrderType.MARKET;
         return new OrderTerms(
                 isBuy(request) ? OrderSide.BUY : OrderSide.SELL,
-                isMarket ? io.lockstep.venue.exchange.OrderType.MARKET : io.lockstep.venue.exchange.OrderType.LIMIT,
-                io.lockstep.venue.exchange.TimeInForce.IOC,
+                isMarket
+                        ? io.lockstep.venue.exchange.order.OrderType.MARKET
+                        : io.lockstep.venue.exchange.order.OrderType.LIMIT,
+                io.lockstep.venue.exchange.order.TimeInForce.IOC,
                 isMarket ? 0 : instrument.toVenue(request.priceTicks(), -1),
                 request.quantityLots(),
                 PositionSide.BOTH,

@@ -1,8 +1,8 @@
 package io.lockstep.backtest.cell;
 
-import io.lockstep.venue.exchange.BacktestDesk;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Market;
+import io.lockstep.venue.exchange.BacktestControls;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -65,12 +65,12 @@ final class MarginMonitor {
         }
     }
 
-    private final BacktestDesk venue;
+    private final BacktestControls venue;
     private final List<Contract> derivatives = new ArrayList<>();
     private final List<String> settleAssets = new ArrayList<>();
     private boolean hasBookings;
 
-    MarginMonitor(BacktestDesk venue) {
+    MarginMonitor(BacktestControls venue) {
         this.venue = venue;
     }
 

@@ -17,20 +17,20 @@ import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.binance.OrderWords;
-import io.lockstep.venue.exchange.Bracket;
-import io.lockstep.venue.exchange.Caller;
-import io.lockstep.venue.exchange.Execution;
-import io.lockstep.venue.exchange.Lane;
-import io.lockstep.venue.exchange.Listing;
-import io.lockstep.venue.exchange.Market;
-import io.lockstep.venue.exchange.Outcome;
-import io.lockstep.venue.exchange.PaperAccount;
-import io.lockstep.venue.exchange.PaperIncome;
-import io.lockstep.venue.exchange.PaperOrder;
-import io.lockstep.venue.exchange.PaperTrade;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.Parameters;
-import io.lockstep.venue.exchange.Refusal;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperIncome;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.margin.MarginBracket;
+import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.order.PaperOrder;
+import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.request.Caller;
+import io.lockstep.venue.exchange.request.Lane;
+import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.request.Refusal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ final class PaperSession implements VenueSession {
     private static final long BOOKING_READ_NS = TimeUnit.SECONDS.toNanos(6);
 
     private static final long UNITS_PER_USDT = 100_000_000;
-    private static final List<VenueMargin.Bracket> BRACKETS = Bracket.ALL.stream()
+    private static final List<VenueMargin.Bracket> BRACKETS = MarginBracket.ALL.stream()
             .map(each -> new VenueMargin.Bracket(
                     each.floorUsdt() * UNITS_PER_USDT, each.ratePpm(), each.deductedUsdt() * UNITS_PER_USDT))
             .toList();
@@ -216,22 +216,25 @@ final class PaperSession implements VenueSession {
 
     @Override
     public void place(long nowNs, PlaceRequest request, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
-        venue.place(caller(), parameters(OrderWords.place(cell, request, shard)), answer(then));
+        venue.orderRequests().place(caller(), parameters(OrderWords.place(cell, request, shard)), answer(then));
     }
 
     @Override
     public void cancel(long nowNs, AttemptId id, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
-        venue.cancel(caller(), named(nowNs, shard, "origClientOrderId", id.clientOrderId(cell)), answer(then));
+        venue.orderRequests()
+                .cancel(caller(), named(nowNs, shard, "origClientOrderId", id.clientOrderId(cell)), answer(then));
     }
 
     @Override
     public void query(long nowNs, AttemptId id, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
-        venue.status(caller(), named(nowNs, shard, "origClientOrderId", id.clientOrderId(cell)), answer(then));
+        venue.orderRequests()
+                .status(caller(), named(nowNs, shard, "origClientOrderId", id.clientOrderId(cell)), answer(then));
     }
 
     @Override
     public void query(long nowNs, long venueOrderId, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
-        venue.status(caller(), named(nowNs, shard, "orderId", Long.toString(venueOrderId)), answer(then));
+        venue.orderRequests()
+                .status(caller(), named(nowNs, shard, "orderId", Long.toString(venueOrderId)), answer(then));
     }
 
     private Caller caller() {

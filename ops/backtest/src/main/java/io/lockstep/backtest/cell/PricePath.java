@@ -3,7 +3,7 @@ package io.lockstep.backtest.cell;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.strategy.CandleInputs;
-import io.lockstep.venue.exchange.BacktestDesk;
+import io.lockstep.venue.exchange.BacktestControls;
 
 /**
  * Moves the price of one instrument through a candle: to the open, to the extreme that hurts the position, to the other extreme,
@@ -20,7 +20,7 @@ final class PricePath {
     private final SimulatedInstrument instrument;
     private final VirtualLog log;
     private final CandleInputs engine;
-    private final BacktestDesk venue;
+    private final BacktestControls venue;
     private final Runnable settle;
     private final OrderLevels levels;
     private long priceTicks;
@@ -28,7 +28,7 @@ final class PricePath {
     private boolean isAmbiguous;
 
     /** @param settle delivers all pending requests and reports */
-    PricePath(SimulatedInstrument instrument, VirtualLog log, BacktestDesk venue, Runnable settle) {
+    PricePath(SimulatedInstrument instrument, VirtualLog log, BacktestControls venue, Runnable settle) {
         this.instrument = instrument;
         this.log = log;
         this.venue = venue;

@@ -1,7 +1,7 @@
 package io.lockstep.backtest.cell;
 
 import io.lockstep.statemachine.engine.market.Book;
-import io.lockstep.venue.exchange.PaperBook;
+import io.lockstep.venue.exchange.book.PaperBook;
 
 /** One instrument in a paper cell: its books at the venue and in the engine, and the conversion between their ticks. */
 final class SimulatedInstrument {

@@ -2,7 +2,7 @@ package io.lockstep.backtest.run;
 
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
-import io.lockstep.venue.exchange.Market;
+import io.lockstep.venue.exchange.listing.Market;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

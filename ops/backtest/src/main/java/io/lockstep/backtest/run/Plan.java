@@ -2,8 +2,8 @@ package io.lockstep.backtest.run;
 
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
-import io.lockstep.venue.exchange.Fees;
-import io.lockstep.venue.exchange.Latency;
+import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.request.Latency;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

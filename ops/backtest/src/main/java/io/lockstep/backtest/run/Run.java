@@ -13,7 +13,7 @@ import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
-import io.lockstep.venue.exchange.Latency;
+import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

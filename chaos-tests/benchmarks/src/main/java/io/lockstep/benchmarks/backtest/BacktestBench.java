@@ -1,0 +1,117 @@
+package io.lockstep.benchmarks.backtest;
+
+import io.lockstep.backtest.data.PastMarket;
+import io.lockstep.backtest.data.Sources;
+import io.lockstep.backtest.result.Result;
+import io.lockstep.backtest.run.Backtest;
+import io.lockstep.backtest.run.PlainCell;
+import io.lockstep.backtest.run.Plan;
+import io.lockstep.benchmarks.measure.Figures;
+import io.lockstep.benchmarks.measure.Median;
+import io.lockstep.marketfiles.MarketFiles;
+import io.lockstep.marketfiles.events.EventSource;
+import io.lockstep.marketfiles.packed.PackedFile;
+import io.lockstep.marketfiles.text.TextOptions;
+import io.lockstep.statemachine.engine.strategy.Strategies;
+import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.request.Latency;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Measures a backtest of a file, and for comparison the time of only reading it. */
+final class BacktestBench {
+    private static final String STRATEGY = "momentum";
+    private static final int WARM_UP_ROUNDS = 2;
+    private static final double NS_PER_SECOND = 1e9;
+
+    /** A million USDT: fees would use up a smaller account, and the strategy is to trade to the end of the file. */
+    private static final long CAPITAL_UNITS = 100_000_000_000_000L;
+
+    private static final Map<String, String> PARAMETERS =
+            Map.of("thresholdPpm", "5ppm", "quantityLots", "0.005", "maxPositionLots", "0.05");
+
+    private final Path folder;
+    private final int rows;
+    private final int rounds;
+
+    /** @param rows that each file has */
+    BacktestBench(Path folder, int rows, int rounds) {
+        this.folder = folder;
+        this.rows = rows;
+        this.rounds = rounds;
+    }
+
+    /** Something that goes through all events of a file. */
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    /** @return events per second */
+    double run(Figures figures, String name, Path file) throws IOException {
+        return runPacked(figures, name, pack(name, file));
+    }
+
+    void runBesideTa4j(Figures figures, String name, Path file) throws IOException {
+        final Path packed = pack(name, file);
+        final double ours = runPacked(figures, name, packed);
+        final double peers = measure(figures, "backtest." + name + ".ta4j", () -> Ta4jMomentum.run(packed));
+        figures.add("backtest." + name + ".timesAsFastAsTa4j", ours / peers, "ratio");
+    }
+
+    private double runPacked(Figures figures, String name, Path packed) throws IOException {
+        final double perSecond = measure(figures, "backtest." + name, () -> backtest(packed));
+        measure(figures, "backtest." + name + ".onlyRead", () -> read(packed));
+        return perSecond;
+    }
+
+    private Path pack(String name, Path file) throws IOException {
+        final Path packed = folder.resolve(name + PackedFile.SUFFIX);
+        try (EventSource source = MarketFiles.open(List.of(file), TextOptions.NONE)) {
+            PackedFile.write(source, packed, _ -> {});
+        }
+        return packed;
+    }
+
+    private double measure(Figures figures, String name, Work work) throws IOException {
+        final double[] perSecond = new double[rounds];
+        for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
+            final long beganNs = System.nanoTime();
+            work.run();
+            if (round >= 0) {
+                perSecond[round] = rows / ((System.nanoTime() - beganNs) / NS_PER_SECOND);
+            }
+        }
+        figures.add(name, Median.of(perSecond), "events/s");
+        return Median.of(perSecond);
+    }
+
+    private static void read(Path file) throws IOException {
+        long sum = 0;
+        try (EventSource source = MarketFiles.open(List.of(file), TextOptions.NONE)) {
+            while (source.next()) {
+                sum += source.event().value(0);
+            }
+        }
+        if (sum == 0) {
+            throw new IOException("there is nothing in " + file);
+        }
+    }
+
+    private static void backtest(Path file) throws IOException {
+        final PastMarket market = Sources.open(List.of(file.toString()), List.of());
+        final Plan plan = new Plan(
+                PlainCell.of(market.instruments(), STRATEGY, STRATEGY, false, market.pauseNs()),
+                PARAMETERS,
+                Strategies::create,
+                new Fees(0, 0, 200, 500),
+                new Latency.Bounds(0, 0, 0, 0),
+                Map.of("USDT", CAPITAL_UNITS));
+        final Result result = Backtest.play(market, List.of(plan), Backtest.Span.ALL, _ -> {}, (_, _, _) -> {})
+                .getFirst();
+        if (result.dealing().fills() == 0) {
+            throw new IOException("the strategy did not trade");
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.lockstep.clusternode;
+
+import io.aeron.cluster.service.ClusterClock;
+import io.aeron.cluster.service.ClusteredService;
+import io.aeron.driver.MediaDriver;
+import io.lockstep.process.ErrorLines;
+import io.lockstep.process.FreeSpace;
+import io.lockstep.process.driver.PacketCheck;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a member takes from the machine it runs on. Tests give it a network, a clock or an engine's thread with faults. */
+public interface NodeEnvironment {
+    /** The machine as it is. */
+    NodeEnvironment REAL = new NodeEnvironment() {};
+
+    /**
+     * The media driver as it is to be launched.
+     *
+     * @param check for a network that receives packets itself
+     */
+    default MediaDriver.Context network(MediaDriver.Context driver, PacketCheck check) {
+        return driver;
+    }
+
+    /** The disk where the member keeps its data. */
+    default FreeSpace disk(Path dataDir, long warnBelow) {
+        return new FreeSpace(dataDir, warnBelow);
+    }
+
+    default ClusterClock clock() {
+        return new NodeClock();
+    }
+
+    /**
+     * What is to be called in the place of the engine's service.
+     *
+     * @param state what the engine's thread tells after each input
+     */
+    default ClusteredService around(ClusteredService engine, NodeState state) {
+        return engine;
+    }
+
+    /** Told what driver, archive, consensus module and service container report; on any thread. */
+    default void onError(Throwable error) {
+        Log.ERRORS.onError(error);
+    }
+
+    /** Of the errors. */
+    final class Log {
+        private static final Logger AERON = LoggerFactory.getLogger(Node.class);
+        private static final ErrorLines ERRORS = new ErrorLines(line -> AERON.warn("aeron: {}", line));
+
+        private Log() {}
+    }
+}

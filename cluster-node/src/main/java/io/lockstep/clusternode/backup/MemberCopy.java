@@ -1,0 +1,164 @@
+package io.lockstep.clusternode.backup;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import io.lockstep.clusternode.aeron.ForcedLog;
+import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.storage.DataDirectory;
+import io.lockstep.clusternode.storage.DataSwap;
+import io.lockstep.clusternode.storage.LogEndMarkers;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A copy of a member's directory, from which any member of the same cell can start. The member may run meanwhile: what says where things
+ * are is copied first, and the log behind it, so that everything is there that something refers to. The end of the log may be torn, as
+ * after a power cut, and is repaired at the start.
+ */
+public final class MemberCopy {
+    private static final int TRIES = 5;
+
+    private MemberCopy() {}
+
+    /**
+     * Makes one.
+     *
+     * @param to must not exist; it appears when it is complete
+     * @throws IOException with what to do; nothing is left then
+     */
+    public static void make(Path from, Path to) throws IOException {
+        make(from, to, directory -> directory.toFile().getUsableSpace());
+    }
+
+    /** @param free bytes on the disk of a directory */
+    static void make(Path from, Path to, ToLongFunction<Path> free) throws IOException {
+        if (Files.exists(to)) {
+            throw new IOException(to + " exists already: move it away, or name another directory");
+        }
+        DataDirectory.mustBeFinished(from);
+        if (!Files.isRegularFile(from.resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME))) {
+            throw new IOException("no member's data in " + from);
+        }
+        final Path target = to.toAbsolutePath();
+        final Path parent = Objects.requireNonNull(target.getParent());
+        Files.createDirectories(parent);
+        for (int i = 0; i < TRIES; i++) {
+            final Path next = Files.createTempDirectory(parent, "copy-of-member-");
+            try {
+                if (isCopied(from, next, free.applyAsLong(next))) {
+                    new LogEndMarkers(next).markAsBackup();
+                    force(next);
+                    Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
+                    ForcedLog.force(parent);
+                    return;
+                }
+            } finally {
+                IoUtil.delete(next.toFile(), true);
+            }
+        }
+        throw new IOException("files of " + from + " went away while they were copied: try again");
+    }
+
+    /** @return false where the member removed something meanwhile */
+    private static boolean isCopied(Path from, Path to, long free) throws IOException {
+        try {
+            copy(from.resolve("cluster"), to.resolve("cluster"));
+            final Set<Long> needed = new HashSet<>();
+            final long logId;
+            try (RecordingLog raft = new RecordingLog(to.resolve("cluster").toFile(), false)) {
+                logId = raft.findLastTermRecordingId();
+                needed.add(logId);
+                add(raft.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID), needed);
+                add(raft.getLatestSnapshot(0), needed);
+            }
+            final File archive = from.resolve("archive").toFile();
+            final long begin = begin(Recording.all(archive), logId);
+            Files.createDirectories(to.resolve("archive"));
+            Files.copy(from.resolve("archive/archive.catalog"), to.resolve("archive/archive.catalog"));
+            final List<Path> segments = Recording.all(archive).values().stream()
+                    .filter(recording -> needed.contains(recording.id()))
+                    .flatMap(recording -> recording.segments().values().stream())
+                    .toList();
+            mustHaveRoom(segments, to, free);
+            for (Path segment : segments) {
+                Files.copy(segment, to.resolve("archive").resolve(segment.getFileName()));
+            }
+            copyOthers(from, to);
+            return begin(Recording.all(archive), logId) == begin;
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
+    /** Members that run may be on the same disk, and stop trading when it is full: a copy that fails must not come to that. */
+    private static void mustHaveRoom(List<Path> segments, Path to, long free) throws IOException {
+        long bytes = 0;
+        for (Path segment : segments) {
+            bytes += Files.size(segment);
+        }
+        if (bytes > free) {
+            throw new IOException("the copy needs " + (bytes >> 20) + " MB, and " + to.getParent() + " has room for "
+                    + (free >> 20) + " MB");
+        }
+    }
+
+    private static long begin(NavigableMap<Long, Recording> recordings, long logId) {
+        final Recording log = recordings.get(logId);
+        return log == null ? -1 : log.segments().firstKey();
+    }
+
+    private static void add(RecordingLog.@Nullable Entry snapshot, Set<Long> needed) {
+        if (snapshot != null) {
+            needed.add(snapshot.recordingId);
+        }
+    }
+
+    /** Strategies, and what the member has noted; not what it has forced to its own disk. */
+    private static void copyOthers(Path from, Path to) throws IOException {
+        for (Path file : DataSwap.content(from)) {
+            final String name = String.valueOf(file.getFileName());
+            if (!Set.of("archive", "cluster", "forced").contains(name)) {
+                copy(file, to.resolve(name));
+            }
+        }
+    }
+
+    /** A copy that was said to be made is there after a power cut. */
+    private static void force(Path copy) throws IOException {
+        try (Stream<Path> all = Files.walk(copy)) {
+            for (Path file : all.toList()) {
+                ForcedLog.force(file);
+            }
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        final List<Path> files;
+        try (Stream<Path> all = Files.walk(from)) {
+            files = all.sorted(Comparator.naturalOrder()).toList();
+        }
+        for (Path file : files) {
+            final Path copy = to.resolve(from.relativize(file).toString());
+            if (Files.isDirectory(file)) {
+                Files.createDirectories(copy);
+            } else {
+                Files.createDirectories(Objects.requireNonNull(copy.getParent()));
+                Files.copy(file, copy);
+            }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.lockstep.clusternode.backup;
+
+import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.aeron.VoteFile;
+import io.lockstep.clusternode.peers.PeerStatusClient;
+import io.lockstep.clusternode.storage.DataDirectory;
+import io.lockstep.clusternode.storage.DataSwap;
+import io.lockstep.clusternode.storage.LogEndMarkers;
+import io.lockstep.clusternode.storage.LogFingerprint;
+import io.lockstep.codecs.FileErrors;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a member other data: a copy of another member's, of a backup, or one over the network. It then remembers neither what it had
+ * confirmed nor its votes, which is safe only while all others work together without it. Its own data is not touched until that, and the
+ * copy, are checked.
+ */
+public final class MemberReplacement {
+    private final NodeConfig config;
+    private final PeerStatusClient others;
+    private final Duration patience;
+    private final Consumer<String> progress;
+
+    /** @param patience with other members that are not well */
+    public MemberReplacement(NodeConfig config, Duration patience, Consumer<String> progress) {
+        this.config = config;
+        this.patience = patience;
+        this.progress = progress;
+        others = new PeerStatusClient(config);
+    }
+
+    /**
+     * Does it all.
+     *
+     * @param from a member's directory, or a copy of one; null is the leader's if that is beside this member's, else the network
+     * @param mustFetch over the network, whatever is beside
+     * @throws IOException with why not, and what to do
+     */
+    public void carryOut(@Nullable Path from, boolean mustFetch) throws IOException {
+        if (config.members().count() == 1) {
+            throw new IOException(
+                    "this cell has one member, so no other has its log: start it with a backup as its data-dir");
+        }
+        try (DataDirectory data = new DataDirectory(config.dataDir());
+                DataSwap exchange = new DataSwap(config.dataDir())) {
+            progress.accept("asking the other members …");
+            final PeerStatusClient.Status first = others.awaitWell(patience);
+            progress.accept("they have all that was committed; member " + first.id() + " leads");
+            final Path directory = from == null && !mustFetch ? besideThis(first.id()) : from;
+            final String source = directory == null ? "the copy over the network" : directory.toString();
+            progress.accept((directory == null ? "taking" : "copying") + " and checking " + source + " …");
+            final Recording log = copy(source, directory, exchange.next(), first);
+            final PeerStatusClient.Status leader = others.awaitWell(patience); // a long log takes minutes
+            mustFit(source, LogFingerprint.nearEnd(log), leader);
+            noSecondVote(exchange.next(), leader.term());
+            exchange.carryOut().ifPresent(kept -> progress.accept("what it had before is kept in " + kept));
+            data.checkWhole();
+        }
+    }
+
+    private @Nullable Path besideThis(int id) {
+        final Path beside = config.dataDir().resolveSibling("node-" + id);
+        return Files.isDirectory(beside) ? beside : null;
+    }
+
+    /** @param directory null is the network */
+    private Recording copy(String source, @Nullable Path directory, Path to, PeerStatusClient.Status leader)
+            throws IOException {
+        try {
+            if (directory == null) {
+                FetchedCopy.make(config, to, leader, patience, progress);
+            } else {
+                MemberCopy.make(directory, to);
+            }
+            new LogEndMarkers(to).clear();
+            return CopyVerifier.check(to);
+        } catch (IOException e) {
+            throw new IOException(source + " cannot be used: " + FileErrors.text(e), e);
+        } catch (RuntimeException e) { // so Aeron refuses the file
+            throw new IOException(source + " cannot be used: its list of terms is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    private void mustFit(String source, LogFingerprint ofCopy, PeerStatusClient.Status leader) throws IOException {
+        if (ofCopy.position() < leader.logBegin()) {
+            throw new IOException(source + " is too old, or of another cell: it ends before position "
+                    + leader.logBegin() + ", where the leader's log begins. Take a new copy");
+        }
+        final LogFingerprint ofLeader = others.sample(leader.id(), ofCopy.position());
+        if (ofLeader == null) {
+            progress.accept("cannot check that the copy belongs to this cell: the leader's build is too old");
+        } else if (!ofLeader.equals(ofCopy)) {
+            throw new IOException(source
+                    + " is of another cell, or ends with what was never committed: its log differs from the leader's at position "
+                    + ofCopy.position() + ". Take a copy of member " + leader.id());
+        }
+    }
+
+    /** The member may have voted in any term up to now. */
+    private static void noSecondVote(Path copy, long term) throws IOException {
+        final VoteFile votes = new VoteFile(copy.resolve("cluster").toFile());
+        votes.write(Math.max(votes.read(), term));
+    }
+}

@@ -1,0 +1,43 @@
+package io.lockstep.clusternode.config;
+
+import com.typesafe.config.Config;
+import java.util.List;
+
+/**
+ * What a member does beside its work, so that it can run for years; {@code ops/config/node.conf} says what each setting means.
+ *
+ * @param snapshotEveryNs 0 is never
+ * @param snapshotLogBytes 0 is never
+ * @param coldDir empty where the whole log stays
+ */
+public record MaintenanceConfig(
+        long snapshotEveryNs,
+        long snapshotLogBytes,
+        long warnBelow,
+        long reduceBelow,
+        long stopBelow,
+        String coldDir,
+        int retainDays,
+        int retainSnapshots,
+        List<String> readers,
+        long readerLagBytes) {
+    public MaintenanceConfig {
+        if (retainDays < 0 || retainSnapshots < 1) {
+            throw new IllegalArgumentException("retain: no days below 0, and one snapshot at least");
+        }
+    }
+
+    public static MaintenanceConfig of(Config node) {
+        return new MaintenanceConfig(
+                node.getDuration("snapshots.every").toNanos(),
+                node.getBytes("snapshots.log-bytes"),
+                node.getBytes("disk.warn-below"),
+                node.getBytes("disk.reduce-below"),
+                node.getBytes("disk.stop-below"),
+                node.getString("retain.cold-dir"),
+                node.getInt("retain.days"),
+                node.getInt("retain.snapshots"),
+                node.getStringList("retain.readers"),
+                node.getBytes("retain.reader-lag"));
+    }
+}

@@ -1,0 +1,49 @@
+package io.lockstep.clusternode.maintenance;
+
+import io.lockstep.clusternode.config.MaintenanceConfig;
+import io.lockstep.process.DiskMark;
+import io.lockstep.process.FreeSpace;
+import io.lockstep.statemachine.engine.risk.DiskSpace;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** How much room there is on this member's disk. */
+public final class DiskMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
+
+    private final FreeSpace free;
+    private final DiskMark little;
+    private final DiskMark hardlyAny;
+    private boolean isWarned;
+    private DiskSpace space = DiskSpace.ENOUGH;
+
+    public DiskMonitor(FreeSpace free, MaintenanceConfig config) {
+        this.free = free;
+        little = new DiskMark(free, config.reduceBelow(), 10);
+        hardlyAny = new DiskMark(free, config.stopBelow(), 5);
+    }
+
+    /** Looks again, and tells the member's log what has changed. */
+    public DiskSpace look() {
+        final String warning = free.warning();
+        if (!warning.isEmpty() && !isWarned) {
+            LOG.warn("{}", warning);
+        }
+        isWarned = !warning.isEmpty();
+        final DiskSpace now = byMarks();
+        if (now != space) {
+            LOG.warn("free disk space: {}, {} MB", now, free.bytes() >> 20);
+            space = now;
+        }
+        return now;
+    }
+
+    private DiskSpace byMarks() {
+        little.look();
+        hardlyAny.look();
+        if (hardlyAny.isBelow()) {
+            return DiskSpace.HARDLY_ANY;
+        }
+        return little.isBelow() ? DiskSpace.LITTLE : DiskSpace.ENOUGH;
+    }
+}

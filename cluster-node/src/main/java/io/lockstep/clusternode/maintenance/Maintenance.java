@@ -1,0 +1,231 @@
+package io.lockstep.clusternode.maintenance;
+
+import io.aeron.AeronCounters;
+import io.aeron.cluster.ClusterControl;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.service.Cluster;
+import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.clusternode.NodeState;
+import io.lockstep.clusternode.aeron.ForcedLog;
+import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.monitoring.NodeCounters;
+import io.lockstep.clusternode.service.HashReporter;
+import io.lockstep.clusternode.storage.DataDirectory;
+import io.lockstep.process.FreeSpace;
+import io.lockstep.process.ProcessClock;
+import io.lockstep.statemachine.engine.risk.DiskSpace;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.status.AtomicCounter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does what keeps a member running for years, on a thread of its own: the leader has all members take snapshots, and each brings
+ * to its disk what is complete.
+ */
+public final class Maintenance implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Maintenance.class);
+    private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long TIDY_EVERY_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final long WARN_AGAIN_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final int CLUSTER_ID = 0;
+
+    private final NodeState state;
+    private final NodeCounters counters;
+    private final DataDirectory data;
+    private final int segmentLength;
+    private final HashReporter reporter;
+    private final Retention retention;
+    private final DiskMonitor disk;
+    private final Snapshots snapshots;
+    private final int retainedSnapshots;
+    private final ReaderPositions readers;
+    private final Thread thread;
+
+    /** Lets old log go. The place for it may not answer for hours: meanwhile the member must know how full its disk is. */
+    private final ExecutorService tidying = Executors.newSingleThreadExecutor(work -> daemon("retention", work));
+
+    /** What was said in this minute: a step that fails does so at each turn. */
+    private final Set<String> warnings = new HashSet<>();
+
+    private long warningsNs = System.nanoTime();
+    private long forcedAt;
+    private volatile long tidiedNs = System.nanoTime();
+    private volatile boolean isTidying;
+    private volatile boolean running = true;
+
+    /** @param data of a member that runs */
+    public Maintenance(
+            NodeConfig config,
+            DataDirectory data,
+            NodeState state,
+            NodeCounters counters,
+            HashReporter reporter,
+            FreeSpace free,
+            Retention retention) {
+        this.reporter = reporter;
+        this.retention = retention;
+        disk = new DiskMonitor(free, config.upkeep());
+        this.state = state;
+        this.counters = counters;
+        this.data = data;
+        segmentLength = config.segmentLength();
+        retainedSnapshots = config.upkeep().retainSnapshots();
+        readers = new ReaderPositions(config.upkeep().readers(), config.upkeep().readerLagBytes());
+        snapshots = new Snapshots(data.cluster(), config.upkeep());
+        thread = daemon("upkeep", this::run);
+        thread.start();
+    }
+
+    private static Thread daemon(String name, Runnable work) {
+        final Thread thread = new Thread(work, name);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** The last snapshot that this member has whole. */
+    public Snapshots.Taken latestSnapshot() {
+        return snapshots.latest();
+    }
+
+    public ReaderPositions readers() {
+        return readers;
+    }
+
+    /** Position where the log begins that this member has on its own disk. */
+    public long logBegin() {
+        return retention.logBegin();
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void take() throws IOException;
+    }
+
+    private void run() {
+        while (running) {
+            attempt(this::lookForSnapshot);
+            attempt(() -> reporter.disk(disk.look()));
+            attempt(this::forceLog);
+            attempt(this::tidy);
+            attempt(this::askForSnapshot);
+            LockSupport.parkNanos(PERIOD_NS);
+        }
+    }
+
+    /** One that fails holds up no other: with a full disk nothing can be written down, and then old log must go. */
+    private void attempt(Step step) {
+        try {
+            if (running) {
+                step.take();
+            }
+        } catch (IOException | RuntimeException e) {
+            warn(e.toString());
+        }
+    }
+
+    private synchronized void warn(String text) {
+        if (System.nanoTime() - warningsNs > WARN_AGAIN_NS) {
+            warningsNs = System.nanoTime();
+            warnings.clear();
+        }
+        if (running && warnings.add(text)) {
+            LOG.warn("upkeep: {}", text);
+        }
+    }
+
+    private void lookForSnapshot() throws IOException {
+        if (snapshots.look(counters.value(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID))) {
+            try {
+                forceSnapshot();
+            } finally { // also with a full disk, where nothing can be written down
+                tidyAtNextTurn();
+            }
+        }
+    }
+
+    private void tidy() {
+        if (System.nanoTime() - tidiedNs > TIDY_EVERY_NS && !isTidying) {
+            tidiedNs = System.nanoTime();
+            isTidying = true;
+            final Snapshots.Old old = snapshots.old(retainedSnapshots, readers.needed(counters.commitPosition()));
+            tidying.execute(() -> attempt(() -> letGo(old)));
+        }
+    }
+
+    private void letGo(Snapshots.Old old) throws IOException {
+        try {
+            if (retention.tidy(old)) {
+                tidyAtNextTurn();
+            }
+        } finally {
+            isTidying = false;
+        }
+    }
+
+    private void tidyAtNextTurn() {
+        tidiedNs = System.nanoTime() - TIDY_EVERY_NS;
+    }
+
+    /** The log up to there first: a snapshot is of no use without. What says where it is comes last. */
+    private void forceSnapshot() throws IOException {
+        final Map<Long, Recording> recordings = Recording.all(data.archive());
+        final Recording log = recordings.get(snapshots.logRecording());
+        if (log != null) {
+            data.forcedLog().force(log);
+            ForcedLog.force(log.segments().lastEntry().getValue());
+        }
+        for (final long id : snapshots.recordings().toArray()) {
+            final Recording recording = recordings.get(id);
+            if (recording != null) {
+                for (Path segment : recording.segments().values()) {
+                    ForcedLog.force(segment);
+                }
+            }
+        }
+        ForcedLog.force(data.archive().toPath().resolve("archive.catalog"));
+        ForcedLog.force(data.cluster().toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
+    }
+
+    private void forceLog() throws IOException {
+        final long position = counters.commitPosition();
+        if (position - forcedAt >= segmentLength / 4) {
+            final Recording log = Recording.all(data.archive()).get(snapshots.logRecording());
+            if (log != null) {
+                data.forcedLog().force(log);
+                forcedAt = position;
+            }
+        }
+    }
+
+    private void askForSnapshot() {
+        final boolean leads = state.role() == Cluster.Role.LEADER && counters.takesPart();
+        if (leads
+                && state.diskOfCell() != DiskSpace.HARDLY_ANY
+                && snapshots.isDue(ProcessClock.epochNs(), counters.commitPosition())) {
+            final AtomicCounter toggle = ClusterControl.findControlToggle(counters.reader(), CLUSTER_ID);
+            if (toggle != null && ClusterControl.ToggleState.SNAPSHOT.toggle(toggle)) {
+                LOG.info("all members take a snapshot");
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        running = false;
+        LockSupport.unpark(thread);
+        CloseHelper.quietClose(() -> thread.join(TimeUnit.SECONDS.toMillis(2)));
+        tidying.shutdownNow();
+        CloseHelper.quietClose(() -> tidying.awaitTermination(2, TimeUnit.SECONDS));
+        snapshots.close();
+    }
+}

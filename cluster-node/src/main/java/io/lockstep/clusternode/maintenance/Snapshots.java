@@ -1,0 +1,166 @@
+package io.lockstep.clusternode.maintenance;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import io.lockstep.clusternode.config.MaintenanceConfig;
+import io.lockstep.process.ProcessClock;
+import java.io.File;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The snapshots that this member has whole, as its consensus module has written them down, and when the next one is due. All
+ * members take a snapshot at the same position, so whoever leads knows of the last one.
+ */
+public final class Snapshots implements AutoCloseable {
+    /** Where the log has grown for so long, a snapshot that was asked for has failed, and is asked for again. */
+    private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** One of them; position 0 is the log's beginning, which needs none. */
+    public record Taken(long position, long timeNs) {}
+
+    /**
+     * What nobody will start from any more.
+     *
+     * @param end position in the log behind it
+     * @param recordings of snapshots
+     * @param logRecording as {@link #logRecording} says
+     */
+    record Old(long end, List<Long> recordings, long logRecording) {}
+
+    private final RecordingLog log;
+    private final MaintenanceConfig config;
+    private long count = -1;
+    private long askedNs = Long.MIN_VALUE / 2;
+    private volatile Taken latest = new Taken(0, 0);
+
+    /** @param cluster the directory of a consensus module that runs */
+    public Snapshots(File cluster, MaintenanceConfig config) {
+        log = new RecordingLog(cluster, false);
+        this.config = config;
+    }
+
+    /**
+     * Looks whether there is another one.
+     *
+     * @param newCount the consensus module's counter, which rises when everything of a snapshot is written
+     * @return whether there may be
+     */
+    boolean look(long newCount) {
+        if (newCount == count && latest.timeNs() > 0) {
+            return false;
+        }
+        count = newCount;
+        log.reload();
+        final RecordingLog.Entry snapshot = log.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
+        if (snapshot != null) {
+            latest = new Taken(snapshot.logPosition, snapshot.timestamp);
+        } else if (!log.entries().isEmpty()) {
+            final long begunNs = log.entries().getFirst().timestamp; // a copy over the network has no time there
+            latest = new Taken(0, begunNs > 0 ? begunNs : ProcessClock.epochNs());
+        }
+        return true;
+    }
+
+    /** The response of {@code /snapshots}: log position and recording id of each complete snapshot of the engine, one on a line. */
+    public static String list(File cluster) {
+        try (RecordingLog log = new RecordingLog(cluster, false)) {
+            return log.entries().stream()
+                    .filter(entry ->
+                            entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.serviceId == 0)
+                    .map(entry -> entry.logPosition + " " + entry.recordingId + "\n")
+                    .collect(Collectors.joining());
+        }
+    }
+
+    /** Which recordings hold the last one. */
+    LongStream recordings() {
+        return Stream.of(ConsensusModule.Configuration.SERVICE_ID, 0)
+                .map(log::getLatestSnapshot)
+                .filter(Objects::nonNull)
+                .mapToLong(snapshot -> snapshot.recordingId);
+    }
+
+    /** All before the last so many. */
+    public Old old(int retained) {
+        return old(retained, Long.MAX_VALUE);
+    }
+
+    /** The same, but keeps the last snapshot at or before a reader's position. */
+    Old old(int retained, long readerPosition) {
+        final long readerFloor = log.entries().stream()
+                .filter(Snapshots::isWhole)
+                .mapToLong(entry -> entry.logPosition)
+                .filter(position -> position <= readerPosition)
+                .max()
+                .orElse(0);
+        final long floor = Math.min(floor(retained), readerFloor);
+        return new Old(floor, recordingsBefore(floor), logRecording());
+    }
+
+    /** Where the last but so many was taken; 0 where there are fewer. */
+    private long floor(int retained) {
+        return log.entries().stream()
+                .filter(Snapshots::isWhole)
+                .mapToLong(entry -> entry.logPosition)
+                .boxed()
+                .sorted(Comparator.reverseOrder())
+                .skip(retained - 1L)
+                .findFirst()
+                .orElse(0L);
+    }
+
+    /** Those of snapshots that were taken before a position. */
+    private List<Long> recordingsBefore(long position) {
+        return log.entries().stream()
+                .filter(entry -> entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.logPosition < position)
+                .map(entry -> entry.recordingId)
+                .toList();
+    }
+
+    /** The consensus module writes its own part last. */
+    private static boolean isWhole(RecordingLog.Entry entry) {
+        return entry.isValid
+                && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT
+                && entry.serviceId == ConsensusModule.Configuration.SERVICE_ID;
+    }
+
+    /** The recording that holds the log; -1 where there is none. */
+    long logRecording() {
+        return log.findLastTermRecordingId();
+    }
+
+    /** The last one; on any thread. */
+    Taken latest() {
+        return latest;
+    }
+
+    /** Whether the leader is to ask for one now. It is taken for asked for then. */
+    boolean isDue(long nowNs, long position) {
+        final Taken last = latest;
+        final boolean isOld = config.snapshotEveryNs() > 0
+                && last.timeNs() > 0
+                && nowNs - last.timeNs() >= config.snapshotEveryNs()
+                && position > last.position();
+        final boolean isFar = config.snapshotLogBytes() > 0 && position - last.position() >= config.snapshotLogBytes();
+        if (!(isOld || isFar) || nowNs - askedNs < Math.min(RETRY_NS, askAgainNs())) {
+            return false;
+        }
+        askedNs = nowNs;
+        return true;
+    }
+
+    private long askAgainNs() {
+        return config.snapshotEveryNs() > 0 ? config.snapshotEveryNs() : RETRY_NS;
+    }
+
+    @Override
+    public void close() {
+        log.close();
+    }
+}

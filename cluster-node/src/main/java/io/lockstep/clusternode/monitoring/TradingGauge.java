@@ -1,0 +1,39 @@
+package io.lockstep.clusternode.monitoring;
+
+import io.prometheus.client.GaugeMetricFamily;
+import java.util.List;
+import java.util.Locale;
+
+/** The gauges that describe a cell's trading. Every label value is a name from the cell's configuration or a constant. */
+enum TradingGauge {
+    TRADING_STATE("1 for the current trading state of a scope, 0 for the others", "scope", "state"),
+    TRADING_RESTRICTION("1 for each scope that is halted or reducing, with the cause", "scope", "state", "cause"),
+    PENDING_APPROVALS("Changes that await four-eyes approval"),
+    STRATEGY_STATE("1 for the current state of a strategy, 0 for the others", "strategy", "state"),
+    POSITION("Signed position of a shard", "shard", "unit"),
+    PNL("PnL of a scope since the log began, after fees and funding, as its loss limits measure it", "scope"),
+    SHARD_PNL("Signed components of a shard's PnL: realised, unrealised, funding, fees", "shard", "asset", "component"),
+    LIMIT("Value of a risk limit", "scope", "limit"),
+    LIMIT_USED("Current use of a risk limit, in the unit of lockstep_limit", "scope", "limit"),
+    ORDERS_IN_DOUBT("Orders whose outcome at the venue is unknown", "shard"),
+    ACCOUNT_LEASED("1 while a gateway holds the account's lease", "account"),
+    ACCOUNT_ENVIRONMENT("1 for what the account's gateway is connected to, 0 for the others", "account", "environment"),
+    MARKET_DATA_ORIGIN("1 for where an instrument's prices come from, 0 for the others", "instrument", "origin"),
+    MARKET_DATA_STATE("1 for the current state of an instrument's book, 0 for the others", "instrument", "state"),
+    MARKET_DATA_AGE_SECONDS("Time since a feed last updated or confirmed an instrument's book", "instrument"),
+    LOG_TIME_SECONDS("Log time of the state that the trading gauges describe, since 1970");
+
+    private final String help;
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of
+    private final List<String> labels;
+
+    TradingGauge(String help, String... labels) {
+        this.help = help;
+        this.labels = List.of(labels);
+    }
+
+    GaugeMetricFamily newFamily() {
+        return new GaugeMetricFamily("lockstep_" + name().toLowerCase(Locale.ROOT), help, labels);
+    }
+}

@@ -1,0 +1,212 @@
+package io.lockstep.clusternode.peers;
+
+import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.clusternode.NodeState;
+import io.lockstep.clusternode.access.PrincipalsFile;
+import io.lockstep.clusternode.aeron.ForcedLog;
+import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.config.MemberAddresses;
+import io.lockstep.clusternode.storage.DataDirectory;
+import io.lockstep.codecs.CellIdentity;
+import io.lockstep.codecs.Principals;
+import io.lockstep.process.ErrorLines;
+import io.lockstep.process.log.CellPin;
+import io.lockstep.process.log.DifferentCellException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Compares a member with its peers before it can vote, and then every second. */
+public final class PeerMonitor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
+    private static final long FIRST_JOINING_WARNING_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long JOINING_WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long ALL_MEMBERS = -1;
+
+    private final NodeConfig config;
+    private final NodeState state;
+    private final PrincipalsFile principals;
+    private final DataDirectory data;
+    private final CellPin pin;
+    private final Path membersSeenFile;
+    private final @Nullable ProfilePort port;
+    private final ErrorLines errors =
+            new ErrorLines(line -> LOG.warn("cannot compare with the other members: {}", line));
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("peer-watch").factory());
+
+    private volatile boolean hasLog;
+    private volatile long membersSeen;
+    private volatile List<String> differences = List.of();
+    private long joiningWarningNs = System.nanoTime() + FIRST_JOINING_WARNING_NS;
+
+    /** @throws IOException if the member must not start */
+    public PeerMonitor(NodeConfig config, NodeState state, PrincipalsFile principals, DataDirectory data)
+            throws IOException {
+        this.config = config;
+        this.state = state;
+        this.principals = principals;
+        this.data = data;
+        hasLog = isLogPresent();
+        pin = CellPin.storedIn(data.path(), config.cellIdentity());
+        if (!hasLog && pin.identity() != CellIdentity.NONE) {
+            throw new IOException(Comparison.emptyDirectory(
+                    config.id(), "cell-identity names the existing cell " + CellIdentity.format(pin.identity())));
+        }
+        membersSeenFile = data.path().resolve("members-seen");
+        membersSeen = readMembersSeen();
+        final String refusal = compare().refusal(false).orElse(null);
+        if (refusal != null) {
+            throw new IOException(refusal);
+        }
+        if (!hasLog) {
+            ForcedLog.write(membersSeenFile, Long.toString(membersSeen));
+        }
+        port = openPort();
+    }
+
+    /** A log without this file was copied, or written by an older build: its cell is established. */
+    private long readMembersSeen() throws IOException {
+        final String text = Files.exists(membersSeenFile)
+                ? Files.readString(membersSeenFile).strip()
+                : "";
+        if (text.matches("-?[0-9]{1,18}")) {
+            return Long.parseLong(text);
+        }
+        return hasLog ? ALL_MEMBERS : 0;
+    }
+
+    private boolean isLogPresent() throws IOException {
+        return !Recording.all(data.archive()).isEmpty();
+    }
+
+    private @Nullable ProfilePort openPort() throws IOException {
+        try {
+            return new ProfilePort(address(config.id()), this::profile);
+        } catch (SocketException e) {
+            LOG.warn(
+                    "other members cannot compare their settings with this one: cannot open UDP port {}: {}",
+                    address(config.id()),
+                    e.getMessage());
+            return null;
+        }
+    }
+
+    private InetSocketAddress address(int id) {
+        final MemberAddresses.Address member = config.members().get(id);
+        return new InetSocketAddress(member.host(), member.profilePort());
+    }
+
+    private Profile profile() {
+        return new Profile(
+                config.id(),
+                pin.identity(),
+                hasLog,
+                membersSeen,
+                config.durability().name().toLowerCase(Locale.ROOT),
+                config.members().addresses().stream()
+                        .map(MemberAddresses.Address::toString)
+                        .toList(),
+                principals.current().all().stream()
+                        .map(Principals.Principal::fingerprint)
+                        .toList());
+    }
+
+    private Comparison compare() throws IOException {
+        final Map<Integer, Profile> peers = new TreeMap<>();
+        for (int id = 0; id < config.members().count(); id++) {
+            final Profile peer = id == config.id() ? null : ProfilePort.request(address(id));
+            if (peer != null) {
+                peers.put(id, peer);
+            }
+        }
+        hasLog = hasLog || isLogPresent(); // after the requests: a peer may have seen a log that began meanwhile
+        return new Comparison(profile(), principals.current(), peers);
+    }
+
+    /** @param stop called after the reason was logged */
+    public void start(BooleanSupplier isJoined, Runnable stop) {
+        final Runnable check = () -> {
+            try {
+                final String refusal = check(isJoined.getAsBoolean());
+                if (refusal != null) {
+                    LOG.error("this member stops: {}", refusal);
+                    stop.run();
+                    thread.shutdown();
+                }
+            } catch (IOException | RuntimeException e) {
+                errors.onError(e);
+            }
+        };
+        final var _ = thread.scheduleWithFixedDelay(check, 0, 1, TimeUnit.SECONDS);
+    }
+
+    /** Returns the reason to stop, or null. */
+    private @Nullable String check(boolean isJoined) throws IOException {
+        try {
+            if (state.cellIdentity() != CellIdentity.NONE) {
+                pin.check(state.cellIdentity());
+            }
+        } catch (DifferentCellException e) {
+            return e.getMessage();
+        }
+        final Comparison comparison = compare();
+        final String refusal = comparison.refusal(isJoined).orElse(null);
+        if (refusal == null) {
+            warn(comparison, isJoined);
+            recordMembersSeen(comparison);
+        }
+        return refusal;
+    }
+
+    private void warn(Comparison comparison, boolean isJoined) {
+        final List<String> found = comparison.differences();
+        found.stream()
+                .filter(difference -> !differences.contains(difference))
+                .forEach(difference -> LOG.warn("members differ: {}", difference));
+        differences = found;
+        if (isJoined) {
+            joiningWarningNs = System.nanoTime() + FIRST_JOINING_WARNING_NS;
+        } else if (System.nanoTime() - joiningWarningNs > 0) {
+            joiningWarningNs = System.nanoTime() + JOINING_WARNING_INTERVAL_NS;
+            LOG.warn("this member is still JOINING: {}", comparison.likelyCause());
+        }
+    }
+
+    private void recordMembersSeen(Comparison comparison) throws IOException {
+        long seen = membersSeen;
+        for (Profile peer : comparison.peers().values()) {
+            seen |= peer.hasLog() ? 1L << peer.id() : 0;
+        }
+        if (seen != membersSeen) {
+            membersSeen = seen;
+            ForcedLog.write(membersSeenFile, Long.toString(seen));
+        }
+    }
+
+    /** Current differences from the peers' settings. */
+    public List<String> differences() {
+        return differences;
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+        CloseHelper.quietClose(port);
+        CloseHelper.quietClose(() -> thread.awaitTermination(2, TimeUnit.SECONDS));
+    }
+}

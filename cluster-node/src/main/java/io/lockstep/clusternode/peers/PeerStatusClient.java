@@ -1,0 +1,135 @@
+package io.lockstep.clusternode.peers;
+
+import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.clusternode.storage.LogFingerprint;
+import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.log.StatusPages;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** The other members of a cell, as their status pages show them. */
+public final class PeerStatusClient {
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /**
+     * What one says of itself.
+     *
+     * @param position of the log, up to where it has applied it
+     * @param logBegin of what it has on its own disk; 0 where its build does not say
+     */
+    public record Status(int id, String role, long term, long commitPosition, long position, long logBegin) {
+        public static Status of(int id, String page) {
+            return new Status(
+                    id,
+                    StatusPages.word(page, "role"),
+                    StatusPages.number(page, "leadershipTerm").orElse(-1),
+                    StatusPages.number(page, "commitPosition").orElse(0),
+                    StatusPages.number(page, "position").orElse(0),
+                    StatusPages.number(page, "logBegin").orElse(0));
+        }
+
+        boolean leads() {
+            return role.equals("LEADER");
+        }
+    }
+
+    private final int self;
+    private final ClusterAddress cluster;
+
+    public PeerStatusClient(NodeConfig config) {
+        self = config.id();
+        cluster = config.members().seenFrom(self);
+    }
+
+    /** Of all that answer, this one too. */
+    private Map<Integer, Status> ask() {
+        final Map<Integer, Status> all = new TreeMap<>();
+        StatusPages.ask(cluster).forEach((id, page) -> all.put(id, Status.of(id, page)));
+        return all;
+    }
+
+    /** Null where none says that it leads. */
+    @Nullable
+    Status leader() {
+        return leader(ask());
+    }
+
+    private static @Nullable Status leader(Map<Integer, Status> all) {
+        return all.values().stream()
+                .filter(Status::leads)
+                .max(Comparator.comparingLong(Status::term))
+                .orElse(null);
+    }
+
+    /**
+     * Waits until the cell is seen to need nothing that this member had: it is down, and all others have applied more than their leader had
+     * committed when it was first asked.
+     *
+     * @return the leader
+     * @throws IOException that says who is not well, when the patience is at its end
+     */
+    public Status awaitWell(Duration patience) throws IOException {
+        final long untilNs = System.nanoTime() + patience.toNanos();
+        Status first = null;
+        while (true) {
+            final Map<Integer, Status> all = ask();
+            if (all.containsKey(self)) {
+                throw new IOException("member " + self + " runs (" + page(self) + " answers): stop it first");
+            }
+            final Status leader = leader(all);
+            if (first == null || leader == null || leader.term != first.term) {
+                first = leader;
+            }
+            final List<String> troubles = troubles(all, first);
+            if (leader != null && troubles.isEmpty()) {
+                return leader;
+            }
+            if (System.nanoTime() - untilNs > 0) {
+                throw new IOException(
+                        "the other members may not have all that was committed: " + String.join("; ", troubles));
+            }
+            LockSupport.parkNanos(LOOK_NS);
+        }
+    }
+
+    private List<String> troubles(Map<Integer, Status> all, @Nullable Status leader) {
+        final List<String> troubles = new ArrayList<>(leader == null ? List.of("none of them leads") : List.of());
+        for (int id = 0; id < cluster.members().size(); id++) {
+            final Status other = all.get(id);
+            if (id == self) {
+                continue;
+            }
+            if (other == null) {
+                troubles.add("member " + id + " does not answer at " + page(id)
+                        + " (start it, or see to its setting http-host)");
+            } else if (!other.leads() && !other.role.equals("FOLLOWER")) {
+                troubles.add("member " + id + " takes no part yet");
+            } else if (leader != null && (other.term != leader.term || other.position <= leader.commitPosition)) {
+                troubles.add("member " + id + " does not get beyond position " + other.position);
+            }
+        }
+        return troubles;
+    }
+
+    private String page(int id) {
+        return "http://" + cluster.status(id) + "/status";
+    }
+
+    /**
+     * Of a member's log; null where its build shows none.
+     *
+     * @throws IOException where it does not answer
+     */
+    public @Nullable LogFingerprint sample(int id, long position) throws IOException {
+        final String header = StatusPages.ask(cluster, id, LogFingerprint.ROUTE + position);
+        return header == null ? null : new LogFingerprint(position, header);
+    }
+}

@@ -1,0 +1,92 @@
+package io.lockstep.clusternode.storage;
+
+import io.aeron.cluster.RecordingLog;
+import io.lockstep.clusternode.aeron.ForcedLog;
+import io.lockstep.clusternode.aeron.Recording;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** What a member keeps: its archive and its Raft state. One process at a time; the lock goes with the process. */
+public final class DataDirectory implements AutoCloseable {
+    /** An archive tool holds the lock for a moment, to see whether a member runs. */
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Path path;
+    private final LockedFile lock;
+
+    public DataDirectory(Path path) throws IOException {
+        this.path = path.toAbsolutePath().normalize();
+        if (Files.isSymbolicLink(this.path) && Files.notExists(this.path)) { // made here, it might vanish under a disk
+            throw new IOException(this.path + " is a link to " + Files.readSymbolicLink(this.path)
+                    + ", which is not there: mount its disk, or on a new one make that directory");
+        }
+        Files.createDirectories(this.path);
+        lock = new LockedFile(
+                this.path.resolve("lock"),
+                PATIENCE_NS,
+                "another process uses " + this.path
+                        + ", a member or a replacement of one: stop it, or give this one another data-dir");
+    }
+
+    /** @throws IOException if somebody has deleted the log and left what refers to it, or has replaced only a part */
+    public void checkWhole() throws IOException {
+        if (DataSwap.wasInterrupted(path)) {
+            throw new IOException("the replacement of " + path + " was interrupted: run ./lockstep replace again");
+        }
+        mustBeFinished(path);
+        final File state = new File(cluster(), "recording.log");
+        final String[] recordings = archive().list((directory, name) -> name.endsWith(".rec"));
+        if (state.length() > 0 && (recordings == null || recordings.length == 0)) {
+            throw new IOException(
+                    "the log in " + archive() + " is missing, but " + cluster()
+                            + " is still there. Do not move or delete anything: ./lockstep replace gives it a copy of another member's data, if that is safe (ops/runbooks/damaged-log.md)");
+        }
+    }
+
+    /** This file is in a backup from its beginning until a member could start from it. */
+    public static Path unfinished(Path directory) {
+        return directory.resolve("backup-unfinished");
+    }
+
+    /** @throws IOException where it is such a backup */
+    public static void mustBeFinished(Path directory) throws IOException {
+        if (Files.exists(unfinished(directory))) {
+            throw new IOException(directory + " is a backup that is not whole yet: let ./lockstep backup --follow run");
+        }
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /** The recording that holds the log; null where the member begins. */
+    public @Nullable Recording log() throws IOException {
+        if (!new File(cluster(), RecordingLog.RECORDING_LOG_FILE_NAME).exists()) {
+            return null;
+        }
+        try (RecordingLog raft = new RecordingLog(cluster(), false)) {
+            return Recording.all(archive()).get(raft.findLastTermRecordingId());
+        }
+    }
+
+    public File archive() {
+        return path.resolve("archive").toFile();
+    }
+
+    public ForcedLog forcedLog() {
+        return new ForcedLog(path);
+    }
+
+    public File cluster() {
+        return path.resolve("cluster").toFile();
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

@@ -1,0 +1,98 @@
+package io.lockstep.clusternode.storage;
+
+import io.lockstep.clusternode.aeron.ForcedLog;
+import io.lockstep.clusternode.aeron.Recording;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Two files in a member's directory, from which its next start learns whether the log may have lost its end. */
+public final class LogEndMarkers {
+    /** Exists while the log may have unsynced bytes, and holds the boot id of the kernel whose page cache has them. */
+    public static final String UNSYNCED = "unsynced";
+
+    /** Exists until the cell has halted for the loss, or this member has caught up with a leader. Holds the reason. */
+    private static final String INCOMPLETE = "log-may-be-incomplete";
+
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+    private final Path directory;
+
+    public LogEndMarkers(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Empty where the operating system has none: every unclean stop then counts as a power failure. */
+    public static String bootId() {
+        try {
+            return Files.readString(BOOT_ID).strip();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    public void markAsBackup() throws IOException {
+        write(INCOMPLETE, "it was restored from a backup");
+        delete(UNSYNCED);
+    }
+
+    /**
+     * To be called before the member writes to its log.
+     *
+     * @param isFsyncing whether the member fsyncs every input before it acknowledges it
+     * @return why the log may have lost its end; empty if it is complete
+     */
+    public Optional<String> onStart(String bootId, boolean isFsyncing) throws IOException {
+        if (read(UNSYNCED)
+                .filter(before -> bootId.isEmpty() || !before.equals(bootId))
+                .isPresent()) {
+            write(INCOMPLETE, "the machine was restarted before the log was fsynced");
+        }
+        if (isFsyncing) {
+            delete(UNSYNCED);
+        } else {
+            write(UNSYNCED, bootId);
+        }
+        return read(INCOMPLETE);
+    }
+
+    /** To be called when the archive has stopped. */
+    public void onStop(DataDirectory data) throws IOException {
+        final Recording log = data.log();
+        if (log != null) {
+            data.forcedLog().force(log);
+            ForcedLog.force(log.segments().lastEntry().getValue());
+            ForcedLog.force(data.archive().toPath());
+        }
+        delete(UNSYNCED);
+    }
+
+    public void onComplete() throws IOException {
+        delete(INCOMPLETE);
+    }
+
+    /** For a copy that will catch up with a running cell. */
+    public void clear() throws IOException {
+        delete(UNSYNCED);
+        delete(INCOMPLETE);
+    }
+
+    private Optional<String> read(String name) throws IOException {
+        final Path file = directory.resolve(name);
+        return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
+    }
+
+    private void write(String name, String line) throws IOException {
+        if (!read(name).equals(Optional.of(line))) { // a restart must also work on a full disk
+            ForcedLog.write(directory.resolve(name), line);
+            ForcedLog.force(directory);
+        }
+    }
+
+    private void delete(String name) throws IOException {
+        if (Files.deleteIfExists(directory.resolve(name))) {
+            ForcedLog.force(directory);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.lockstep.clusternode.storage;
+
+import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.maintenance.ColdStorage;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * How a member keeps its log, which a copy over the network must do alike: files of one length have the same names. A member shows it at
+ * {@code /log-layout}, in two lines.
+ *
+ * @param segmentLength bytes of a file; 0 where it has none yet
+ * @param coldPlace where the files are that have left its disk; empty where none has
+ */
+public record LogLayout(long segmentLength, String coldPlace) {
+    public static final String ROUTE = "/log-layout";
+
+    public static LogLayout of(DataDirectory data) throws IOException {
+        final Recording log = data.log();
+        return new LogLayout(
+                log == null
+                        ? 0
+                        : log.segments().firstEntry().getValue().toFile().length(),
+                ColdStorage.place(data.path()));
+    }
+
+    /** @throws IOException where that is no member's answer */
+    public static LogLayout parse(String text) throws IOException {
+        final List<String> lines = text.lines().toList();
+        if (lines.size() != 2 || !lines.getFirst().matches("[01]?[0-9]{1,9}")) {
+            throw new IOException("what answers at " + ROUTE + " is no member");
+        }
+        return new LogLayout(Long.parseLong(lines.getFirst()), lines.getLast());
+    }
+
+    public String text() {
+        return segmentLength + "\n" + coldPlace + "\n";
+    }
+}

@@ -1,0 +1,60 @@
+package io.lockstep.venue.exchange.conditional;
+
+import io.lockstep.venue.exchange.ledger.Fact;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.order.OrderSide;
+import io.lockstep.venue.exchange.order.OrderTerms;
+import io.lockstep.venue.exchange.order.OrderType;
+import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.request.VenueError;
+
+/**
+ * What an order waits for: a price, or, where it trails, that the price turns against it by so much after it has been its
+ * best for the order. A sale trails behind rising prices, a purchase behind falling ones.
+ *
+ * @param side the order's
+ * @param isAbove whether the price must rise to the one that is named
+ * @param ticks the price; of one that trails, where it begins to, and 0 is at once
+ * @param trailingBips in hundredths of a percent; 0 is none
+ */
+public record Stop(OrderSide side, boolean isAbove, long ticks, long trailingBips) {
+    public static final long TRAILING_BIPS_MIN = 10;
+    public static final long TRAILING_BIPS_MAX = 2_000;
+    private static final long BIPS = 10_000;
+
+    public static Stop parse(Listing listing, Fact.Received order, OrderSide side, OrderType type) throws Refusal {
+        if (order.stopPrice().isEmpty() && order.trailingDelta().isEmpty()) {
+            throw new Refusal(VenueError.missingEither("stopPrice", "trailingDelta"));
+        }
+        final long ticks = order.stopPrice().isEmpty() ? 0 : OrderTerms.price(listing, order.stopPrice());
+        if (!order.trailingDelta().matches("[0-9]{0,9}")) {
+            throw new Refusal(VenueError.illegal("trailingDelta", "^[0-9]{1,20}$"));
+        }
+        final long bips = order.trailingDelta().isEmpty() ? 0 : Long.parseLong(order.trailingDelta());
+        final boolean isTrailing = !order.trailingDelta().isEmpty();
+        if (isTrailing && (bips < TRAILING_BIPS_MIN || bips > TRAILING_BIPS_MAX)) {
+            throw new Refusal(VenueError.filter("TRAILING_DELTA"));
+        }
+        return new Stop(side, type.isLoss() == (side == OrderSide.BUY), ticks, bips);
+    }
+
+    boolean isTrailing() {
+        return trailingBips > 0;
+    }
+
+    /** Whether the price has come that it names. */
+    boolean isReached(long priceTicks) {
+        return isAbove ? priceTicks >= ticks : priceTicks <= ticks;
+    }
+
+    /** The better of two prices for the order. */
+    long best(long aTicks, long bTicks) {
+        return side == OrderSide.BUY ? Math.min(aTicks, bTicks) : Math.max(aTicks, bTicks);
+    }
+
+    /** Whether the price has turned by so much since its best. */
+    boolean hasTurned(long bestTicks, long priceTicks) {
+        final long turnedTicks = side.sign() * (priceTicks - bestTicks);
+        return turnedTicks > 0 && Math.multiplyExact(turnedTicks, BIPS) >= Math.multiplyExact(bestTicks, trailingBips);
+    }
+}

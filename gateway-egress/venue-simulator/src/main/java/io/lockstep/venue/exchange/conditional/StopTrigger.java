@@ -1,0 +1,26 @@
+package io.lockstep.venue.exchange.conditional;
+
+/** Looks at prices for an order that waits, and remembers the best one since it trails. */
+final class StopTrigger {
+    private static final long NOT_TRAILING = 0;
+
+    private final Stop stop;
+    private long bestTicks = NOT_TRAILING;
+
+    StopTrigger(Stop stop) {
+        this.stop = stop;
+    }
+
+    /** @return whether what the order waits for has come with this price */
+    boolean sees(long priceTicks) {
+        if (!stop.isTrailing()) {
+            return stop.isReached(priceTicks);
+        }
+        if (bestTicks == NOT_TRAILING) {
+            bestTicks = stop.ticks() == 0 || stop.isReached(priceTicks) ? priceTicks : NOT_TRAILING;
+            return false;
+        }
+        bestTicks = stop.best(bestTicks, priceTicks);
+        return stop.hasTurned(bestTicks, priceTicks);
+    }
+}

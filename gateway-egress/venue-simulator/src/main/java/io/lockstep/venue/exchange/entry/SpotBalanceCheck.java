@@ -1,0 +1,37 @@
+package io.lockstep.venue.exchange.entry;
+
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.book.PaperBook;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.order.OrderSide;
+import io.lockstep.venue.exchange.order.OrderTerms;
+import io.lockstep.venue.exchange.order.OrderType;
+import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.request.VenueError;
+
+/** Whether a spot account has what an order would take. Nobody looks until the venue is told to. */
+public final class SpotBalanceCheck {
+    private boolean isChecked;
+
+    /** From here on orders must be covered. */
+    public void check() {
+        isChecked = true;
+    }
+
+    /** An order that is not on the book yet. */
+    void check(PaperAccount account, Listing listing, OrderTerms terms, PaperBook book) throws Refusal {
+        if (!isChecked) {
+            return;
+        }
+        final boolean isBuy = terms.side() == OrderSide.BUY;
+        final String asset =
+                isBuy ? listing.rules().quoteAsset() : listing.rules().baseAsset();
+        final long neededUnits = isBuy && terms.type() == OrderType.MARKET
+                ? book.quoteUnits(terms.side(), terms.quantityLots())
+                : terms.neededUnits(listing, terms.quantityLots());
+        if (neededUnits > account.balance(Market.SPOT, asset) - account.lockedUnits(asset)) {
+            throw new Refusal(VenueError.NO_FUNDS);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Order entry: validates, places, amends, cancels and expires orders. */
+@NullMarked
+package io.lockstep.venue.exchange.entry;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,33 @@
+package io.lockstep.venue.exchange.ledger;
+
+import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.order.OrderTerms;
+import io.lockstep.venue.exchange.request.Refusal;
+
+/** Converts the decimal text of ledger facts to ticks and lots. Invalid text means a damaged ledger, and throws. */
+final class FactTerms {
+    private FactTerms() {}
+
+    static OrderTerms of(Listing listing, Fact.Received request, Fact.Accepted accepted) {
+        try {
+            final OrderTerms terms = OrderTerms.parse(listing, request);
+            return accepted.quantity().isEmpty()
+                    ? terms
+                    : terms.with(
+                            exact(accepted, accepted.price(), listing.rules().priceExponent()),
+                            exact(accepted, accepted.quantity(), listing.rules().quantityExponent()));
+        } catch (Refusal refusal) {
+            throw new IllegalStateException(
+                    "order " + request.orderId() + " does not fit the rules of " + listing, refusal);
+        }
+    }
+
+    static long exact(Fact fact, String text, int exponent) {
+        final long value = Decimals.parse(text, exponent);
+        if (value < 0) {
+            throw new IllegalStateException("a fact of order " + fact.orderId() + " says " + text);
+        }
+        return value;
+    }
+}

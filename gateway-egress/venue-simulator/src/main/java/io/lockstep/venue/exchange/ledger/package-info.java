@@ -1,0 +1,5 @@
+/** The append-only ledger of facts, and the state that is rebuilt from it. */
+@NullMarked
+package io.lockstep.venue.exchange.ledger;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The request pipeline: authentication, parameters, receive window, simulated latency, and outcomes. */
+@NullMarked
+package io.lockstep.venue.exchange.request;
+
+import org.jspecify.annotations.NullMarked;
