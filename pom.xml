@@ -17,6 +17,7 @@
     <module>state-machine</module>
     <module>state-machine/strategies</module>
     <module>gateway-ingress/process</module>
+    <module>gateway-ingress/commands</module>
     <module>cluster-node</module>
     <module>gateway-ingress</module>
     <module>archive-tools</module>
@@ -104,6 +105,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>process</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>gateway-ingress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>archive-tools</artifactId><version>${project.version}</version></dependency>

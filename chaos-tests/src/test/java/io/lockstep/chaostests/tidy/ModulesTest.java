@@ -32,13 +32,14 @@ final class ModulesTest {
         state-machine: codecs strategy-api
         state-machine/strategies: state-machine
         gateway-ingress/process: codecs
+        gateway-ingress/commands: codecs process state-machine
         cluster-node: codecs process state-machine strategies
-        gateway-ingress: codecs process
+        gateway-ingress: codecs commands process state-machine
         archive-tools: codecs state-machine strategies
         archive-tools/market-files: codecs gateway-ingress
         gateway-egress/venue-simulator: codecs gateway-ingress process
         gateway-egress: archive-tools codecs process state-machine
-        gateway-egress/edge: archive-tools codecs gateway-egress process state-machine strategies
+        gateway-egress/edge: archive-tools codecs commands gateway-egress process state-machine strategies
         ops/backtest: archive-tools codecs gateway-egress gateway-ingress market-files process state-machine strategies venue-simulator
         ops/cell: archive-tools backtest cluster-node codecs edge gateway-egress gateway-ingress market-files process state-machine\
          strategies venue-simulator

@@ -1,0 +1,9 @@
+package io.lockstep.commands;
+
+import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.Numeric;
+
+/** Closes a shard's position with reduce-only market orders. */
+@Doc("Closes a shard's position with reduce-only market orders")
+public record ClosePosition(
+        @Doc("The shard's name or number") @Numeric String shard) implements OperatorCommand {}

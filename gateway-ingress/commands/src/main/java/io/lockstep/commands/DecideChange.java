@@ -1,0 +1,19 @@
+package io.lockstep.commands;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.InPath;
+
+/** Approves or drops a change that is pending four-eyes approval. */
+@Doc("Approves or drops a change that is pending four-eyes approval")
+public record DecideChange(
+        @Doc("The change's ID") @InPath long change,
+        @Doc("approve or drop") ChangeDecision decision) implements OperatorCommand {
+    /** Only another operator can approve a change; every operator can drop it. */
+    public enum ChangeDecision {
+        @JsonProperty("approve")
+        APPROVE,
+        @JsonProperty("drop")
+        DROP
+    }
+}

@@ -1,0 +1,11 @@
+package io.lockstep.commands;
+
+import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.Numeric;
+import org.jspecify.annotations.Nullable;
+
+/** Raises the behaviour level. It can never be lowered again. */
+@Doc("Raises the behaviour level. It can never be lowered again")
+public record RaiseLevel(
+        @Doc("Default: the highest level that every member supports") @Numeric @Nullable
+        String level) implements OperatorCommand {}

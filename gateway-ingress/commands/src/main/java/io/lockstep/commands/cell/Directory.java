@@ -1,0 +1,110 @@
+package io.lockstep.commands.cell;
+
+import io.lockstep.codecs.TargetDigest;
+import io.lockstep.codecs.Unit;
+import io.lockstep.commands.InvalidCommandException;
+import io.lockstep.commands.InvalidCommandException.Kind;
+import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The shards and strategies in a cell's log. Commands resolve names here, and not in a file that may describe another cell.
+ *
+ * @param level the behaviour level in force
+ * @param knownLevel the highest level that every member's build supports
+ */
+public record Directory(List<Shard> shards, List<Strategy> strategies, int level, int knownLevel) {
+    /** In place of a shard's number: none. */
+    public static final int NO_SHARD = 65_535;
+
+    /**
+     * One account on one instrument.
+     *
+     * @param digest of its name: see {@link TargetDigest}
+     * @param prices in the quote asset
+     */
+    public record Shard(
+            int id,
+            String name,
+            long digest,
+            int accountId,
+            int instrumentId,
+            PositionSide positionSide,
+            Unit prices,
+            Unit quantities,
+            String baseAsset,
+            String settleAsset) {
+        /** The unit of a strategy parameter or a limit, which its name ends with. */
+        public Unit unit(String valueName) {
+            return Unit.of(valueName, quantities, settleAsset);
+        }
+    }
+
+    /** A strategy with the shards that it trades. */
+    public record Strategy(int id, int shardId, int otherShardId, StrategyState state, String kind, String name) {
+        public long digest() {
+            return TargetDigest.strategy(name);
+        }
+
+        public boolean isStopped() {
+            return state == StrategyState.STOPPED || state == StrategyState.FAULTED;
+        }
+    }
+
+    /** @throws InvalidCommandException that lists the existing strategies */
+    public Strategy strategy(String nameOrNumber) {
+        return find(Kind.NOT_FOUND, "strategy", nameOrNumber, strategies, Strategy::name, Strategy::id);
+    }
+
+    /** @throws InvalidCommandException that lists the existing shards */
+    public Shard shard(String nameOrNumber) {
+        return find(Kind.INVALID_VALUE, "shard", nameOrNumber, shards, Shard::name, Shard::id);
+    }
+
+    public Shard shard(int id) {
+        return shard(Integer.toString(id));
+    }
+
+    public @Nullable Strategy findStrategy(int id) {
+        return strategies.stream().filter(known -> known.id() == id).findFirst().orElse(null);
+    }
+
+    public @Nullable Shard findShard(int id) {
+        return shards.stream().filter(known -> known.id() == id).findFirst().orElse(null);
+    }
+
+    /** The shards whose positions count towards a scope. */
+    public List<Shard> shardsOf(Target target) {
+        final Strategy strategy = findStrategy(target.id());
+        return shards.stream()
+                .filter(shard -> switch (target.scope()) {
+                    case TOTAL -> true;
+                    case ACCOUNT -> shard.accountId() == target.id();
+                    case SHARD -> shard.id() == target.id();
+                    case STRATEGY ->
+                        strategy != null && (strategy.shardId() == shard.id() || strategy.otherShardId() == shard.id());
+                })
+                .toList();
+    }
+
+    /** A name takes precedence over a number, because a strategy may be named 2. */
+    private static <T> T find(
+            Kind kind, String field, String wanted, List<T> candidates, Function<T, String> name, ToIntFunction<T> id) {
+        return candidates.stream()
+                .filter(each -> name.apply(each).equalsIgnoreCase(wanted)
+                        || Integer.toString(id.applyAsInt(each)).equals(wanted))
+                .min(Comparator.comparing(each -> !name.apply(each).equalsIgnoreCase(wanted)))
+                .orElseThrow(() -> new InvalidCommandException(
+                        kind,
+                        field,
+                        field + " \"" + wanted + "\" does not exist",
+                        candidates.isEmpty()
+                                ? "The cell has none: run ./lockstep command apply."
+                                : "Use one of " + candidates.stream().map(name).toList() + "."));
+    }
+}

@@ -1,0 +1,130 @@
+package io.lockstep.commands.validation;
+
+import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.log.StrategyDefinedEncoder;
+import io.lockstep.commands.ControlStrategy;
+import io.lockstep.commands.DefineStrategy;
+import io.lockstep.commands.InvalidCommandException;
+import io.lockstep.commands.SetParameter;
+import io.lockstep.commands.cell.CellQueries;
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.commands.input.CommandEncoder;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.strategy.Strategies;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/** Validates the commands that define, control and configure strategies. */
+final class StrategyValidator {
+    private static final int MAX_NAME_LENGTH = StrategyDefinedEncoder.nameLength();
+
+    private final CellQueries cell;
+    private final Arguments arguments;
+
+    StrategyValidator(CellQueries cell, Arguments arguments) {
+        this.cell = cell;
+        this.arguments = arguments;
+    }
+
+    ValidCommand define(DefineStrategy define) {
+        final Directory directory = cell.directory();
+        final int id = arguments.id("id", define.id());
+        final String name = name("name", define.name());
+        final String kind = name("kind", define.kind());
+        final Directory.Shard shard = directory.shard(define.shard());
+        final String other = define.otherShard();
+        final int otherShardId =
+                other == null ? Directory.NO_SHARD : directory.shard(other).id();
+        for (final Directory.Strategy known : directory.strategies()) {
+            if (known.id() == id && !known.name().equals(name)) {
+                throw InvalidCommandException.rejected(
+                        RejectReason.CONFLICTING_DEFINITION,
+                        "strategy " + id + " is already " + known.name(),
+                        "Choose an unused number.");
+            } else if (known.id() != id && known.name().equalsIgnoreCase(name)) {
+                arguments.warn("strategy " + known.id() + " is also named " + known.name()
+                        + ". Refer to both by their numbers.");
+            }
+        }
+        return ValidCommand.of(
+                        CommandEncoder.defineStrategy(id, name, kind, shard.id(), otherShardId),
+                        "definition of strategy " + name,
+                        "strategy " + id + " is " + name + ", a " + kind + " on " + shard.name())
+                .withRemedy(RejectReason.UNKNOWN_STRATEGY, unknownKind(kind))
+                .withRemedy(RejectReason.WRONG_STATE, "Stop the strategy before changing its version.");
+    }
+
+    private String name(String field, String text) {
+        if (text.isEmpty() || text.length() > MAX_NAME_LENGTH || !text.matches("\\p{Print}+")) {
+            throw arguments.invalid(
+                    field,
+                    "must have 1 to " + MAX_NAME_LENGTH + " ASCII characters, but is \"" + text + '"',
+                    "Choose another name.");
+        }
+        return text;
+    }
+
+    private static String unknownKind(String kind) {
+        return Strategies.isOfJar(kind)
+                ? kind
+                        + " cannot trade on this shard (its constructor threw an exception), or the cell's behaviour level is too"
+                        + " low: run ./lockstep command upgrade."
+                : "There is no strategy " + kind
+                        + " for these shards. If it is your own, copy its jar into the folder strategies of each"
+                        + " member (node.conf); ./lockstep strategy check FILE.jar verifies it.";
+    }
+
+    ValidCommand control(ControlStrategy control) {
+        final Directory.Strategy strategy = cell.directory().strategy(control.strategy());
+        final String action = switch (control.action()) {
+            case GRACEFUL_EXIT -> "exit";
+            case FORCE_EXIT -> "exit at market";
+            default -> control.action().name().toLowerCase(Locale.ROOT);
+        };
+        return ValidCommand.of(
+                        CommandEncoder.controlStrategy(strategy, control.action()),
+                        action + " of " + strategy.name(),
+                        strategy.name() + ": " + action + " accepted")
+                .withRemedy(RejectReason.WRONG_STATE, "The strategy is " + strategy.state() + ".");
+    }
+
+    ValidCommand parameter(SetParameter set) {
+        final Directory directory = cell.directory();
+        final Directory.Strategy strategy = directory.strategy(set.strategy());
+        final CellQueries.Parameter parameter = find(strategy, set.parameter());
+        final String name = parameter.name();
+        final Unit unit = directory.shard(strategy.shardId()).unit(name);
+        final long value = arguments.setting("value", name, set.value(), unit, Long.MIN_VALUE, Long.MAX_VALUE);
+        if (value < parameter.min() || value > parameter.max()) {
+            throw InvalidCommandException.rejected(
+                    RejectReason.INVALID_VALUE,
+                    name + " of " + strategy.name() + " must be between " + unit.format(parameter.min()) + " and "
+                            + unit.format(parameter.max()) + ", but is " + unit.format(value),
+                    "Choose a value in that range.");
+        }
+        return ValidCommand.of(
+                        CommandEncoder.parameter(strategy, name, value),
+                        name + " of " + strategy.name(),
+                        strategy.name() + ": " + name + " " + unit.format(parameter.value()) + " → "
+                                + unit.format(value))
+                .withValue(unit.format(value));
+    }
+
+    /** Letter case matters only between two parameters that differ in nothing else. */
+    private CellQueries.Parameter find(Directory.Strategy strategy, String name) {
+        final List<CellQueries.Parameter> parameters = cell.parameters(strategy);
+        return parameters.stream()
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .min(Comparator.comparing(each -> !each.name().equals(name)))
+                .orElseThrow(() -> InvalidCommandException.rejected(
+                        RejectReason.UNKNOWN_PARAMETER,
+                        strategy.name() + " has no parameter " + name,
+                        parameters.isEmpty()
+                                ? "It has no parameters at all."
+                                : "Use one of "
+                                        + parameters.stream()
+                                                .map(CellQueries.Parameter::name)
+                                                .toList() + "."));
+    }
+}
