@@ -3,7 +3,7 @@ package io.lockstep.codecs;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
-import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 
 /** Fills in an InstrumentDefined message of a spot instrument with cents, 0.00001, steps of one and no rules beyond. */
 public final class PlainInstrument {
@@ -15,7 +15,7 @@ public final class PlainInstrument {
     public static InstrumentDefinedEncoder encode(
             InstrumentDefinedEncoder message, int instrumentId, String baseAsset, long maxQuantityLots) {
         return message.instrumentId(instrumentId)
-                .venue(Venue.BINANCE_SPOT)
+                .venue(VenueRegistry.DEFAULT.spot())
                 .kind(InstrumentKind.SPOT)
                 .status(InstrumentStatus.TRADING)
                 .symbol("SYMBOL" + instrumentId)

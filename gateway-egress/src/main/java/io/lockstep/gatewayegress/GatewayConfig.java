@@ -6,13 +6,10 @@ import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.account.AccountSettings;
 import io.lockstep.gatewayegress.discovery.Elections;
 import io.lockstep.gatewayegress.risk.GateLimits;
-import io.lockstep.gatewayegress.venue.protocol.KeyFile;
-import io.lockstep.gatewayegress.venue.protocol.RequestSigner;
+import io.lockstep.gatewayegress.venue.VenueAdapter;
 import io.lockstep.gatewayegress.venue.protocol.VenueHosts;
-import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.process.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,33 +67,23 @@ public record GatewayConfig(
     /**
      * An account that this gateway may act for.
      *
-     * @param apiKeyFile null where the API key stands in the settings
-     * @param keyFile null where requests are not signed, which only a paper venue takes
-     * @param passphraseFile null where the venue asks for no passphrase
-     * @param hosts the name of where it is
+     * @param hosts the name of its entry in the setting {@code hosts}
      */
-    public record Account(
-            int id,
-            Venue venue,
-            String apiKey,
-            @Nullable Path apiKeyFile,
-            @Nullable Path keyFile,
-            @Nullable Path passphraseFile,
-            String hosts) {
-        /** Who it is at the venue. @throws IOException that says what is wrong with its files */
-        public VenueKey key() throws IOException {
-            return new VenueKey(
-                    apiKeyFile == null ? apiKey : KeyFile.line(apiKeyFile),
-                    keyFile == null ? RequestSigner.unsigned() : KeyFile.signer(keyFile),
-                    passphraseFile == null ? "" : KeyFile.line(passphraseFile));
+    public record Account(int id, Venue venue, Credentials credentials, String hosts) {
+        static Account of(Config account) {
+            final Venue venue = account.getEnum(Venue.class, "venue");
+            final VenueAdapter adapter = VenueAdapter.of(venue);
+            return new Account(
+                    account.getInt("id"),
+                    venue,
+                    Credentials.of(account),
+                    account.hasPath("hosts") ? account.getString("hosts") : adapter.defaultHosts(venue));
         }
 
-        /** Whether it is one of OKX, which has its own protocol. */
-        public boolean isOkx() {
-            return venue == Venue.OKX_SPOT || venue == Venue.OKX_SWAP || venue == Venue.OKX_FUTURES;
+        public VenueAdapter adapter() {
+            return VenueAdapter.of(venue);
         }
 
-        /** An API key is not for logs. */
         @Override
         public String toString() {
             return "Account[" + id + ", " + venue + "]";
@@ -112,32 +99,39 @@ public record GatewayConfig(
 
     public GatewayConfig {
         accounts = List.copyOf(accounts);
-        check(id >= 0 && id < 65_535, "id: 0 to 65534");
-        check(!accounts.isEmpty(), "accounts: at least one");
+        check(id >= 0 && id < 65_535, "id must be 0 to 65534, but is " + id);
+        check(!accounts.isEmpty(), "accounts is empty: a gateway needs at least one account");
         check(
                 List.of("http", "https").contains(String.valueOf(venueUrl.getScheme())) && venueUrl.getPort() > 0,
-                "venue-url: http://host:port or https://host:port");
-        check(wireJournalMaxBytes >= MIN_JOURNAL, "wire-journal-max-size: 64MiB at least");
-        check(maxClockDifferenceNs > 0, "max-clock-difference must be greater than 0");
+                "venue-url must be http://HOST:PORT or https://HOST:PORT, but is \"" + venueUrl + "\"");
+        check(
+                wireJournalMaxBytes >= MIN_JOURNAL,
+                "wire-journal-max-size must be at least 64MiB, but is " + wireJournalMaxBytes + " bytes");
+        check(
+                maxClockDifferenceNs > 0,
+                "max-clock-difference must be positive, but is " + millis(maxClockDifferenceNs));
         check(
                 deadManSwitchNs == 0 || deadManSwitchNs >= MIN_DEAD_MAN_NS,
-                "dead-man-switch: 0, or 10s at least: a gateway that takes over needs half of that");
+                "dead-man-switch must be 0s (off) or at least 10s, so that a standby gateway can take over in time, but is "
+                        + millis(deadManSwitchNs));
         check(
                 openOrdersEveryNs == 0 || openOrdersEveryNs >= TimeUnit.SECONDS.toNanos(1),
-                "open-orders-every: 0, or 1s at least");
+                "open-orders-every must be 0s (off) or at least 1s, but is " + millis(openOrdersEveryNs));
         for (final Account account : accounts) {
+            final String missing = account.credentials().missingSetting(account.adapter());
             check(
-                    environment == Environment.PAPER || account.keyFile() != null,
-                    "accounts: account " + account.id()
-                            + " needs a key-file: only a paper venue takes unsigned orders");
-            check(
-                    environment == Environment.PAPER || !account.isOkx() || account.passphraseFile() != null,
-                    "accounts: account " + account.id() + " needs a passphrase-file: OKX asks for it");
+                    environment == Environment.PAPER || missing == null,
+                    "accounts: account " + account.id() + " needs a " + missing + " to authenticate at "
+                            + account.venue() + " in the environment " + environment);
             check(
                     addresses.has(account.hosts()),
-                    "accounts: account " + account.id() + " has hosts = " + account.hosts() + ", which is none of "
-                            + addresses.live().keySet());
+                    "accounts: hosts of account " + account.id() + " must be one of "
+                            + addresses.live().keySet() + ", but is \"" + account.hosts() + "\"");
         }
+    }
+
+    private static String millis(long durationNs) {
+        return TimeUnit.NANOSECONDS.toMillis(durationNs) + "ms";
     }
 
     private static void check(boolean isGood, String otherwise) {
@@ -157,10 +151,6 @@ public record GatewayConfig(
                 cell, absenceMarginNs, deadManSwitchNs, openOrdersEveryNs, foreignOrders == ForeignOrders.HALT);
     }
 
-    private static @Nullable Path file(Config account, String name) {
-        return account.hasPath(name) ? Path.of(account.getString(name)) : null;
-    }
-
     /** @throws IllegalArgumentException or a ConfigException that says what is wrong */
     public static GatewayConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("gateway", file, settings);
@@ -172,18 +162,7 @@ public record GatewayConfig(
                 Path.of(config.getString("principals")),
                 config.getString("principal"),
                 config.getInt("source-id"),
-                config.getConfigList("accounts").stream()
-                        .map(account -> new Account(
-                                account.getInt("id"),
-                                account.getEnum(Venue.class, "venue"),
-                                account.hasPath("api-key-file") ? "" : account.getString("api-key"),
-                                file(account, "api-key-file"),
-                                file(account, "key-file"),
-                                file(account, "passphrase-file"),
-                                account.hasPath("hosts")
-                                        ? account.getString("hosts")
-                                        : VenueAddresses.usual(account.getEnum(Venue.class, "venue"))))
-                        .toList(),
+                config.getConfigList("accounts").stream().map(Account::of).toList(),
                 config.getEnum(Environment.class, "venue-environment"),
                 VenueAddresses.of(config.getConfig("hosts")),
                 URI.create(config.getString("venue-url")),
@@ -212,7 +191,9 @@ public record GatewayConfig(
     private static GateLimits gateLimits(Config config) {
         final String notional = config.getString("max-notional-per-minute");
         final long units = Decimals.parse(notional, UNIT_EXPONENT);
-        check(units != Decimals.INVALID, "max-notional-per-minute: an amount with at most eight decimals");
+        check(
+                units != Decimals.INVALID,
+                "max-notional-per-minute must be an amount with at most eight decimals, but is \"" + notional + "\"");
         return new GateLimits(
                 config.getInt("max-orders-per-second"),
                 config.getInt("max-orders-per-minute"),

@@ -127,7 +127,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
 
     private Account open(GatewayConfig config, GatewayConfig.Account account, VenueSessions sessions)
             throws IOException {
-        final VenueKey key = account.key();
+        final VenueKey key = account.credentials().load();
         final Route route = config.route().to(config.hosts(account));
         final AssetRiskGate gate =
                 new AssetRiskGate(new KillFiles(config.killFile(), account.id()), config.gateLimits(), disk);

@@ -1,10 +1,8 @@
 package io.lockstep.gatewayegress;
 
 import com.typesafe.config.Config;
-import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.GatewayConfig.Environment;
 import io.lockstep.gatewayegress.venue.protocol.VenueHosts;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -29,13 +27,6 @@ record VenueAddresses(Map<String, VenueHosts> live, Map<String, VenueHosts> test
                 addresses.getString("rest"), orders, addresses.hasPath("user") ? addresses.getString("user") : orders);
     }
 
-    /** Where accounts of a venue are that say nothing else. */
-    static String usual(Venue venue) {
-        return venue.name().startsWith("OKX")
-                ? "okx"
-                : venue.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     boolean has(String name) {
         return live.containsKey(name);
     }
@@ -43,7 +34,7 @@ record VenueAddresses(Map<String, VenueHosts> live, Map<String, VenueHosts> test
     VenueHosts get(String name, Environment environment) {
         final VenueHosts hosts = (environment == Environment.LIVE ? live : testnet).get(name);
         if (hosts == null) {
-            throw new IllegalArgumentException("hosts: there is no " + name);
+            throw new IllegalArgumentException("the setting hosts has no entry " + name);
         }
         return hosts;
     }

@@ -4,8 +4,6 @@ import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.GatewayConfig.Account;
 import io.lockstep.gatewayegress.GatewayConfig.Environment;
 import io.lockstep.gatewayegress.venue.VenueSession;
-import io.lockstep.gatewayegress.venue.binance.BinanceSession;
-import io.lockstep.gatewayegress.venue.okx.OkxSession;
 import io.lockstep.gatewayegress.venue.protocol.AddressLimits;
 import io.lockstep.gatewayegress.venue.protocol.NettyVenueWire;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
@@ -45,8 +43,6 @@ final class VenueSessions {
                 addresses.computeIfAbsent(account.venue(), _ -> new AddressLimits()));
         final VenueWire.Opener wires =
                 session -> new NettyVenueWire(group, config.hosts(account), route, mailbox, session);
-        return account.isOkx()
-                ? new OkxSession(settings, key, wires, journal, listener)
-                : new BinanceSession(settings, key, wires, journal, listener);
+        return account.adapter().openSession(settings, key, wires, journal, listener);
     }
 }

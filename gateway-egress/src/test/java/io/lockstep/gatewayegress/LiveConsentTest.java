@@ -76,7 +76,8 @@ final class LiveConsentTest {
         final GatewayConfig moved = config("venue-environment=LIVE", account, "hosts.okx-eea.live.rest=https://a.b");
         assertThat(moved.hosts(moved.accounts().getFirst()).rest()).hasToString("https://a.b");
         assertThatThrownBy(() -> config("venue-environment=LIVE", account.replace("okx-eea", "okx-mars")))
-                .hasMessageContaining("okx-mars, which is none of [binance-spot, binance-usdm, okx, okx-eea, okx-us]");
+                .hasMessageContaining(
+                        "must be one of [binance-spot, binance-usdm, okx, okx-eea, okx-us], but is \"okx-mars\"");
     }
 
     @Test

@@ -38,7 +38,7 @@ final class ModulesTest {
         archive-tools: codecs state-machine strategies
         archive-tools/market-files: codecs gateway-ingress
         gateway-egress/venue-simulator: codecs gateway-ingress process
-        gateway-egress: archive-tools codecs process state-machine
+        gateway-egress: archive-tools codecs gateway-ingress process state-machine
         gateway-egress/edge: archive-tools codecs commands gateway-egress process state-machine strategies
         ops/backtest: archive-tools codecs gateway-egress gateway-ingress market-files process state-machine strategies venue-simulator
         ops/cell: archive-tools backtest cluster-node codecs edge gateway-egress gateway-ingress market-files process state-machine\

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.outbox;
 import io.lockstep.codecs.outbox.LeaseShardDecoder;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 
 /**
  * A shard as the gateway must know it: how to speak of it at the venue, and what it changes there.
@@ -42,6 +43,6 @@ public record VenueShard(
 
     /** Whether its trades are exchanges of one asset for another; otherwise they change a position. */
     public boolean isSpot() {
-        return venue == Venue.BINANCE_SPOT || venue == Venue.OKX_SPOT;
+        return VenueRegistry.isSpot(venue);
     }
 }

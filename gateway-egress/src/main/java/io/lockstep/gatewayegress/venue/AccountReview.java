@@ -4,7 +4,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What can be asked about how an account is set at a venue: by people who connect it, not by whoever trades. */
+/** Requests for an account's permissions, mode and fees. The account check uses them; trading does not. */
 public interface AccountReview {
     /**
      * Permissions at the venue.
@@ -20,7 +20,7 @@ public interface AccountReview {
      * @param makerFee of the value; 0.001 is a tenth of a percent, and below zero is a rebate
      * @param marginMode "" where there is no margin
      * @param leverage "" where there is none
-     * @param quoteCurrencies in which this account may pay for an OKX spot order; empty elsewhere
+     * @param quoteCurrencies in which this account may pay for an order; empty if the market has no choice
      */
     record Terms(String makerFee, String takerFee, String marginMode, String leverage, List<String> quoteCurrencies) {
         public Terms(String makerFee, String takerFee, String marginMode, String leverage) {
@@ -30,9 +30,9 @@ public interface AccountReview {
 
     void rights(long nowNs, Consumer<VenueAnswer<Rights>> then);
 
-    /** Requests whether the account's mode allows the session's kind of instruments. */
-    default void allowsInstruments(long nowNs, Consumer<VenueAnswer<Boolean>> then) {
-        then.accept(new VenueAnswer.Ok<>(true));
+    /** Requests why the account's mode excludes the session's market, with the remedy; the text is empty if it does not. */
+    default void modeProblem(long nowNs, Consumer<VenueAnswer<String>> then) {
+        then.accept(new VenueAnswer.Ok<>(""));
     }
 
     void terms(long nowNs, VenueShard shard, Consumer<VenueAnswer<Terms>> then);

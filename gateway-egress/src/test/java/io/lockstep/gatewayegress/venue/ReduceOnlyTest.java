@@ -10,7 +10,6 @@ import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.binance.OrderWords;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,7 +38,7 @@ final class ReduceOnlyTest {
                 0,
                 0,
                 0);
-        assertThat(OrderWords.place(1, request, shard).containsKey("reduceOnly"))
+        assertThat(OrderParameters.load().place(1, request, shard).containsKey("reduceOnly"))
                 .isEqualTo(isSaid);
     }
 }

@@ -3,7 +3,6 @@ package io.lockstep.venue;
 import com.typesafe.config.Config;
 import io.lockstep.venue.exchange.request.AccountKey;
 import io.lockstep.venue.exchange.request.AccountKeys;
-import io.lockstep.venue.okx.Passphrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,17 +31,6 @@ final class AccountKeyFiles {
             require(byApiKey.put(apiKey, key(apiKey, each)) == null, "keys: " + apiKey + " is listed twice");
         }
         return new AccountKeys(byApiKey, isOpen);
-    }
-
-    /** Those that OKX's accounts must say. */
-    static Passphrases passphrases(List<? extends Config> keys) {
-        final Map<String, String> byApiKey = new LinkedHashMap<>();
-        for (final Config each : keys) {
-            if (each.hasPath("passphrase")) {
-                byApiKey.put(each.getString("api-key"), each.getString("passphrase"));
-            }
-        }
-        return new Passphrases(byApiKey);
     }
 
     private static AccountKey key(String apiKey, Config config) {

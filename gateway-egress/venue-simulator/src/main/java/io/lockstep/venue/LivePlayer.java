@@ -9,7 +9,6 @@ import io.lockstep.process.ProcessClock;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.okx.OkxMarket;
 import io.lockstep.venue.server.MarketStreams;
 import java.util.concurrent.TimeUnit;
 
@@ -48,7 +47,7 @@ final class LivePlayer implements Player, LiveListener {
     public void onRules(FeedInstrument instrument) {
         parts.venue.listings().all().stream()
                 .filter(listing -> listing.instrumentId() == instrument.instrumentId())
-                .forEach((Listing listing) -> listing.change(OkxMarket.listed(instrument)));
+                .forEach((Listing listing) -> listing.change(FrontEnd.listedRules(instrument)));
     }
 
     @Override

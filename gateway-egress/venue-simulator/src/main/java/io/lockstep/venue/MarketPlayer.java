@@ -3,7 +3,7 @@ package io.lockstep.venue;
 import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.FrameSource;
 import io.lockstep.gatewayingress.feed.Speed;
-import io.lockstep.gatewayingress.feed.binance.BinanceProtocol;
+import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.server.MarketStreams;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class MarketPlayer implements Player {
     private static final long CATCH_UP_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
     private final FrameSource source;
-    private final BinanceProtocol books;
+    private final FeedProtocol<?> books;
     private final MarketStreams streams;
     private final Speed speed;
     private boolean started;
@@ -33,7 +33,7 @@ final class MarketPlayer implements Player {
     private long frames;
 
     /** @param source not yet stepped; closed with this */
-    MarketPlayer(FrameSource source, BinanceProtocol books, MarketStreams streams, Speed speed) {
+    MarketPlayer(FrameSource source, FeedProtocol<?> books, MarketStreams streams, Speed speed) {
         this.source = source;
         this.books = books;
         this.streams = streams;
@@ -66,7 +66,7 @@ final class MarketPlayer implements Player {
         started = true;
         startedNs = nowNs;
         timerNs = nowNs;
-        for (final var venue : Market.venues()) {
+        for (final var venue : books.venues()) {
             books.onConnected(venue, nowNs);
         }
         finished = !next();

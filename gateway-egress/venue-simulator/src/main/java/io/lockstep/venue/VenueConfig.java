@@ -2,7 +2,8 @@ package io.lockstep.venue;
 
 import com.typesafe.config.Config;
 import io.lockstep.codecs.Decimals;
-import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.Speed;
@@ -15,8 +16,6 @@ import io.lockstep.venue.exchange.request.AccountKeys;
 import io.lockstep.venue.exchange.request.Latency;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
-import io.lockstep.venue.okx.OkxMarket;
-import io.lockstep.venue.okx.Passphrases;
 import io.lockstep.venue.server.RateLimit;
 import io.lockstep.venue.server.RateLimit.Interval;
 import io.lockstep.venue.server.RateLimit.Kind;
@@ -27,6 +26,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +53,7 @@ public record VenueConfig(
         boolean checksFunds,
         boolean startsAtOnce,
         AccountKeys keys,
-        Passphrases passphrases,
+        List<FrontEnd.Server> frontEnds,
         ServerSettings server,
         String httpHost,
         int httpPort) {
@@ -78,7 +78,10 @@ public record VenueConfig(
                 config.getBoolean("check-spot-balances"),
                 startsAtOnce(config.getString("start")),
                 AccountKeyFiles.load(config.getConfigList("keys"), config.getBoolean("strangers")),
-                AccountKeyFiles.passphrases(config.getConfigList("keys")),
+                VenueRegistry.EXCHANGES.stream()
+                        .flatMap(exchange -> exchange.find(FrontEnd.class).stream())
+                        .map(frontEnd -> frontEnd.configure(config))
+                        .toList(),
                 new ServerSettings(
                         limits(config.getConfig("limits")),
                         config.getDuration("connection-life").toNanos(),
@@ -90,9 +93,14 @@ public record VenueConfig(
     }
 
     private static List<InstrumentKey> symbols(String source, List<String> names) {
-        return LiveFeeds.has(source, Venue.OKX_SPOT)
-                ? OkxMarket.keys(names)
-                : Symbols.parse(names, List.of(Venue.BINANCE_SPOT, Venue.BINANCE_USDM));
+        final Exchange exchange = Objects.requireNonNullElse(LiveFeeds.exchange(source), VenueRegistry.DEFAULT);
+        if (exchange.equals(VenueRegistry.DEFAULT)) {
+            return Symbols.parse(names, exchange.venues());
+        }
+        return exchange.find(FrontEnd.class)
+                .orElseThrow(() -> new IllegalArgumentException("source " + source
+                        + " is not supported: the paper venue does not simulate " + exchange.title()))
+                .parseSymbols(names);
     }
 
     private static boolean startsAtOnce(String start) {

@@ -1,6 +1,7 @@
 package io.lockstep.venue;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
 import java.nio.file.Path;
@@ -57,9 +58,10 @@ public final class VenueMain implements Callable<Integer> {
 
     @Option(
             names = "--source",
+            completionCandidates = ExchangeNames.class,
             paramLabel = "SOURCE",
             description =
-                    "The market: synthetic, file:PATH[,PATH…], binance or okx; same as --set source=SOURCE (default:"
+                    "The market: synthetic, file:PATH[,PATH…], ${COMPLETION-CANDIDATES}; same as --set source=SOURCE (default:"
                             + " synthetic).")
     private @Nullable String source;
 

@@ -1,10 +1,11 @@
 package io.lockstep.venue;
 
+import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.LiveListener;
-import io.lockstep.gatewayingress.feed.binance.BinanceProtocol;
+import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.DiskMark;
 import io.lockstep.process.FreeSpace;
@@ -21,8 +22,7 @@ import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Listings;
 import io.lockstep.venue.exchange.request.Latency;
 import io.lockstep.venue.faults.FaultPlan;
-import io.lockstep.venue.okx.OkxFace;
-import io.lockstep.venue.okx.OkxMarket;
+import io.lockstep.venue.server.VenueHandlers;
 import io.lockstep.venue.server.VenueServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,13 +85,10 @@ public final class VenueProcess implements WorkLoop.Worker {
             venue.checkFunds();
         }
         server = new VenueServer(config.host(), config.port(), venue, config.server(), mailbox);
-        server.handlers()
-                .add(new OkxFace(
-                        venue,
-                        config.server().faults(),
-                        config.passphrases(),
-                        config.server().restrictions(),
-                        server.handlers().marketStreams()::onListener));
+        final VenueHandlers handlers = server.handlers();
+        config.frontEnds()
+                .forEach(frontEnd ->
+                        handlers.add(frontEnd.open(venue, config.server(), handlers.marketStreams()::onListener)));
         if (feed == null) {
             player = played(config);
         } else {
@@ -113,7 +110,7 @@ public final class VenueProcess implements WorkLoop.Worker {
                 config.source(),
                 config.httpHost(),
                 statusServer.port());
-        VenueUrls.of(config.host(), server.port()).forEach(line -> LOG.info("{}", line));
+        VenueUrls.of(config.host(), server.port(), config.frontEnds()).forEach(line -> LOG.info("{}", line));
     }
 
     /** The exchange decides which instruments there are, and then the venue can be opened. */
@@ -126,7 +123,8 @@ public final class VenueProcess implements WorkLoop.Worker {
                 FeedSettings.STANDARD,
                 instruments -> {
                     opened.set(open(
-                            config, instruments.stream().map(OkxMarket::listed).toList()));
+                            config,
+                            instruments.stream().map(FrontEnd::listedRules).toList()));
                     return opened.get().marketData();
                 },
                 listener,
@@ -154,9 +152,7 @@ public final class VenueProcess implements WorkLoop.Worker {
     private MarketPlayer played(VenueConfig config) throws IOException {
         final List<FeedInstrument> instruments =
                 venue.listings().all().stream().map(Listing::rules).toList();
-        // The source brings its own snapshots: there is nobody to ask for one.
-        final BinanceProtocol books =
-                new BinanceProtocol(instruments, FeedSettings.STANDARD, venue.marketData(), _ -> {});
+        final FeedProtocol<?> books = FeedAdapter.playback(instruments, FeedSettings.STANDARD, venue.marketData());
         final MarketPlayer made = new MarketPlayer(
                 FeedFactory.frames(config.source(), config.seed()),
                 books,

@@ -1,19 +1,20 @@
 package io.lockstep.venue;
 
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Where the venue's clients find what they look for elsewhere: the only settings of theirs that are to be changed. */
+/** The paper venue's endpoints, to which a client of a real exchange is redirected. */
 final class VenueUrls {
     private VenueUrls() {}
 
-    static List<String> of(String host, int port) {
+    static List<String> of(String host, int port, List<FrontEnd.Server> frontEnds) {
         final String address = host + ":" + port;
-        return List.of(
+        final Stream<String> builtIn = Stream.of(
                 "spot:  REST http://" + address + "  requests ws://" + address + "/ws-api/v3  streams ws://" + address
                         + "/stream, /ws",
                 "USD-M: REST http://" + address + "  requests ws://" + address + "/ws-fapi/v1  streams ws://" + address
-                        + "/public/stream, /market/stream, /private/stream",
-                "OKX:   REST http://" + address + "  requests ws://" + address + "/ws/v5/private  streams ws://"
-                        + address + "/ws/v5/public");
+                        + "/public/stream, /market/stream, /private/stream");
+        return Stream.concat(builtIn, frontEnds.stream().map(frontEnd -> frontEnd.endpoints(address)))
+                .toList();
     }
 }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueType;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.ConfigFiles;
 import java.nio.file.Path;
@@ -31,9 +32,9 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
      */
     public record Instrument(int id, Venue venue, String symbol, String quote) {
         public Instrument {
-            if (!quote.isEmpty() && venue != Venue.OKX_SPOT) {
-                throw new IllegalArgumentException("instruments: quote = " + quote
-                        + " applies only to OKX_SPOT, but instrument " + id + " is on " + venue + ". Remove it");
+            if (!quote.isEmpty() && !VenueRegistry.market(venue).hasQuoteChoice()) {
+                throw new IllegalArgumentException("instruments: quote = " + quote + " is set for instrument " + id
+                        + ", but " + venue + " has no choice of quote asset. Remove it");
             }
         }
 

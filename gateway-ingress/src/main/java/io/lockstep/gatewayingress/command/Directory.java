@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.StrategyState;
 import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Comparator;
@@ -41,7 +42,7 @@ record Directory(List<Shard> shards, List<Strategy> strategies, int level, int k
 
         /** What its quantities count. */
         String quantityUnit() {
-            return venue == Venue.OKX_SWAP || venue == Venue.OKX_FUTURES ? "contracts" : baseAsset;
+            return VenueRegistry.market(venue).countsContracts() ? "contracts" : baseAsset;
         }
 
         Unit prices() {

@@ -1,17 +1,13 @@
 package io.lockstep.gatewayingress.feed;
 
 import io.lockstep.codecs.log.Venue;
-import io.lockstep.gatewayingress.feed.binance.BinanceProtocol;
-import io.lockstep.gatewayingress.feed.binance.BuiltInExchangeInfo;
-import io.lockstep.gatewayingress.feed.binance.ExchangeInfo;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.file.MergedSource;
 import io.lockstep.gatewayingress.feed.file.RecordingName;
 import io.lockstep.gatewayingress.feed.file.RecordingRules;
-import io.lockstep.gatewayingress.feed.okx.Dialect;
-import io.lockstep.gatewayingress.feed.okx.OkxProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
-import io.lockstep.gatewayingress.feed.synthetic.SyntheticMarket;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.wake.Bell;
 import io.netty.channel.EventLoopGroup;
@@ -68,9 +64,9 @@ public final class FeedFactory {
             return openPlayed(config, keys, market, settings);
         }
         if (keys.stream().noneMatch(key -> LiveFeeds.has(source, key.venue()))) {
-            throw new IOException(
-                    "source " + source + " has none of the cell's instruments. Name a cell that trades there with"
-                            + " --cell, for OKX ops/config/cell-okx.conf");
+            throw new IOException("source " + source
+                    + " has none of the cell's instruments. Change the source, or use --cell with a cell"
+                    + " that trades at this exchange; ops/config has examples");
         }
         return LiveFeeds.open(
                 new LiveFeeds.Plan(source, config.live(), keys, settings, _ -> market, listener, bell, true));
@@ -79,7 +75,7 @@ public final class FeedFactory {
     /** The frames of a source that is played: {@code synthetic} or {@code file:…}. */
     public static FrameSource frames(String source, long seed) throws IOException {
         if (source.equals(SYNTHETIC)) {
-            return new SyntheticMarket(seed, ProcessClock.epochNs(), SyntheticMarket.STANDARD_RATE);
+            return SyntheticSource.load().frames(seed, ProcessClock.epochNs());
         }
         return MergedSource.open(paths(source));
     }
@@ -87,9 +83,11 @@ public final class FeedFactory {
     /** What a source that is played has: numbered from 0, spot first. */
     public static List<InstrumentKey> instruments(String source) throws IOException {
         final List<InstrumentKey> found = new ArrayList<>();
-        for (Venue venue : List.of(Venue.BINANCE_SPOT, Venue.BINANCE_USDM)) {
-            for (String symbol : symbols(source, venue)) {
-                found.add(new InstrumentKey(found.size(), venue, symbol));
+        for (Exchange exchange : source.equals(SYNTHETIC) ? List.of(VenueRegistry.DEFAULT) : VenueRegistry.EXCHANGES) {
+            for (Venue venue : exchange.venues()) {
+                for (String symbol : symbols(source, venue)) {
+                    found.add(new InstrumentKey(found.size(), venue, symbol));
+                }
             }
         }
         return found;
@@ -97,7 +95,7 @@ public final class FeedFactory {
 
     private static Set<String> symbols(String source, Venue venue) throws IOException {
         if (source.equals(SYNTHETIC)) {
-            return BuiltInExchangeInfo.SYMBOLS;
+            return SyntheticSource.load().symbols();
         }
         final Set<String> symbols = new TreeSet<>();
         for (Path path : paths(source)) {
@@ -111,12 +109,7 @@ public final class FeedFactory {
     /** The rules of the instruments in a source that is played. */
     public static List<FeedInstrument> rules(String source, List<InstrumentKey> keys) throws IOException {
         if (source.equals(SYNTHETIC)) {
-            final List<FeedInstrument> instruments = new ArrayList<>();
-            for (Venue venue : List.of(Venue.BINANCE_SPOT, Venue.BINANCE_USDM)) {
-                final byte[] body = BuiltInExchangeInfo.body(venue);
-                instruments.addAll(ExchangeInfo.parse(venue, body, body.length, keys));
-            }
-            return instruments;
+            return SyntheticSource.load().rules(keys);
         }
         final List<FeedInstrument> instruments = new ArrayList<>();
         for (RecordingRules.Found found : RecordingRules.find(paths(source), keys)) {
@@ -132,8 +125,8 @@ public final class FeedFactory {
 
     private static List<Path> paths(String source) throws IOException {
         if (!source.startsWith(FILE)) {
-            throw new IOException(
-                    "source: synthetic, file:PATH[,PATH…], binance, okx or http://HOST:PORT, not " + source);
+            throw new IOException("source must be synthetic, file:PATH[,PATH…], "
+                    + String.join(", ", VenueRegistry.names()) + " or http://HOST:PORT, but is \"" + source + "\"");
         }
         final List<Path> paths = new ArrayList<>();
         for (final String name : source.substring(FILE.length()).split(",")) {
@@ -161,10 +154,7 @@ public final class FeedFactory {
     private static Opened openPlayed(
             FeedConfig config, List<InstrumentKey> keys, MarketData market, FeedSettings settings) throws IOException {
         final List<FeedInstrument> instruments = rules(config.source(), keys);
-        // Snapshots stand in the source itself: there is nobody to ask for one.
-        final FeedProtocol<?> protocol = keys.stream().anyMatch(key -> Dialect.VENUES.contains(key.venue()))
-                ? new OkxProtocol(instruments, settings, market, _ -> {})
-                : new BinanceProtocol(instruments, settings, market, _ -> {});
+        final FeedProtocol<?> protocol = FeedAdapter.playback(instruments, settings, market);
         final FrameSource frames = frames(config.source(), config.seed());
         return new Opened(new PlayedFeed(frames, protocol, config.speed()), instruments, protocol, null);
     }

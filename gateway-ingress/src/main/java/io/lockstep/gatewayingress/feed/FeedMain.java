@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.feed;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
@@ -38,8 +39,9 @@ public final class FeedMain implements Callable<Integer> {
     @Option(
             names = "--source",
             paramLabel = "SOURCE",
+            completionCandidates = ExchangeNames.class,
             description =
-                    "binance, okx, http://HOST:PORT (a paper venue), synthetic or file:PATH[,PATH…]; same as --set"
+                    "${COMPLETION-CANDIDATES}, http://HOST:PORT (a paper venue), synthetic or file:PATH[,PATH…]; same as --set"
                             + " source=SOURCE (default: http://127.0.0.1:20100).")
     private @Nullable String source;
 

@@ -1,15 +1,12 @@
 package io.lockstep.gatewayingress.feed;
 
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedFactory.Opened;
-import io.lockstep.gatewayingress.feed.binance.BinanceFeed;
-import io.lockstep.gatewayingress.feed.binance.BinanceRules;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.gatewayingress.feed.live.LiveStream;
-import io.lockstep.gatewayingress.feed.okx.Dialect;
-import io.lockstep.gatewayingress.feed.okx.OkxFeed;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
-import io.lockstep.gatewayingress.feed.protocol.UnknownFields;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.wake.Bell;
 import io.netty.channel.EventLoopGroup;
@@ -18,14 +15,13 @@ import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Opens feeds of what is live: {@code binance}, {@code okx}, either followed by another address as in {@code
- * binance:https://HOST:PORT}, and {@code http://HOST:PORT}, the paper venue's.
+ * Opens live feeds. A live source is an exchange's name, optionally with another address ({@code NAME:https://HOST:PORT}), or
+ * the paper venue's {@code http://HOST:PORT}, which has the protocol of {@link VenueRegistry#DEFAULT}.
  */
 public final class LiveFeeds {
-    private static final String OKX = "okx";
-    private static final String BINANCE = "binance";
     private static final String HTTP = "http";
     private static final int MAILBOX = 64 * 1024;
 
@@ -63,25 +59,27 @@ public final class LiveFeeds {
             this(source, live, keys, settings, target, listener, bell, false);
         }
 
-        private List<FeedInstrument> counted(List<FeedInstrument> instruments) {
+        /** The instruments in the ticks and lots in which market data is to be reported. */
+        public List<FeedInstrument> scaled(List<FeedInstrument> instruments) {
             return hasRoom ? instruments.stream().map(Units::withRoomIn).toList() : instruments;
         }
     }
 
     private LiveFeeds() {}
 
-    /** Whether a source is live, by its name. */
+    /** @return null if the source is not live */
+    public static @Nullable Exchange exchange(String source) {
+        return source.startsWith(HTTP) ? VenueRegistry.DEFAULT : VenueRegistry.find(source.split(":", 2)[0]);
+    }
+
     public static boolean isLive(String source) {
-        return source.startsWith(HTTP) || isOf(BINANCE, source) || isOf(OKX, source);
+        return exchange(source) != null;
     }
 
-    private static boolean isOf(String exchange, String source) {
-        return source.equals(exchange) || source.startsWith(exchange + ":");
-    }
-
-    /** Whether a live source has instruments of a venue. */
+    /** Whether a source is live and has the instruments of a market. */
     public static boolean has(String source, Venue venue) {
-        return isOf(OKX, source) == Dialect.VENUES.contains(venue);
+        final Exchange exchange = exchange(source);
+        return exchange != null && exchange.venues().contains(venue);
     }
 
     /** The addresses that a live source connects to. */
@@ -90,37 +88,28 @@ public final class LiveFeeds {
         return address.equals(source) && !source.startsWith(HTTP) ? live : live.at(address);
     }
 
-    /** @throws IOException that says what is wrong with the source; then nothing stays open */
+    /** @throws IOException if the source is not live or its trading rules cannot be loaded; nothing stays open then */
     public static Opened open(Plan plan) throws IOException {
+        final Exchange exchange = exchange(plan.source);
+        if (exchange == null) {
+            throw new IOException("a live source must be " + String.join(", ", VenueRegistry.names())
+                    + " or http://HOST:PORT, but is \"" + plan.source + "\"");
+        }
+        return open(FeedAdapter.of(exchange), plan);
+    }
+
+    /** As {@link #open(Plan)}, with the adapter given; the plan's source supplies only the address. */
+    public static Opened open(FeedAdapter adapter, Plan plan) throws IOException {
         final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         try {
             final LiveSettings settings = settings(plan.source, plan.live);
             final LiveStream.Place place =
                     new LiveStream.Place(group, settings.open(group), new Mailbox(MAILBOX, plan.bell::ring));
-            return isOf(OKX, plan.source) ? openOkx(plan, settings, place) : openBinance(plan, settings, place);
+            return adapter.open(plan, settings, place);
         } catch (IOException | RuntimeException e) {
             close(group);
             throw e;
         }
-    }
-
-    private static Opened openBinance(Plan plan, LiveSettings settings, LiveStream.Place place) throws IOException {
-        final UnknownFields unknown = new UnknownFields();
-        final BinanceRules rules = new BinanceRules(place, settings, plan.keys, plan.listener);
-        final List<FeedInstrument> instruments = rules.load(unknown);
-        final List<FeedInstrument> counted = plan.counted(instruments);
-        final BinanceFeed feed = new BinanceFeed(
-                place, settings, rules, counted, plan.settings, plan.target.open(counted), plan.listener, unknown);
-        return new Opened(feed, instruments, feed.protocol(), place.group());
-    }
-
-    private static Opened openOkx(Plan plan, LiveSettings settings, LiveStream.Place place) throws IOException {
-        final List<FeedInstrument> instruments =
-                OkxFeed.rules(place.venues(), settings.okx().rest(), plan.keys);
-        final List<FeedInstrument> counted = plan.counted(instruments);
-        final OkxFeed feed = new OkxFeed(
-                place, settings, plan.keys, counted, plan.settings, plan.target.open(counted), plan.listener);
-        return new Opened(feed, instruments, feed.protocol(), place.group());
     }
 
     static void close(EventLoopGroup group) {

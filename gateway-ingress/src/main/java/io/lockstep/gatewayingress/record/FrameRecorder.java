@@ -2,10 +2,9 @@ package io.lockstep.gatewayingress.record;
 
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FrameKind;
-import io.lockstep.gatewayingress.feed.Symbols;
+import io.lockstep.gatewayingress.feed.file.RecordingFormat;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -17,15 +16,13 @@ import java.util.Map;
 import org.agrona.CloseHelper;
 
 /**
- * Puts each frame of Binance into its file: one for an instrument and a day (UTC), {@code spot_btcusdt_20261221.gz}, with lines of
- * {@code <receive time in ns> <JSON>}; the exchange's lists of instruments into {@code BINANCE.0.gz} and
- * {@code BINANCE_FUTURES.0.gz}.
+ * Appends each frame to the file of its instrument and day (UTC), as a line {@code <receive time in ns> <JSON>}, and the trading
+ * rules to the rules file of their market.
  */
 final class FrameRecorder implements AutoCloseable {
     private static final DateTimeFormatter DAY =
             DateTimeFormatter.ofPattern("yyyyMMdd", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final int NANOS_EXPONENT = 9;
-    private static final int STREAM_NAME = "{\"stream\":\"".length();
 
     /** The list of instruments that the exchange told last. */
     private static final class Rules {
@@ -39,6 +36,7 @@ final class FrameRecorder implements AutoCloseable {
     }
 
     private final Path directory;
+    private final RecordingFormat.Writer format;
     private final Manifest manifest;
     private final Map<String, GrowingFile> files = new HashMap<>();
     private final Map<Venue, Rules> rules = new EnumMap<>(Venue.class);
@@ -46,7 +44,8 @@ final class FrameRecorder implements AutoCloseable {
     private long frames;
 
     /** @throws IOException that says what is wrong with the folder */
-    FrameRecorder(Path directory) throws IOException {
+    FrameRecorder(Path directory, RecordingFormat.Writer format) throws IOException {
+        this.format = format;
         this.directory = directory;
         manifest = new Manifest(directory);
     }
@@ -60,7 +59,7 @@ final class FrameRecorder implements AutoCloseable {
             }
             return false;
         }
-        final String of = kind == FrameKind.DEPTH_SNAPSHOT ? symbol : symbolOf(frame);
+        final String of = kind == FrameKind.DEPTH_SNAPSHOT ? symbol : format.symbol(frame);
         if (of.isEmpty()) {
             return false; // an answer to a subscription
         }
@@ -71,8 +70,7 @@ final class FrameRecorder implements AutoCloseable {
         }
         day = today;
         frames++;
-        file(Symbols.market(venue) + "_" + of.toLowerCase(Locale.ROOT) + "_" + day + ".gz")
-                .add(timeNs + " ", frame, timeNs);
+        file(format.framesFile(venue, of, day)).add(timeNs + " ", frame, timeNs);
         return isNextDay;
     }
 
@@ -80,26 +78,10 @@ final class FrameRecorder implements AutoCloseable {
     void addRules(Venue venue) throws IOException {
         final Rules last = rules.get(venue);
         if (last != null) {
-            final boolean isSpot = venue == Venue.BINANCE_SPOT;
-            final String url = isSpot
-                    ? "https://api.binance.com/api/v3/exchangeInfo"
-                    : "https://fapi.binance.com/fapi/v1/exchangeInfo";
             final String seconds =
                     BigDecimal.valueOf(last.timeNs, NANOS_EXPONENT).toPlainString();
-            file(isSpot ? "BINANCE.0.gz" : "BINANCE_FUTURES.0.gz")
-                    .add(url + " -> " + seconds + ": ", last.body, last.timeNs);
+            file(format.rulesFile(venue)).add(format.rulesUrl(venue) + " -> " + seconds + ": ", last.body, last.timeNs);
         }
-    }
-
-    /** Of {@code {"stream":"btcusdt@trade",…}}: btcusdt; empty for what is no market's. */
-    private static String symbolOf(byte[] frame) {
-        int end = STREAM_NAME;
-        while (end < frame.length && frame[end] != '@' && frame[end] != '"') {
-            end++;
-        }
-        return end < frame.length && frame[end] == '@' && frame[2] == 's'
-                ? new String(frame, STREAM_NAME, end - STREAM_NAME, StandardCharsets.UTF_8)
-                : "";
     }
 
     private GrowingFile file(String name) throws IOException {

@@ -1,14 +1,19 @@
 package io.lockstep.gatewayingress.record;
 
 import com.typesafe.config.Config;
-import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.Symbols;
+import io.lockstep.gatewayingress.feed.file.RecordingFormat;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.process.ConfigFiles;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,18 +22,15 @@ import org.jspecify.annotations.Nullable;
  * @param durationNs 0 is until it is told to stop
  */
 public record RecordConfig(String source, List<InstrumentKey> symbols, Path to, long durationNs, LiveSettings live) {
-    private static final List<Venue> MARKETS = List.of(Venue.BINANCE_SPOT, Venue.BINANCE_USDM);
-
     /** @throws RuntimeException that says what is wrong */
     public static RecordConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("record", file, settings);
         final String source = config.getString("source");
-        if (!LiveFeeds.isLive(source) || !LiveFeeds.has(source, Venue.BINANCE_SPOT)) {
-            throw new IllegalArgumentException("source: binance, binance:URL or http://HOST:PORT, not " + source);
-        }
-        final List<InstrumentKey> symbols = Symbols.parse(config.getStringList("symbols"), MARKETS);
+        final List<InstrumentKey> symbols =
+                Symbols.parse(config.getStringList("symbols"), exchange(source).venues());
         if (symbols.isEmpty()) {
-            throw new IllegalArgumentException("which symbols? For example --symbols BTCUSDT,spot:ETHUSDT");
+            throw new IllegalArgumentException(
+                    "no symbols to record: add, for example, --symbols BTCUSDT,spot:ETHUSDT");
         }
         return new RecordConfig(
                 source,
@@ -36,5 +38,26 @@ public record RecordConfig(String source, List<InstrumentKey> symbols, Path to, 
                 Path.of(config.getString("to")),
                 config.getDuration("for").toNanos(),
                 LiveSettings.of(config.getConfig("live")));
+    }
+
+    RecordingFormat.Writer format() {
+        return writer(exchange(source)).orElseThrow();
+    }
+
+    private static Exchange exchange(String source) {
+        final Exchange exchange = LiveFeeds.exchange(source);
+        if (exchange == null || writer(exchange).isEmpty()) {
+            final String recordable = VenueRegistry.EXCHANGES.stream()
+                    .filter(each -> writer(each).isPresent())
+                    .map(each -> each.name() + ", " + each.name() + ":URL")
+                    .collect(Collectors.joining(", "));
+            throw new IllegalArgumentException(
+                    "source must be " + recordable + " or http://HOST:PORT to be recorded, but is \"" + source + "\"");
+        }
+        return exchange;
+    }
+
+    private static Optional<RecordingFormat.Writer> writer(Exchange exchange) {
+        return Optional.ofNullable(FeedAdapter.of(exchange).recordingFormat()).map(RecordingFormat::writer);
     }
 }

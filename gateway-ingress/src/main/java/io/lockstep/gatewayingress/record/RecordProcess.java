@@ -50,7 +50,7 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
     /** @param hasRoom whether books stay whole, and need no snapshot after snapshot, when price steps become finer meanwhile */
     private RecordProcess(RecordConfig config, MarketData market, boolean hasRoom) throws IOException {
         this.config = config;
-        recorder = new FrameRecorder(config.to());
+        recorder = new FrameRecorder(config.to(), config.format());
         try {
             opened = LiveFeeds.open(new LiveFeeds.Plan(
                     config.source(),

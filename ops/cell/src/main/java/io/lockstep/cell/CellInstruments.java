@@ -1,11 +1,13 @@
 package io.lockstep.cell;
 
-import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.Symbols;
+import io.lockstep.venue.FrontEnd;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -30,25 +32,14 @@ record CellInstruments(CellConfig cell, List<CellConfig.Instrument> instruments)
                 .toList();
     }
 
-    /**
-     * What the paper venue plays for an instrument: it calls all by Binance's names, whatever exchange it speaks for, and OKX's
-     * BTC-USDT-SWAP is its perpetual BTCUSDT.
-     */
+    /** The instrument as the paper venue lists it. */
     private static InstrumentKey played(CellConfig.Instrument instrument) {
-        final Venue venue = switch (instrument.venue()) {
-            case OKX_SPOT -> Venue.BINANCE_SPOT;
-            case OKX_SWAP -> Venue.BINANCE_USDM;
-            default -> instrument.venue();
-        };
-        final String symbol = venue == instrument.venue()
-                ? instrument.symbol()
-                : instrument.symbol().replace("-SWAP", "").replace("-", "");
-        return new InstrumentKey(instrument.id(), venue, symbol);
+        return FrontEnd.listedKey(instrument.key());
     }
 
-    /** Whether they are OKX's: of two exchanges there are none in one cell here. */
-    boolean areOfOkx() {
-        return instruments.getFirst().venue().name().startsWith("OKX");
+    /** The exchange of all its instruments: a local cell trades at only one. */
+    Exchange exchange() {
+        return VenueRegistry.exchange(instruments.getFirst().venue());
     }
 
     private static List<CellConfig.Instrument> played(String source, CellConfig cell) throws IOException {

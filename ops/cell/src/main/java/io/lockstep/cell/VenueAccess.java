@@ -1,10 +1,12 @@
 package io.lockstep.cell;
 
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 
-/** How a cell speaks to its paper venue: in Binance's words or in OKX's, with a key of its own as it would elsewhere. */
+/** The protocol and the credentials with which a local cell connects to its paper venue. */
 interface VenueAccess {
     /** The venue's side of the key. */
     String venueSetting();
@@ -16,7 +18,9 @@ interface VenueAccess {
     String feedSource(URI venue);
 
     /** The one in this directory; made where there is none. */
-    static VenueAccess in(Path directory, boolean isOkx) throws IOException {
-        return isOkx ? OkxSecret.in(directory) : VenueKeyPair.in(directory);
+    static VenueAccess in(Path directory, Exchange exchange) throws IOException {
+        return exchange.equals(VenueRegistry.DEFAULT)
+                ? VenueKeyPair.in(directory)
+                : SharedSecret.in(directory, exchange);
     }
 }

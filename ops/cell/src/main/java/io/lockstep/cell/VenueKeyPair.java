@@ -1,5 +1,7 @@
 package io.lockstep.cell;
 
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -49,7 +51,8 @@ record VenueKeyPair(Path privateFile, Path publicFile) implements VenueAccess {
 
     @Override
     public String gatewaySetting() {
-        return "accounts=[" + account(0, "BINANCE_SPOT") + "," + account(1, "BINANCE_USDM") + "]";
+        return "accounts=[" + account(0, VenueRegistry.DEFAULT.spot()) + ","
+                + account(1, VenueRegistry.DEFAULT.perpetual()) + "]";
     }
 
     @Override
@@ -57,7 +60,7 @@ record VenueKeyPair(Path privateFile, Path publicFile) implements VenueAccess {
         return venue.toString();
     }
 
-    private String account(int id, String venue) {
+    private String account(int id, Venue venue) {
         return "{id=" + id + ",venue=" + venue + ",api-key=\"" + API_KEY + "\",key-file=\"" + privateFile + "\"}";
     }
 }

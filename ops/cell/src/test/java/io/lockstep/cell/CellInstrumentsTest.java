@@ -23,7 +23,7 @@ final class CellInstrumentsTest {
     void shouldPlayForACellOfOkx(String source) throws Exception {
         final CellConfig cell = CellFiles.load("okx", directory);
         final CellInstruments instruments = CellInstruments.of(source, cell);
-        assertThat(instruments.areOfOkx()).isTrue();
+        assertThat(instruments.exchange().name()).isEqualTo("okx");
         assertThat(instruments.symbols()).isEqualTo(PLAYED);
         assertThat(instruments.instruments())
                 .extracting(CellConfig.Instrument::venue)
@@ -33,7 +33,7 @@ final class CellInstrumentsTest {
     @Test
     void shouldPlayForACellOfBinance() throws Exception {
         final CellInstruments instruments = CellInstruments.of("synthetic", CellFiles.load(null, directory));
-        assertThat(instruments.areOfOkx()).isFalse();
+        assertThat(instruments.exchange().name()).isEqualTo("binance");
         assertThat(instruments.symbols()).isEqualTo(PLAYED);
     }
 }

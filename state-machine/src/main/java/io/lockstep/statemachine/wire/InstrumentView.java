@@ -14,7 +14,7 @@ final class InstrumentView implements InstrumentDefinition {
     private static final InstrumentStatus[] STATUSES = InstrumentStatus.values();
 
     private final InstrumentDefinedDecoder message = new InstrumentDefinedDecoder();
-    private Venue venue = Venue.BINANCE_SPOT;
+    private Venue venue = VENUES[0];
     private InstrumentKind kind = InstrumentKind.SPOT;
     private InstrumentStatus status = InstrumentStatus.TRADING;
 

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.wire;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.WideUnits;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.LedgerAccount;
@@ -142,11 +143,6 @@ public final class Names {
     }
 
     private static String name(Instrument instrument) {
-        return instrument.symbol()
-                + switch (instrument.venue()) {
-                    case BINANCE_SPOT -> ".spot";
-                    case BINANCE_USDM -> ".usdm";
-                    case OKX_SPOT, OKX_SWAP, OKX_FUTURES -> ".okx";
-                };
+        return VenueRegistry.instrumentName(instrument.venue(), instrument.symbol());
     }
 }

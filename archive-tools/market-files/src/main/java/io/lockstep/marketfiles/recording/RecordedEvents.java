@@ -1,8 +1,9 @@
 package io.lockstep.marketfiles.recording;
 
+import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameSource;
-import io.lockstep.gatewayingress.feed.binance.BinanceProtocol;
+import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.MarketEvent;
@@ -15,15 +16,14 @@ final class RecordedEvents implements EventSource {
     private final FrameSource frames;
     private final List<SourceInstrument> instruments;
     private final EventQueue queue;
-    private final BinanceProtocol protocol;
+    private final FeedProtocol<?> protocol;
     private long lastNs = Long.MIN_VALUE;
 
     RecordedEvents(FrameSource frames, FeedInstrument instrument, List<SourceInstrument> all, int number) {
         this.frames = frames;
         this.instruments = all;
         this.queue = new EventQueue(instrument, all.get(number), number);
-        // Snapshots stand in the recording itself: there is nobody to ask for one.
-        this.protocol = new BinanceProtocol(List.of(instrument), FeedSettings.STANDARD, queue, _ -> {});
+        this.protocol = FeedAdapter.playback(List.of(instrument), FeedSettings.STANDARD, queue);
     }
 
     @Override

@@ -1,11 +1,12 @@
 package io.lockstep.marketfiles.recording;
 
-import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FrameSource;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.file.RecordingName;
 import io.lockstep.gatewayingress.feed.file.RecordingRules;
-import io.lockstep.gatewayingress.feed.file.RecordingSource;
+import io.lockstep.gatewayingress.feed.file.Recordings;
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketFile;
@@ -37,7 +38,7 @@ public final class Recording implements MarketFile {
         final InstrumentKey key = new InstrumentKey(0, name.venue(), name.symbol());
         final RecordingRules.Found rules =
                 RecordingRules.find(List.of(path), List.of(key)).getFirst();
-        try (RecordingSource source = RecordingSource.open(path)) {
+        try (FrameSource source = Recordings.open(path)) {
             return new Recording(path, rules, source.next() ? source.timeNs() : Long.MAX_VALUE);
         }
     }
@@ -46,7 +47,7 @@ public final class Recording implements MarketFile {
     public List<SourceInstrument> instruments() {
         final FeedInstrument instrument = rules.instrument();
         return List.of(new SourceInstrument(
-                instrument.symbol(), instrument.venue() == Venue.BINANCE_SPOT ? Market.SPOT : Market.LINEAR));
+                instrument.symbol(), VenueRegistry.isSpot(instrument.venue()) ? Market.SPOT : Market.LINEAR));
     }
 
     @Override
@@ -61,7 +62,7 @@ public final class Recording implements MarketFile {
 
     @Override
     public EventSource open(List<SourceInstrument> all, List<Integer> numbers) throws IOException {
-        return new RecordedEvents(RecordingSource.open(path), rules.instrument(), all, numbers.getFirst());
+        return new RecordedEvents(Recordings.open(path), rules.instrument(), all, numbers.getFirst());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lockstep.edge.view;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.edge.view.Bars.Bar;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -26,12 +27,7 @@ public final class Quotes {
 
     /** {@code BTCUSDT.spot}: as shards are called, without the account. */
     public static String name(Instrument instrument) {
-        return instrument.symbol()
-                + switch (instrument.venue()) {
-                    case BINANCE_SPOT -> ".spot";
-                    case BINANCE_USDM -> ".usdm";
-                    case OKX_SPOT, OKX_SWAP, OKX_FUTURES -> ".okx";
-                };
+        return VenueRegistry.instrumentName(instrument.venue(), instrument.symbol());
     }
 
     /** The books of the instruments that are traded, by their numbers. */

@@ -31,6 +31,7 @@ import java.util.function.Consumer;
  * venue's own time. All are signed where the account has a key.
  */
 public final class BinanceSession extends ProtocolSession {
+    private static final BinanceOrderParameters PARAMETERS = new BinanceOrderParameters();
     private static final int UNKNOWN_ORDER = -2013;
 
     /** Unknown, or closed for good. */
@@ -170,7 +171,7 @@ public final class BinanceSession extends ProtocolSession {
             then.accept(refusal);
             return;
         }
-        send(nowNs, "order.place", asCaller(OrderWords.place(cell, request, shard)), answer -> {
+        send(nowNs, "order.place", asCaller(PARAMETERS.place(cell, request, shard)), answer -> {
             budget.answeredOrder();
             then.accept(answer);
         });
@@ -204,7 +205,7 @@ public final class BinanceSession extends ProtocolSession {
     }
 
     private Map<String, String> params(VenueShard shard, long timeNs) {
-        return asCaller(OrderWords.about(shard, timeNs));
+        return asCaller(PARAMETERS.about(shard, timeNs));
     }
 
     private Map<String, String> asCaller(Map<String, String> words) {

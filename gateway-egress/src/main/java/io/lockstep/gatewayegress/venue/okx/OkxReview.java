@@ -40,13 +40,16 @@ final class OkxReview implements AccountReview {
     }
 
     @Override
-    public void allowsInstruments(long nowNs, Consumer<VenueAnswer<Boolean>> then) {
+    public void modeProblem(long nowNs, Consumer<VenueAnswer<String>> then) {
         queries.review(
                 nowNs,
                 "config",
                 Map.of(),
                 then,
-                body -> dialect == OkxDialect.SPOT || body.number(FIRST + "acctLv") != SPOT_MODE);
+                body -> dialect == OkxDialect.SPOT || body.number(FIRST + "acctLv") != SPOT_MODE
+                        ? ""
+                        : "the account is in Spot mode, which rejects every order on OKX_" + dialect
+                                + " (51010). Set it to Futures mode or a margin mode");
     }
 
     /** An instrument as this account sees it. */

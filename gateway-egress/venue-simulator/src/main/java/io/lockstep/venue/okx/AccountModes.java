@@ -19,9 +19,11 @@ final class AccountModes {
 
     private final PaperVenue venue;
     private final Restrictions restrictions;
+    private final List<String> regional;
     private final Map<String, Integer> levels = new HashMap<>();
 
-    AccountModes(PaperVenue venue, Restrictions restrictions) {
+    AccountModes(PaperVenue venue, Restrictions restrictions, List<String> regional) {
+        this.regional = regional;
         this.restrictions = restrictions;
         this.venue = venue;
     }
@@ -47,7 +49,7 @@ final class AccountModes {
 
     /** The currencies in which a spot order on this instrument may be paid. */
     List<String> quoteCurrencies(Instrument instrument) {
-        final List<String> regional = restrictions.okxQuoteCurrencies();
+
         return regional.isEmpty() ? List.of(instrument.listing().rules().quoteAsset()) : regional;
     }
 
@@ -64,7 +66,7 @@ final class AccountModes {
         }
         final String currency = order.text("tradeQuoteCcy");
         if (currency.isEmpty()
-                ? !restrictions.okxQuoteCurrencies().isEmpty()
+                ? !regional.isEmpty()
                 : !quoteCurrencies(instrument).contains(currency)) {
             throw new Refusal(OkxErrors.wrong("tradeQuoteCcy"));
         }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Takes what comes to the exchange in OKX's words, and finds who answers it. */
-public final class OkxFace implements Face {
+final class OkxFace implements Face {
     private static final String REST = "/api/v5/";
     private static final String STREAMS = "/ws/v5/";
     private static final String TRADE = "trade/";
@@ -32,7 +32,7 @@ public final class OkxFace implements Face {
 
     private final PaperVenue venue;
     private final Passphrases passphrases;
-    private final Restrictions restrictions;
+    private final boolean hasRateLimits;
     private final EndpointLimits limits = new EndpointLimits();
     private final Sessions sessions;
     private final PublicApi publicApi;
@@ -46,13 +46,12 @@ public final class OkxFace implements Face {
      *
      * @param onListener runs when somebody listens to the market
      */
-    public OkxFace(
-            PaperVenue venue, FaultPlan plan, Passphrases passphrases, Restrictions restrictions, Runnable onListener) {
-        this.restrictions = restrictions;
+    OkxFace(PaperVenue venue, FaultPlan plan, OkxSettings settings, Restrictions restrictions, Runnable onListener) {
+        hasRateLimits = settings.hasRateLimits();
         this.venue = venue;
-        this.passphrases = passphrases;
+        passphrases = settings.passphrases();
         final Instruments instruments = new Instruments(venue.listings().all());
-        final AccountModes modes = new AccountModes(venue, restrictions);
+        final AccountModes modes = new AccountModes(venue, restrictions, settings.quoteCurrencies());
         final OrderRows orders = new OrderRows(venue, modes);
         final AccountRows accounts = new AccountRows(venue, instruments, modes);
         final MarketRows market = new MarketRows(venue);
@@ -98,7 +97,7 @@ public final class OkxFace implements Face {
         }
         final Asker asker =
                 Asker.of(connection, request, passphrases, venue.time().epochMs());
-        if (restrictions.hasOkxRateLimits()) {
+        if (hasRateLimits) {
             limits.admit(asker.apiKey(), name, venue.time().monotonicNs() / 1_000_000);
         }
         final boolean isPost = request.method().equals("POST");
@@ -175,7 +174,7 @@ public final class OkxFace implements Face {
     }
 
     private void ask(Session session, Request request) {
-        final boolean isCounted = restrictions.hasOkxRateLimits() && COUNTED_OPS.contains(request.op);
+        final boolean isCounted = hasRateLimits && COUNTED_OPS.contains(request.op);
         if (isCounted && !session.admit(venue.time().monotonicNs())) {
             session.refuse(request.id, new VenueError(60014, "Requests too frequent.", 0));
             return;

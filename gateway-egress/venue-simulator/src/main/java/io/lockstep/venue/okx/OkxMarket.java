@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** OKX's own market, where the exchange plays that: its names, and quantities that are amounts instead of contracts. */
-public final class OkxMarket {
+final class OkxMarket {
     private static final Pattern NAME =
             Pattern.compile("(?:(SPOT|SWAP|USDM):)?([A-Z0-9]+?)-?(USDT|USDC|USD|EUR|BTC|ETH)(-SWAP)?");
 
@@ -23,7 +23,7 @@ public final class OkxMarket {
      *
      * @throws IllegalArgumentException that says what is wrong
      */
-    public static List<InstrumentKey> keys(List<String> names) {
+    static List<InstrumentKey> keys(List<String> names) {
         final List<InstrumentKey> keys = new ArrayList<>();
         for (final String name : names) {
             final Matcher parts = NAME.matcher(name.strip().toUpperCase(Locale.ROOT));
@@ -44,7 +44,7 @@ public final class OkxMarket {
     }
 
     /** An instrument of any exchange as this one lists it: by Binance's name, and in amounts. */
-    public static FeedInstrument listed(FeedInstrument instrument) {
+    static FeedInstrument listed(FeedInstrument instrument) {
         if (instrument.venue() != Venue.OKX_SPOT && instrument.venue() != Venue.OKX_SWAP) {
             return instrument;
         }

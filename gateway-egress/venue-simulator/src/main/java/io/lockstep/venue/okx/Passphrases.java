@@ -7,7 +7,7 @@ import java.util.Map;
  *
  * @param byApiKey nothing for logs
  */
-public record Passphrases(Map<String, String> byApiKey) {
+record Passphrases(Map<String, String> byApiKey) {
     boolean isWrong(String apiKey, String passphrase) {
         final String right = byApiKey.get(apiKey);
         return right != null && !right.equals(passphrase);

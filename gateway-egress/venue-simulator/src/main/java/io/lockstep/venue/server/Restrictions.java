@@ -1,23 +1,19 @@
 package io.lockstep.venue.server;
 
 import com.typesafe.config.Config;
-import java.util.List;
 
 /**
  * Restrictions that exchanges apply to some users, keys or regions; {@code ops/config/venue.conf} explains each.
  *
  * @param blockedStatus the HTTP status with which every request is rejected, or 0
- * @param okxQuoteCurrencies the currencies in which OKX spot orders may be paid; empty means the instrument's own
  */
 public record Restrictions(
         int blockedStatus,
         boolean keyMayTrade,
         boolean keyMayWithdraw,
         boolean isKeyIpRestricted,
-        boolean requiresStreamEvents,
-        boolean hasOkxRateLimits,
-        List<String> okxQuoteCurrencies) {
-    public static final Restrictions NONE = new Restrictions(0, true, false, true, false, false, List.of());
+        boolean requiresStreamEvents) {
+    public static final Restrictions NONE = new Restrictions(0, true, false, true, false);
 
     public Restrictions {
         if (blockedStatus != 0 && blockedStatus != 403 && blockedStatus != 451) {
@@ -33,8 +29,6 @@ public record Restrictions(
                 config.getBoolean("key-may-trade"),
                 config.getBoolean("key-may-withdraw"),
                 config.getBoolean("key-ip-restricted"),
-                config.getBoolean("usdm-requires-events"),
-                config.getBoolean("okx-rate-limits"),
-                config.getStringList("okx-quote-currencies"));
+                config.getBoolean("usdm-requires-events"));
     }
 }

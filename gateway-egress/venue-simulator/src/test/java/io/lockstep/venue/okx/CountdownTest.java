@@ -47,7 +47,12 @@ final class CountdownTest {
                         Long.MAX_VALUE,
                         FaultPlan.none()),
                 mailbox);
-        handlers.add(new OkxFace(venue, FaultPlan.none(), new Passphrases(Map.of()), Restrictions.NONE, () -> {}));
+        handlers.add(new OkxFace(
+                venue,
+                FaultPlan.none(),
+                new OkxSettings(new Passphrases(Map.of()), false, List.of()),
+                Restrictions.NONE,
+                () -> {}));
         handlers.serve(channel);
     }
 

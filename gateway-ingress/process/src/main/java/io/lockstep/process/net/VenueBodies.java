@@ -112,7 +112,7 @@ public final class VenueBodies {
         final String told = url + ": " + failure.reason();
         return BLOCKED.contains(failure.status())
                 ? told + ". The exchange does not serve this machine's region or network. Use a machine that it serves,"
-                        + " or another source: okx, a recording (file:PATH) or synthetic"
+                        + " or another source: another exchange, a recording (file:PATH) or synthetic"
                 : told;
     }
 

@@ -50,7 +50,7 @@ public final class BinanceFeed implements Feed {
                 int line,
                 StreamGroup group,
                 List<FeedInstrument> instruments) {
-            super(place, pace, hosts(venue).streams().resolve(group.path()));
+            super(place, pace, settings.hosts(venue).streams().resolve(group.path()));
             this.venue = venue;
             this.line = line;
             this.group = group;
@@ -146,17 +146,13 @@ public final class BinanceFeed implements Feed {
                     venue,
                     new DepthRequests(
                             place.venues(),
-                            hosts(venue).rest(),
+                            settings.hosts(venue).rest(),
                             mailbox,
                             protocol.instrumentsOf(venue),
                             rules.weightPerMinute(venue),
                             protocol::heard,
                             (symbol, body, nowNs) -> take(FrameKind.DEPTH_SNAPSHOT, venue, symbol, body, nowNs)));
         }
-    }
-
-    private LiveSettings.Hosts hosts(Venue venue) {
-        return venue == Venue.BINANCE_SPOT ? settings.binanceSpot() : settings.binanceUsdm();
     }
 
     private void take(FrameKind kind, Venue venue, String symbol, byte[] bytes, long nowNs) {

@@ -66,7 +66,7 @@ public final class BinanceRules {
             found.addAll(parse(Venue.BINANCE_SPOT, spotBody(spot), unknown));
         }
         if (!symbols(Venue.BINANCE_USDM).isEmpty()) {
-            final URI rest = settings.binanceUsdm().rest();
+            final URI rest = settings.hosts(Venue.BINANCE_USDM).rest();
             final List<FeedInstrument> usdm = parse(Venue.BINANCE_USDM, venues.get(rest, USDM), unknown);
             found.addAll(FundingInfo.apply(venues.get(rest, FUNDING), usdm, unknown));
         }
@@ -87,7 +87,7 @@ public final class BinanceRules {
 
     /** A symbol that is not listed makes spot refuse all that were asked for with it: then it is asked for all there are. */
     private byte[] spotBody(List<String> symbols) throws IOException {
-        final URI rest = settings.binanceSpot().rest();
+        final URI rest = settings.hosts(Venue.BINANCE_SPOT).rest();
         try {
             return venues.get(rest, spotPath(symbols));
         } catch (VenueBodies.BadRequestException e) {

@@ -24,8 +24,7 @@ public final class BuiltInExchangeInfo {
         return switch (venue) {
             case BINANCE_SPOT -> resource("exchange-info-spot.json");
             case BINANCE_USDM -> resource("exchange-info-usdm.json");
-            case OKX_SPOT, OKX_SWAP, OKX_FUTURES, SBE_UNKNOWN, NULL_VAL ->
-                throw new IllegalArgumentException("no exchangeInfo of " + venue);
+            default -> throw new IllegalArgumentException("no exchangeInfo of " + venue);
         };
     }
 

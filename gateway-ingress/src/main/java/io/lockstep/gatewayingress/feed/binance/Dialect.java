@@ -62,7 +62,7 @@ enum Dialect {
         return switch (venue) {
             case BINANCE_SPOT -> SPOT;
             case BINANCE_USDM -> USDM;
-            case OKX_SPOT, OKX_SWAP, OKX_FUTURES, SBE_UNKNOWN, NULL_VAL -> null;
+            default -> null;
         };
     }
 }

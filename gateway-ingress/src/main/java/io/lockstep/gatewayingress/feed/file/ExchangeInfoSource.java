@@ -2,7 +2,6 @@ package io.lockstep.gatewayingress.feed.file;
 
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FrameKind;
-import io.lockstep.gatewayingress.feed.okx.Dialect;
 import io.lockstep.gatewayingress.feed.protocol.Decimals;
 import io.lockstep.gatewayingress.feed.protocol.FeedLimits;
 import java.io.IOException;
@@ -15,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  * other URLs, and what else a session recorded, are counted and passed over.
  */
 public final class ExchangeInfoSource extends LineSource {
-    private static final String SPOT_URL = "https://api.binance.com/api/v3/exchangeInfo";
-    private static final String USDM_URL = "https://fapi.binance.com/fapi/v1/exchangeInfo";
-    private static final String OKX_URL = "https://www.okx.com/api/v5/public/instruments?instType=";
     private static final String ARROW = " -> ";
     private static final String COLON = ": ";
     private static final int PREFIX_BYTES_MAX = 256;
@@ -33,7 +29,7 @@ public final class ExchangeInfoSource extends LineSource {
     }
 
     @Override
-    boolean readLine(byte[] line, int lineLength) {
+    protected boolean readLine(byte[] line, int lineLength) {
         final int prefixLength = Math.min(PREFIX_BYTES_MAX, lineLength);
         final String prefix = new String(line, 0, prefixLength, StandardCharsets.US_ASCII);
         final int arrow = prefix.indexOf(ARROW);
@@ -52,15 +48,10 @@ public final class ExchangeInfoSource extends LineSource {
     }
 
     private static @Nullable Venue venueOf(String url) {
-        if (url.startsWith(SPOT_URL)) {
-            return Venue.BINANCE_SPOT;
-        }
-        if (url.startsWith(USDM_URL)) {
-            return Venue.BINANCE_USDM;
-        }
-        for (final Venue okx : Dialect.VENUES) {
-            if (url.equals(OKX_URL + Dialect.instType(okx))) {
-                return okx;
+        for (final RecordingFormat format : Recordings.FORMATS) {
+            final Venue venue = format.venueOfRulesUrl(url);
+            if (venue != null) {
+                return venue;
             }
         }
         return null;

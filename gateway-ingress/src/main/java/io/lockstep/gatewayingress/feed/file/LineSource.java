@@ -2,11 +2,15 @@ package io.lockstep.gatewayingress.feed.file;
 
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FrameSource;
+import io.lockstep.gatewayingress.feed.protocol.FeedLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Frames that stand in a gzip file, one in a line, behind what tells when it came and which market's it is. */
-abstract class LineSource implements FrameSource {
+/** A gzip file with one frame per line, after a prefix that gives its receive time. */
+public abstract class LineSource implements FrameSource {
+    /** The length limit for a line with a stream frame. */
+    public static final int LINE_BYTES = FeedLimits.FRAME_BYTES + 32;
+
     private final LineReader lines;
 
     private Venue venue = Venue.NULL_VAL;
@@ -18,19 +22,19 @@ abstract class LineSource implements FrameSource {
      * @param lineBytesMax a longer line is counted and passed over
      * @throws IOException if there is no such file, or it is not a gzip file
      */
-    LineSource(Path file, int lineBytesMax) throws IOException {
+    protected LineSource(Path file, int lineBytesMax) throws IOException {
         lines = new LineReader(file, lineBytesMax);
     }
 
     /**
-     * Reads a line, and says with {@link #frame} where its frame is.
+     * Parses a line, and calls {@link #frame} if it contains a frame.
      *
-     * @return whether there is one
+     * @return false to skip the line
      */
-    abstract boolean readLine(byte[] line, int lineLength);
+    protected abstract boolean readLine(byte[] line, int lineLength);
 
-    /** The line is a frame, from a byte of it on. */
-    final void frame(Venue newVenue, long newTimeNs, int begin) {
+    /** Marks the rest of the line, from the byte {@code begin}, as the current frame. */
+    protected final void frame(Venue newVenue, long newTimeNs, int begin) {
         venue = newVenue;
         timeNs = newTimeNs;
         length = lines.length() - begin;

@@ -1,12 +1,9 @@
 package io.lockstep.gatewayingress.feed.file;
 
 import io.lockstep.codecs.log.Venue;
-import io.lockstep.gatewayingress.feed.FeedFilters;
+import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
-import io.lockstep.gatewayingress.feed.binance.BuiltInExchangeInfo;
-import io.lockstep.gatewayingress.feed.binance.ExchangeInfo;
-import io.lockstep.gatewayingress.feed.okx.Dialect;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +23,9 @@ import org.jspecify.annotations.Nullable;
  * body.
  */
 public final class RecordingRules {
-    private static final List<String> FILE_NAMES = List.of("BINANCE.0.gz", "BINANCE_FUTURES.0.gz", "OKX.0.gz");
+    private static final List<String> FILE_NAMES = Recordings.FORMATS.stream()
+            .flatMap(format -> format.rulesFiles().stream())
+            .toList();
     private static final String SIBLING_FOLDER = "other-venues";
 
     /**
@@ -82,9 +82,10 @@ public final class RecordingRules {
         for (final Path folder : folders(recordings)) {
             searchFolder(folder.resolveSibling(SIBLING_FOLDER), "in " + SIBLING_FOLDER + " beside the recordings");
         }
-        for (final Venue venue : List.of(Venue.BINANCE_SPOT, Venue.BINANCE_USDM)) {
-            final byte[] body = BuiltInExchangeInfo.body(venue);
-            searchBody(venue, body, body.length, "built in");
+        for (final RecordingFormat format : Recordings.FORMATS) {
+            for (final Map.Entry<Venue, byte[]> body : format.builtInRules().entrySet()) {
+                searchBody(body.getKey(), body.getValue(), body.getValue().length, "built in");
+            }
         }
     }
 
@@ -120,26 +121,12 @@ public final class RecordingRules {
     }
 
     private void searchBody(Venue venue, byte[] body, int length, String origin) throws RulesException {
-        final List<FeedInstrument> listed = Dialect.VENUES.contains(venue)
-                ? io.lockstep.gatewayingress.feed.okx.ExchangeInfo.parse(venue, body, length, missing())
-                : ExchangeInfo.parse(venue, body, length, missing());
-        for (final FeedInstrument instrument : listed) {
+        final RecordingFormat format =
+                Objects.requireNonNull(FeedAdapter.of(venue).recordingFormat());
+        for (final FeedInstrument instrument : format.parseRules(venue, body, length, missing())) {
             final InstrumentKey key = new InstrumentKey(instrument.instrumentId(), venue, instrument.symbol());
-            found.put(key, new Found(withoutSpotMarketMaximum(instrument), origin));
+            found.put(key, new Found(instrument, origin));
         }
-    }
-
-    /** Binance recalculates spot's largest market order as the market changes, so a recorded value does not last. */
-    private static FeedInstrument withoutSpotMarketMaximum(FeedInstrument instrument) {
-        if (instrument.venue() != Venue.BINANCE_SPOT) {
-            return instrument;
-        }
-        final FeedFilters all = instrument.filters();
-        final FeedFilters.MarketOrders listed = all.marketOrders();
-        final var market = new FeedFilters.MarketOrders(
-                listed.minLots(), 0, listed.stepLots(), listed.hasMinNotional(), listed.hasMaxNotional());
-        return instrument.withFilters(
-                new FeedFilters(all.minPriceTicks(), all.maxPriceTicks(), market, all.sideBands(), all.caps()));
     }
 
     private List<InstrumentKey> missing() {

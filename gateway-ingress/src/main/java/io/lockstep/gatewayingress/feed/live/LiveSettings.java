@@ -1,6 +1,10 @@
 package io.lockstep.gatewayingress.feed.live;
 
 import com.typesafe.config.Config;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.process.net.AddressBans;
 import io.lockstep.process.net.Proxy;
 import io.lockstep.process.net.Route;
@@ -10,66 +14,80 @@ import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How exchanges are reached; {@code ops/config/live.conf} says what each means.
+ * The settings of {@code ops/config/live.conf}: how to reach the exchanges' public market data.
  *
- * @param proxy null is none
- * @param certificates null is those that Java trusts
+ * @param proxy null for direct connections
+ * @param certificates null for Java's trust store
  */
 public record LiveSettings(
-        Hosts binanceSpot,
-        Hosts binanceUsdm,
-        Hosts okx,
+        Map<Venue, Hosts> hosts,
         @Nullable Proxy proxy,
         @Nullable Path certificates,
         long rulesRefreshNs,
         Path bans) {
-    /** One market's addresses. */
+    /** One market's endpoints. */
     public record Hosts(URI rest, URI streams) {
-        /** Everything at one address: http://HOST:PORT or https://HOST:PORT. */
+        /** Both endpoints at one address: http://HOST:PORT or https://HOST:PORT. */
         public static Hosts at(String url) {
             return new Hosts(URI.create(url), URI.create(url.replaceFirst("^http", "ws")));
         }
 
-        boolean haveCertificates() {
+        /** Reads two settings of {@code live.conf}. */
+        public static Hosts of(Config live, String restPath, String streamsPath) {
+            return new Hosts(uri(live, restPath), uri(live, streamsPath));
+        }
+
+        private static URI uri(Config live, String path) {
+            final URI uri = URI.create(live.getString(path));
+            if (uri.getHost() == null) {
+                throw new IllegalArgumentException(
+                        "live." + path + " must be a URL such as https://HOST, but is \"" + uri + "\"");
+            }
+            return uri;
+        }
+
+        boolean usesTls() {
             return "https".equals(rest.getScheme()) || "wss".equals(streams.getScheme());
         }
     }
 
-    /** @throws RuntimeException that says what is wrong */
+    /** @throws RuntimeException if a setting is invalid */
     public static LiveSettings of(Config config) {
+        final Map<Venue, Hosts> hosts = new EnumMap<>(Venue.class);
+        for (final Exchange exchange : VenueRegistry.EXCHANGES) {
+            final FeedAdapter adapter = FeedAdapter.of(exchange);
+            exchange.venues().forEach(venue -> hosts.put(venue, adapter.hosts(venue, config)));
+        }
         final String certificates = config.getString("certificates");
         return new LiveSettings(
-                new Hosts(uri(config, "binance.spot-rest"), uri(config, "binance.spot-streams")),
-                new Hosts(uri(config, "binance.usdm-rest"), uri(config, "binance.usdm-streams")),
-                new Hosts(uri(config, "okx.rest"), uri(config, "okx.streams")),
+                hosts,
                 Proxy.parse(config.getString("proxy")),
                 certificates.isEmpty() ? null : Path.of(certificates),
                 config.getDuration("rules-refresh").toNanos(),
                 Path.of(config.getString("bans")));
     }
 
-    private static URI uri(Config config, String path) {
-        final URI uri = URI.create(config.getString(path));
-        if (uri.getHost() == null) {
-            throw new IllegalArgumentException("live." + path + " is an address like https://HOST, not " + uri);
-        }
-        return uri;
+    public Hosts hosts(Venue venue) {
+        return Objects.requireNonNull(hosts.get(venue));
     }
 
-    /** The same with another server for all markets. */
+    /** A copy with one server for all markets. */
     public LiveSettings at(String url) {
-        final Hosts hosts = Hosts.at(url);
-        return new LiveSettings(hosts, hosts, hosts, proxy, certificates, rulesRefreshNs, bans);
+        final Map<Venue, Hosts> replaced = new EnumMap<>(hosts);
+        replaced.replaceAll((_, _) -> Hosts.at(url));
+        return new LiveSettings(replaced, proxy, certificates, rulesRefreshNs, bans);
     }
 
-    /** @throws IOException that says what is wrong with the certificates */
+    /** @throws IOException if the certificates are needed and cannot be read */
     public VenueBodies open(EventLoopGroup group) throws IOException {
-        final boolean areNeeded = Stream.of(binanceSpot, binanceUsdm, okx).anyMatch(Hosts::haveCertificates);
-        final Trust trust = certificates == null || !areNeeded ? Trust.ofThisMachine() : Trust.only(certificates);
+        final boolean usesTls = hosts.values().stream().anyMatch(Hosts::usesTls);
+        final Trust trust = certificates == null || !usesTls ? Trust.ofThisMachine() : Trust.only(certificates);
         return new VenueBodies(group, new Route(trust, proxy), new AddressBans(bans));
     }
 }

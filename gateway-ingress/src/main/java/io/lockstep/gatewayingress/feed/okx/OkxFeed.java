@@ -129,7 +129,7 @@ public final class OkxFeed implements Feed {
         protocol = new OkxProtocol(
                 instruments, feedSettings, out, id -> streams().forEach(stream -> stream.subscribeAgain(id)));
         rules = new RulesWatch(
-                () -> rules(place.venues(), settings.okx().rest(), keys),
+                () -> rules(place.venues(), settings, keys),
                 instruments,
                 settings.rulesRefreshNs(),
                 mailbox,
@@ -138,7 +138,7 @@ public final class OkxFeed implements Feed {
         for (final Venue venue : protocol.venues()) {
             final List<List<FeedInstrument>> lines = protocol.instrumentsByLine(venue);
             for (int line = 0; line < lines.size(); line++) {
-                streams.add(new Stream(place, pace, settings.okx().streams(), venue, line, lines.get(line)));
+                streams.add(new Stream(place, pace, settings.hosts(venue).streams(), venue, line, lines.get(line)));
             }
         }
     }
@@ -148,10 +148,12 @@ public final class OkxFeed implements Feed {
     }
 
     /** The rules of the wanted instruments, as the venue tells them now. */
-    public static List<FeedInstrument> rules(VenueBodies venues, URI url, List<InstrumentKey> keys) throws IOException {
+    static List<FeedInstrument> rules(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
+            throws IOException {
         final List<FeedInstrument> found = new ArrayList<>();
         for (final Venue venue : Dialect.VENUES) {
             if (keys.stream().anyMatch(key -> key.venue() == venue)) {
+                final URI url = settings.hosts(venue).rest();
                 final byte[] body = venues.get(url, INSTRUMENTS + Dialect.instType(venue));
                 for (final FeedInstrument instrument : ExchangeInfo.parse(venue, body, body.length, keys)) {
                     found.add(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.lockstep.gatewayingress.feed.FrameSource;
+import io.lockstep.gatewayingress.feed.binance.BinanceRecording;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,7 @@ final class RecordingFuzzTest {
         final boolean isPacked = letter == 'g' || letter == 'h';
         final Path file = directory.resolve(isMarket ? "spot_btcusdt_20261121.gz" : "BINANCE.0.gz");
         Files.write(file, isPacked ? bytes : packed(bytes));
-        try (FrameSource source = isMarket ? RecordingSource.open(file) : ExchangeInfoSource.open(file)) {
+        try (FrameSource source = isMarket ? BinanceRecording.open(file) : ExchangeInfoSource.open(file)) {
             while (source.next()) {
                 assertThat(source.length()).isBetween(0, source.bytes().length);
                 assertThat(source.timeNs()).isNotNegative();

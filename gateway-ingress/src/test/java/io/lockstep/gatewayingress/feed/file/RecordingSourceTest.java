@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FrameSource;
+import io.lockstep.gatewayingress.feed.binance.BinanceRecording;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ class RecordingSourceTest {
         final Path file = GzipFiles.write(
                 folder, NAME, "17 {\"stream\":1}\n18 {\"lastUpdateId\":5}\n19 {\"lastUpdateId\": 5}\n20 last");
 
-        try (RecordingSource source = RecordingSource.open(file)) {
+        try (BinanceRecording source = BinanceRecording.open(file)) {
             assertThat(readAll(source))
                     .containsExactly(
                             "17 BINANCE_SPOT STREAM {\"stream\":1}",
@@ -54,7 +55,7 @@ class RecordingSourceTest {
     void shouldReadMicrosecondsWhereTheNameSaysSo() throws IOException {
         final Path file = GzipFiles.write(folder, "usdm_ethusdt_20230405.dat.gz", "1680652800005184 {}\n");
 
-        try (RecordingSource source = RecordingSource.open(file)) {
+        try (BinanceRecording source = BinanceRecording.open(file)) {
             assertThat(readAll(source)).containsExactly("1680652800005184000 BINANCE_USDM STREAM {}");
         }
     }
@@ -70,7 +71,7 @@ class RecordingSourceTest {
         "1767225600000000017, 1767225600000000017",
     })
     void shouldKnowTheUnitOfATimeByItsLength(String written, long timeNs) throws IOException {
-        try (RecordingSource source = RecordingSource.open(GzipFiles.write(folder, NAME, written + " {}\n"))) {
+        try (BinanceRecording source = BinanceRecording.open(GzipFiles.write(folder, NAME, written + " {}\n"))) {
             assertThat(source.next()).isTrue();
             assertThat(source.timeNs()).isEqualTo(timeNs);
         }
@@ -87,7 +88,7 @@ class RecordingSourceTest {
         final String lines = "\nhello\n17\n {}\n1x7 {}\n99999999999999999999 {}\n-5 {}\n18 {}\n";
         final Path file = GzipFiles.write(folder, NAME, lines);
 
-        try (RecordingSource source = RecordingSource.open(file)) {
+        try (BinanceRecording source = BinanceRecording.open(file)) {
             assertThat(readAll(source)).containsExactly("18 BINANCE_SPOT STREAM {}");
             assertThat(source.otherLines()).isEqualTo(7);
         }
@@ -95,12 +96,12 @@ class RecordingSourceTest {
 
     @Test
     void shouldPassOverLinesThatAreTooLong() throws IOException {
-        final String longest = "1 " + "x".repeat(RecordingSource.LINE_BYTES - 2);
+        final String longest = "1 " + "x".repeat(LineSource.LINE_BYTES - 2);
         final Path file = GzipFiles.write(folder, NAME, longest + "\n" + longest + "y\n3 z\n" + longest + "y");
 
-        try (RecordingSource source = RecordingSource.open(file)) {
+        try (BinanceRecording source = BinanceRecording.open(file)) {
             assertThat(source.next()).isTrue();
-            assertThat(source.length()).isEqualTo(RecordingSource.LINE_BYTES - 2);
+            assertThat(source.length()).isEqualTo(LineSource.LINE_BYTES - 2);
             assertThat(source.next()).isTrue();
             assertThat(source.timeNs()).isEqualTo(3);
             assertThat(source.next()).isFalse();
@@ -120,7 +121,7 @@ class RecordingSourceTest {
         }
         final Path file = GzipFiles.write(folder, NAME, lines.toString());
 
-        try (RecordingSource source = RecordingSource.open(file)) {
+        try (BinanceRecording source = BinanceRecording.open(file)) {
             assertThat(readAll(source)).isEqualTo(expected);
         }
     }
@@ -136,15 +137,15 @@ class RecordingSourceTest {
             })
     void shouldSayWhichNamesItKnows(String name) {
         final Path file = GzipFiles.write(folder, name, "");
-        assertThatThrownBy(() -> RecordingSource.open(file))
+        assertThatThrownBy(() -> BinanceRecording.open(file))
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith("the name of a recording is spot_<symbol>_<day>.gz")
-                .hasMessageEndingWith("not " + name);
+                .hasMessageStartingWith("a recording must be named spot_<symbol>_<day>.gz")
+                .hasMessageEndingWith("but this one is " + name);
     }
 
     @Test
     void shouldSayThatAFileIsMissing() {
-        assertThatThrownBy(() -> RecordingSource.open(folder.resolve(NAME)))
+        assertThatThrownBy(() -> BinanceRecording.open(folder.resolve(NAME)))
                 .isInstanceOf(IOException.class)
                 .hasMessage("there is no recording " + folder.resolve(NAME));
     }
@@ -153,7 +154,7 @@ class RecordingSourceTest {
     @ValueSource(strings = {"", "17 {}\n"})
     void shouldSayThatAFileIsNotGzip(String text) throws IOException {
         final Path file = Files.writeString(folder.resolve(NAME), text);
-        assertThatThrownBy(() -> RecordingSource.open(file))
+        assertThatThrownBy(() -> BinanceRecording.open(file))
                 .isInstanceOf(IOException.class)
                 .hasMessage("the recording " + NAME + " is not a gzip file");
     }
@@ -168,7 +169,7 @@ class RecordingSourceTest {
         final byte[] whole = GzipFiles.gzip(lines.toString());
         final Path file = Files.write(folder.resolve(NAME), Arrays.copyOf(whole, whole.length / 2));
 
-        try (RecordingSource source = RecordingSource.open(file)) {
+        try (BinanceRecording source = BinanceRecording.open(file)) {
             assertThat(source.next()).isTrue();
             assertThatThrownBy(() -> readAll(source))
                     .isInstanceOf(IOException.class)
@@ -183,7 +184,7 @@ class RecordingSourceTest {
         bytes[bytes.length - 5] ^= 0x55; // the length in the trailer
         final Path file = Files.write(folder.resolve(NAME), bytes);
 
-        try (RecordingSource source = RecordingSource.open(file)) {
+        try (BinanceRecording source = BinanceRecording.open(file)) {
             assertThatThrownBy(() -> readAll(source))
                     .isInstanceOf(IOException.class)
                     .hasMessage("the recording " + NAME + " is damaged after line 1000");

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.OrderParameters;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
@@ -16,7 +17,6 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
-import io.lockstep.gatewayegress.venue.binance.OrderWords;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.PaperIncome;
@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * in the same order as over a web socket. Connection and venue never fail.
  */
 final class PaperSession implements VenueSession {
+    private static final OrderParameters PARAMETERS = OrderParameters.load();
     private static final int MANY = 1_000;
     private static final int UNKNOWN_ORDER = -2013;
 
@@ -216,7 +217,7 @@ final class PaperSession implements VenueSession {
 
     @Override
     public void place(long nowNs, PlaceRequest request, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
-        venue.orderRequests().place(caller(), parameters(OrderWords.place(cell, request, shard)), answer(then));
+        venue.orderRequests().place(caller(), parameters(PARAMETERS.place(cell, request, shard)), answer(then));
     }
 
     @Override
@@ -242,7 +243,7 @@ final class PaperSession implements VenueSession {
     }
 
     private static Parameters named(long nowNs, VenueShard shard, String by, String value) {
-        final Map<String, String> words = OrderWords.about(shard, nowNs);
+        final Map<String, String> words = PARAMETERS.about(shard, nowNs);
         words.put(by, value);
         return parameters(words);
     }

@@ -1,14 +1,15 @@
 package io.lockstep.backtest.data;
 
-import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameSource;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.MarketData;
-import io.lockstep.gatewayingress.feed.binance.BinanceProtocol;
 import io.lockstep.gatewayingress.feed.file.MergedSource;
 import io.lockstep.gatewayingress.feed.file.RecordingName;
 import io.lockstep.gatewayingress.feed.file.RecordingRules;
+import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ public final class RecordedMarket implements PastMarket {
                 continue;
             }
             final RecordingName name = RecordingName.of(file);
-            if (Sources.isWanted(name.symbol(), name.venue() == Venue.BINANCE_SPOT, symbols)) {
+            if (Sources.isWanted(name.symbol(), VenueRegistry.isSpot(name.venue()), symbols)) {
                 market.files.add(file);
                 if (keys.stream()
                         .noneMatch(key ->
@@ -76,7 +77,7 @@ public final class RecordedMarket implements PastMarket {
     }
 
     private static String name(FeedInstrument instrument) {
-        return instrument.symbol() + (instrument.venue() == Venue.BINANCE_SPOT ? " spot" : " perpetual");
+        return instrument.symbol() + (VenueRegistry.isSpot(instrument.venue()) ? " spot" : " perpetual");
     }
 
     @Override
@@ -96,18 +97,17 @@ public final class RecordedMarket implements PastMarket {
 
     @Override
     public Playback play(MarketData to) throws IOException {
-        return new Played(
-                MergedSource.open(files), new BinanceProtocol(instruments, FeedSettings.STANDARD, to, _ -> {}));
+        return new Played(MergedSource.open(files), FeedAdapter.playback(instruments, FeedSettings.STANDARD, to));
     }
 
     private static final class Played implements Playback {
         private final FrameSource frames;
-        private final BinanceProtocol protocol;
+        private final FeedProtocol<?> protocol;
         private boolean isConnected;
         private long timerNs;
         private long nowNs;
 
-        Played(FrameSource frames, BinanceProtocol protocol) {
+        Played(FrameSource frames, FeedProtocol<?> protocol) {
             this.frames = frames;
             this.protocol = protocol;
         }

@@ -1,6 +1,7 @@
 package io.lockstep.backtest.data;
 
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
@@ -122,7 +123,7 @@ final class TableMarket implements PastMarket {
             makers.add(_ -> null);
             return;
         }
-        final Venue venue = isSpot ? Venue.BINANCE_SPOT : Venue.BINANCE_USDM;
+        final Venue venue = isSpot ? VenueRegistry.DEFAULT.spot() : VenueRegistry.DEFAULT.perpetual();
         final int number = instruments.size();
         final RecordingRules.Found listed =
                 RecordingRules.find(paths, new InstrumentKey(number, venue, source.symbol()));

@@ -2,6 +2,7 @@ package io.lockstep.backtest.data;
 
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.marketfiles.events.SourceInstrument;
@@ -36,7 +37,7 @@ final class TableRules {
                 .filter(asset -> symbol.length() > asset.length() && symbol.endsWith(asset))
                 .findFirst()
                 .orElse("");
-        final boolean isSpot = venue == Venue.BINANCE_SPOT;
+        final boolean isSpot = VenueRegistry.isSpot(venue);
         final String settleAsset = quoteAsset.isEmpty() ? USUAL_ASSET : quoteAsset;
         return new FeedInstrument(
                 number,

@@ -2,7 +2,7 @@ package io.lockstep.backtest.run;
 
 import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.codecs.log.InstrumentKind;
-import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
@@ -52,7 +52,7 @@ public final class TrialCell {
         final boolean isSpot = !".USDM".equals(parts.group(5));
         return new FeedInstrument(
                 id,
-                isSpot ? Venue.BINANCE_SPOT : Venue.BINANCE_USDM,
+                isSpot ? VenueRegistry.DEFAULT.spot() : VenueRegistry.DEFAULT.perpetual(),
                 isSpot ? InstrumentKind.SPOT : InstrumentKind.LINEAR_PERPETUAL,
                 base + quote,
                 base,

@@ -1,12 +1,11 @@
 package io.lockstep.cell.account;
 
 import io.lockstep.codecs.Decimals;
-import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.outbox.PositionSide;
+import io.lockstep.gatewayegress.BlockingSession;
 import io.lockstep.gatewayegress.GatewayConfig;
-import io.lockstep.gatewayegress.GatewayConfig.Environment;
-import io.lockstep.gatewayegress.VenueVisit;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayegress.venue.AccountReview.Terms;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueBalance;
@@ -23,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Looks at an account: first whether it can be reached at all, then how it is set, then whether the cell fits. */
+/** Checks an account: connectivity, then its settings, then whether the cell's shards can trade on it. */
 final class AccountCheck implements AutoCloseable {
     private static final int UNIT_EXPONENT = -8;
     private static final double NS_PER_MS = 1e6;
@@ -32,8 +31,8 @@ final class AccountCheck implements AutoCloseable {
     private final GatewayConfig.Account account;
     private final CellConfig cell;
     private final AccountReport report;
-    private final VenueVisit visit;
-    private final VenueRules rules;
+    private final BlockingSession client;
+    private final AccountInspector inspector;
 
     AccountCheck(GatewayConfig config, GatewayConfig.Account account, CellConfig cell, AccountReport report)
             throws IOException {
@@ -41,16 +40,15 @@ final class AccountCheck implements AutoCloseable {
         this.account = account;
         this.cell = cell;
         this.report = report;
-        visit = new VenueVisit(config, account);
-        final boolean isDemo = account.isOkx() && config.environment() == Environment.TESTNET;
-        rules = new VenueRules(visit, Venue.valueOf(account.venue().name()), isDemo);
+        client = new BlockingSession(config, account);
+        inspector = account.adapter().inspector(client);
     }
 
     /**
-     * Everything that is found out is in the report.
+     * Adds all findings to the report.
      *
-     * @param placesOrder whether one is placed, far from the market, and cancelled
-     * @throws IOException that says why no more could be found out
+     * @param placesOrder whether to place and cancel a test order
+     * @throws IOException if the check cannot continue
      */
     void run(boolean placesOrder) throws IOException {
         report.fact("address", config.hosts(account).rest());
@@ -58,21 +56,22 @@ final class AccountCheck implements AutoCloseable {
                 .filter(each -> each.accountId() == account.id())
                 .toList();
         if (shards.isEmpty()) {
-            report.problem("no shard of cell.conf trades for account " + account.id() + ": is --cell the right file?");
+            report.problem("the cell has no shard for account " + account.id()
+                    + ": add one, or name the cell's file with --cell");
         }
-        final List<FeedInstrument> instruments = rules.of(wanted(shards));
+        final List<FeedInstrument> instruments = inspector.rules(wanted(shards));
         final List<VenueShard> venueShards = new ArrayList<>();
         instruments.forEach(each -> venueShards.add(venueShard(each)));
-        visit.connect(venueShards);
-        lookAtSession();
-        final SettingsCheck settings = new SettingsCheck(visit, account, config.environment(), report);
+        client.connect(venueShards);
+        checkSession();
+        final SettingsCheck settings = new SettingsCheck(client, inspector, report);
         settings.checkPermissions();
         if (!settings.checkModes()) {
             return;
         }
-        lookAtHoldings(settings);
+        checkHoldings();
         for (final CellConfig.Shard shard : shards) {
-            lookAtShard(shard, instruments, placesOrder);
+            checkShard(shard, instruments, placesOrder);
         }
     }
 
@@ -98,16 +97,22 @@ final class AccountCheck implements AutoCloseable {
                 0);
     }
 
-    private void lookAtSession() {
-        final SessionFigures figures = visit.figures();
+    private void checkSession() {
+        final SessionFigures figures = client.figures();
         report.fact("clock ahead ms", String.format("%.1f", figures.clockOffsetNs() / NS_PER_MS));
         report.fact("used weight", figures.usedWeight() + " of " + figures.weightLimit());
     }
 
-    private void lookAtHoldings(SettingsCheck settings) throws IOException {
+    private void checkHoldings() throws IOException {
         final List<VenueBalance> balances =
-                visit.ask("balances", (session, nowNs, then) -> session.balances(nowNs, then));
-        settings.checkCreditsMode(balances);
+                client.ask("balances", (session, nowNs, then) -> session.balances(nowNs, then));
+        for (final AccountInspector.Finding finding : inspector.checkBalances(balances)) {
+            if (finding.preventsTrading()) {
+                report.problem(finding.text());
+            } else {
+                report.warning(finding.text());
+            }
+        }
         for (final VenueBalance balance : balances) {
             if (balance.walletUnits() != 0) {
                 final Map<String, String> entry = new LinkedHashMap<>();
@@ -118,23 +123,23 @@ final class AccountCheck implements AutoCloseable {
             }
         }
         if (balances.stream().allMatch(each -> each.availableUnits() <= 0)) {
-            report.problem("nothing is available on the account: transfer something to it");
+            report.problem("the account has no available balance: transfer funds to it");
         }
         final List<VenuePosition> positions =
-                visit.ask("positions", (session, nowNs, then) -> session.positions(nowNs, then));
+                client.ask("positions", (session, nowNs, then) -> session.positions(nowNs, then));
         for (final VenuePosition position : positions) {
             if (position.quantityUnits() != 0) {
                 final Map<String, String> entry = new LinkedHashMap<>();
                 entry.put("symbol", position.symbol());
                 entry.put("quantity", Decimals.text(position.quantityUnits(), UNIT_EXPONENT));
                 report.entry("positions", entry);
-                report.warning("there is a position in " + position.symbol()
-                        + " that the cell did not make: a new cell halts its shard because of it. Close it first");
+                report.warning("the account has an open position in " + position.symbol()
+                        + ". A new cell would halt that shard with a position difference: close the position first");
             }
         }
     }
 
-    private void lookAtShard(CellConfig.Shard shard, List<FeedInstrument> instruments, boolean placesOrder)
+    private void checkShard(CellConfig.Shard shard, List<FeedInstrument> instruments, boolean placesOrder)
             throws IOException {
         final FeedInstrument instrument = instruments.stream()
                 .filter(each -> each.instrumentId() == shard.instrumentId())
@@ -147,10 +152,10 @@ final class AccountCheck implements AutoCloseable {
         }
         final VenueShard at = venueShard(instrument);
         final Terms terms =
-                visit.ask("fees", (session, nowNs, then) -> session.review().terms(nowNs, at, then));
+                client.ask("fees", (session, nowNs, then) -> session.review().terms(nowNs, at, then));
         final List<VenueOrder> open =
-                visit.ask("open orders", (session, nowNs, then) -> session.openOrders(nowNs, at, then));
-        final BigDecimal price = new BigDecimal(rules.lastPrice(instrument.symbol()));
+                client.ask("open orders", (session, nowNs, then) -> session.openOrders(nowNs, at, then));
+        final BigDecimal price = lastPrice(instrument.symbol());
         final Map<String, String> entry = new LinkedHashMap<>();
         entry.put("symbol", instrument.symbol());
         entry.put("maker fee", terms.makerFee());
@@ -161,8 +166,9 @@ final class AccountCheck implements AutoCloseable {
         entry.put("open orders", Integer.toString(open.size()));
         report.entry("instruments", entry);
         if (!open.isEmpty()) {
-            report.warning(open.size() + " open orders on " + instrument.symbol()
-                    + " are none of the cell's: it leaves them alone, and their fills count in its position");
+            report.warning(
+                    open.size() + " open orders on " + instrument.symbol()
+                            + " are at the venue. The cell does not manage orders that it did not place, but their fills count in its position");
         }
         CellFit.problems(shard, instrument, price).forEach(report::problem);
         final List<String> currencies = terms.quoteCurrencies();
@@ -171,8 +177,20 @@ final class AccountCheck implements AutoCloseable {
                     + ", so every order would be rejected. In cell.conf, set the instrument's quote to one of "
                     + currencies);
         } else if (placesOrder) {
-            report.fact("test order", new TestOrder(visit, at, instrument).run(price));
+            report.fact("test order", new TestOrder(client, at, instrument).run(price));
         }
+    }
+
+    private BigDecimal lastPrice(String symbol) throws IOException {
+        final String text = inspector.lastPrice(symbol);
+        if (!text.matches("[0-9]+(\\.[0-9]+)?")) {
+            throw new IOException("the venue's last price of " + symbol + " is not a number: \"" + text + "\"");
+        }
+        final BigDecimal price = new BigDecimal(text);
+        if (price.signum() == 0) {
+            throw new IOException(symbol + " has no last price because it has not traded yet. Try again later");
+        }
+        return price;
     }
 
     private String symbol(CellConfig.Shard shard) {
@@ -185,6 +203,6 @@ final class AccountCheck implements AutoCloseable {
 
     @Override
     public void close() {
-        visit.close();
+        client.close();
     }
 }

@@ -4,7 +4,7 @@ import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.Side;
 import io.lockstep.codecs.outbox.TimeInForce;
-import io.lockstep.gatewayegress.VenueVisit;
+import io.lockstep.gatewayegress.BlockingSession;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
@@ -25,12 +25,12 @@ final class TestOrder {
 
     private static final long TAKES_AT_MOST_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final VenueVisit visit;
+    private final BlockingSession client;
     private final VenueShard shard;
     private final FeedInstrument instrument;
 
-    TestOrder(VenueVisit visit, VenueShard shard, FeedInstrument instrument) {
-        this.visit = visit;
+    TestOrder(BlockingSession client, VenueShard shard, FeedInstrument instrument) {
+        this.client = client;
         this.shard = shard;
         this.instrument = instrument;
     }
@@ -45,10 +45,10 @@ final class TestOrder {
         final long lots =
                 quantity.scaleByPowerOfTen(-instrument.quantityExponent()).longValueExact();
         final String what = quantity.toPlainString() + " " + instrument.symbol() + " at " + price.toPlainString();
-        final VenueOrder placed = visit.ask(
+        final VenueOrder placed = client.ask(
                 "an order to buy " + what,
                 (session, nowNs, then) -> session.place(nowNs, request(nowNs, ticks, lots), shard, then));
-        final VenueOrder cancelled = visit.ask(
+        final VenueOrder cancelled = client.ask(
                 "to cancel the order to buy " + what + ", which is open",
                 (session, nowNs, then) -> session.cancel(nowNs, id(placed), shard, then));
         return "placed and cancelled: " + what + ", as number " + cancelled.venueOrderId();

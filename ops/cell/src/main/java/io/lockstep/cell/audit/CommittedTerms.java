@@ -49,7 +49,7 @@ record CommittedTerms(
     private boolean isInTime(VenueLedgerFile.Line order) {
         final String timestamp = order.text("timestamp");
         final String window = order.text("recvWindow");
-        if (order.isAtOkx()) {
+        if (order.hasAlphanumericId()) {
             return !window.isEmpty()
                     && Long.parseLong(timestamp) + Long.parseLong(window) == TimeUnit.NANOSECONDS.toMillis(deadlineNs);
         }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class VenueLedgerFile {
     private static final JsonFactory JSON = new JsonFactory();
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}|[1-8][0-9]{18}");
-    private static final Pattern AT_OKX = Pattern.compile("L(X[0-9a-z]+){4}");
+    private static final Pattern ALPHANUMERIC_ID = Pattern.compile("L(X[0-9a-z]+){4}");
     private static final Set<String> ENDS = Set.of("rejected", "cancelled", "expired");
     /** No venue has more decimals. */
     private static final int FINEST = -8;
@@ -62,14 +62,14 @@ public final class VenueLedgerFile {
             return number("orderId");
         }
 
-        /** Of an order. OKX takes no hyphens: there a name of ours has an X for each. */
+        /** An order's id in our spelling. For a venue that forbids hyphens, such as OKX, each was sent as an X. */
         public String clientOrderId() {
-            return isAtOkx() ? text("clientOrderId").replace('X', '-') : text("clientOrderId");
+            return hasAlphanumericId() ? text("clientOrderId").replace('X', '-') : text("clientOrderId");
         }
 
-        /** Whether it is an order of ours that was sent in OKX's words. */
-        boolean isAtOkx() {
-            return AT_OKX.matcher(text("clientOrderId")).matches();
+        /** Whether the order has one of our ids in the spelling without hyphens. */
+        boolean hasAlphanumericId() {
+            return ALPHANUMERIC_ID.matcher(text("clientOrderId")).matches();
         }
 
         /** Of a fill. */

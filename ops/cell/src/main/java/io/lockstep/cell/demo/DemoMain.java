@@ -3,7 +3,8 @@ package io.lockstep.cell.demo;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.OwnStrategies;
 import io.lockstep.codecs.Release;
-import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -39,7 +41,7 @@ import picocli.CommandLine.Option;
                     + " unhedged; 2 it could not run."
         })
 public final class DemoMain implements Callable<Integer> {
-    private static final String OKX = "okx";
+
     private static final long ROUND_MILLIS = 20;
     private static final long DRAW_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long TELL_NS = TimeUnit.SECONDS.toNanos(5);
@@ -191,26 +193,29 @@ public final class DemoMain implements Callable<Integer> {
 
     /** The NAME of the cell-NAME.conf to run. */
     private @Nullable String cellName(@Nullable OwnStrategies own) throws IOException {
-        if (isAtOkx()) {
-            return OKX;
+        final Exchange exchange = exchange();
+        if (!exchange.equals(VenueRegistry.DEFAULT)) {
+            return exchange.name();
         }
         return strategy == null && own == null ? DemoOptions.DEMO_CELL : strategy;
     }
 
-    /** Then it is the cell of cell-okx.conf. */
-    private boolean isAtOkx() throws IOException {
-        final boolean hasItsPrices = LiveFeeds.isLive(source) && LiveFeeds.has(source, Venue.OKX_SPOT);
-        if (venue != null && !venue.equals(OKX) && !venue.equals("binance")) {
-            throw new IOException("--venue: binance or okx, not " + venue);
+    /** The exchange whose protocol the paper venue uses. Any but the default has its own cell-NAME.conf. */
+    private Exchange exchange() throws IOException {
+        final Exchange ofSource = Objects.requireNonNullElse(LiveFeeds.exchange(source), VenueRegistry.DEFAULT);
+        final Exchange exchange = venue == null ? ofSource : VenueRegistry.find(venue);
+        if (exchange == null) {
+            throw new IOException("--venue must be one of " + VenueRegistry.names() + ", but is \"" + venue + "\"");
         }
-        if (hasItsPrices && "binance".equals(venue)) {
-            throw new IOException("--source okx has no instruments of Binance's: leave --venue out");
+        if (!ofSource.equals(exchange) && !ofSource.equals(VenueRegistry.DEFAULT)) {
+            throw new IOException(
+                    "--source " + source + " has no instruments of " + exchange.title() + ": remove --venue");
         }
-        final boolean isAtOkx = hasItsPrices || OKX.equals(venue);
-        if (isAtOkx && strategy != null) {
-            throw new IOException("--strategy " + strategy + " trades at Binance: OKX's cell has its own strategies");
+        if (strategy != null && !exchange.equals(VenueRegistry.DEFAULT)) {
+            throw new IOException("--strategy " + strategy + " trades at " + VenueRegistry.DEFAULT.title()
+                    + ", and the cell for " + exchange.title() + " has its own strategies: remove --strategy");
         }
-        return isAtOkx;
+        return exchange;
     }
 
     private static int run(DemoOptions options) throws IOException {

@@ -6,5 +6,10 @@ public enum Venue {
     BINANCE_USDM,
     OKX_SPOT,
     OKX_SWAP,
-    OKX_FUTURES
+    OKX_FUTURES;
+
+    /** Whether the price band is only an upper bound for a buy and a lower bound for a sell. */
+    public boolean hasOneSidedBands() {
+        return this == BINANCE_USDM;
+    }
 }

@@ -10,7 +10,6 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.OrderFilters;
-import io.lockstep.statemachine.engine.market.Venue;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.Side;
@@ -64,7 +63,7 @@ final class VenueFilters {
         final long twiceReference = book.markTicks() > 0 ? 2 * book.markTicks() : book.twiceMidTicks();
         final long twiceAway = 2 * priceTicks - twiceReference;
         final boolean isPassive = side.sign() * twiceAway < 0;
-        if (isPassive && instrument.venue() == Venue.BINANCE_USDM && levels.has(Behaviour.ONE_SIDED_BANDS)) {
+        if (isPassive && instrument.venue().hasOneSidedBands() && levels.has(Behaviour.ONE_SIDED_BANDS)) {
             return true;
         }
         final long bandPpm = twiceAway > 0 ? instrument.bandUpPpm() : instrument.bandDownPpm();

@@ -8,6 +8,6 @@
  * </pre>
  */
 @NullMarked
-package io.lockstep.gatewayingress.feed.synthetic;
+package io.lockstep.gatewayingress.feed.binance.synthetic;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.lockstep.gatewayingress.feed.synthetic;
+package io.lockstep.gatewayingress.feed.binance.synthetic;
 
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
@@ -7,9 +7,9 @@ import io.lockstep.gatewayingress.feed.FrameSource;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.binance.BuiltInExchangeInfo;
 import io.lockstep.gatewayingress.feed.binance.ExchangeInfo;
+import io.lockstep.gatewayingress.feed.binance.synthetic.SyntheticDesk.Pending;
+import io.lockstep.gatewayingress.feed.binance.synthetic.SyntheticDesk.Topic;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
-import io.lockstep.gatewayingress.feed.synthetic.SyntheticDesk.Pending;
-import io.lockstep.gatewayingress.feed.synthetic.SyntheticDesk.Topic;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

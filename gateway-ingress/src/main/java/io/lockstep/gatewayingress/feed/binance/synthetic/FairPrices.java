@@ -1,4 +1,4 @@
-package io.lockstep.gatewayingress.feed.synthetic;
+package io.lockstep.gatewayingress.feed.binance.synthetic;
 
 /**
  * Where the prices want to be: one factor moves the whole market, each coin has a part of its own, and each perpetual a

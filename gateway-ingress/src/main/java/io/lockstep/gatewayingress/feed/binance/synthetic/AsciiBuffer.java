@@ -1,4 +1,4 @@
-package io.lockstep.gatewayingress.feed.synthetic;
+package io.lockstep.gatewayingress.feed.binance.synthetic;
 
 import java.util.Arrays;
 

@@ -1,7 +1,8 @@
-package io.lockstep.gatewayingress.feed.file;
+package io.lockstep.gatewayingress.feed.binance;
 
 import io.lockstep.gatewayingress.feed.FrameKind;
-import io.lockstep.gatewayingress.feed.protocol.FeedLimits;
+import io.lockstep.gatewayingress.feed.file.LineSource;
+import io.lockstep.gatewayingress.feed.file.RecordingName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -11,27 +12,24 @@ import java.nio.file.Path;
  * nanoseconds since 1970, the JSON being a combined-stream frame or the body of a depth snapshot. Market and symbol are told by the file's name, see {@link RecordingName}; a line
  * that does not begin with a time and a space is passed over.
  */
-public final class RecordingSource extends LineSource {
+public final class BinanceRecording extends LineSource {
     private static final byte[] SNAPSHOT_BEGIN = "{\"lastUpdateId\"".getBytes(StandardCharsets.US_ASCII);
     private static final int TIME_DIGITS_MAX = 19;
 
-    /** The longest line that is read; a longer one is counted and passed over. */
-    public static final int LINE_BYTES = FeedLimits.FRAME_BYTES + 32;
-
     private final RecordingName name;
 
-    private RecordingSource(RecordingName name, Path file) throws IOException {
+    private BinanceRecording(RecordingName name, Path file) throws IOException {
         super(file, LINE_BYTES);
         this.name = name;
     }
 
     /** @throws IOException if the name is not a recording's, or there is no such file, or it is not a gzip file */
-    public static RecordingSource open(Path file) throws IOException {
-        return new RecordingSource(RecordingName.of(file), file);
+    public static BinanceRecording open(Path file) throws IOException {
+        return new BinanceRecording(RecordingName.of(file), file);
     }
 
     @Override
-    boolean readLine(byte[] line, int lineLength) {
+    protected boolean readLine(byte[] line, int lineLength) {
         long units = 0;
         int at = 0;
         for (; at < lineLength && line[at] != ' ' && line[at] != '.'; at++) {

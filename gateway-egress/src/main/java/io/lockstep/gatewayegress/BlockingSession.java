@@ -1,7 +1,8 @@
 package io.lockstep.gatewayegress;
 
+import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.AccountReview.Rights;
+import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
@@ -10,7 +11,6 @@ import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
-import io.lockstep.gatewayegress.venue.binance.KeyPermissions;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
 import io.lockstep.gatewayegress.venue.protocol.Rejections;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
@@ -25,6 +25,7 @@ import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -32,26 +33,23 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** The same session with a venue that a gateway has, asked one question after the other by a thread that waits. */
-public final class VenueVisit implements AutoCloseable, VenueSession.Listener {
-    /** Asks a session something. */
+/** A gateway's session with a venue, for a tool that sends one request at a time and waits for the response. */
+public final class BlockingSession implements AutoCloseable, VenueSession.Listener, AccountInspector.Client {
+    /** Sends one request. */
     @FunctionalInterface
-    public interface Question<T> {
+    public interface Request<T> {
         void ask(ProtocolSession session, long nowNs, Consumer<VenueAnswer<T>> then);
     }
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(15);
-
-    /** A key is sent to the spot host only if the account is at Binance itself, never from a replacement of this host. */
-    private static final String USDM_HOST = "fapi.binance.com";
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
 
     private static final int DRAIN = 100;
     private static final int OK = 200;
     private static final int ATTEMPTS = 3;
 
-    /** What came back; status 0 is no answer. */
-    private record Page(int status, String body) {
-        private static final Page NONE = new Page(0, "");
+    /** A REST response; status 0 means that there was none. */
+    private record Response(int status, String body) {
+        private static final Response NONE = new Response(0, "");
     }
 
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -60,89 +58,104 @@ public final class VenueVisit implements AutoCloseable, VenueSession.Listener {
     private final GatewayConfig.Account account;
     private final VenueKey key;
     private final Route route;
-    private final RestLink rest;
+    private final Map<URI, RestLink> links = new HashMap<>();
     private final ProtocolSession session;
 
-    /** To an account of a gateway's settings. */
-    public VenueVisit(GatewayConfig config, GatewayConfig.Account account) throws IOException {
+    public BlockingSession(GatewayConfig config, GatewayConfig.Account account) throws IOException {
         this.config = config;
         this.account = account;
-        key = account.key();
+        key = account.credentials().load();
         route = config.route().to(config.hosts(account));
-        rest = new RestLink(config.hosts(account).rest(), route, mailbox, group);
+
         session = new VenueSessions(config, group, mailbox).open(account, key, WireJournal.NONE, route, this);
     }
 
-    /** Reads the permissions of a Binance API key; the session must be connected. */
-    public Rights binanceKeyRights() throws IOException {
-        final URI own = config.hosts(account).rest();
-        final URI host = USDM_HOST.equals(own.getHost())
-                ? config.addresses().get("binance-spot", config.environment()).rest()
-                : own;
-        final long venueMs =
-                TimeUnit.NANOSECONDS.toMillis(ProcessClock.epochNs() + figures().clockOffsetNs());
-        try (RestLink wallet = new RestLink(host, route, mailbox, group)) {
-            return KeyPermissions.read(
-                    account.venue(), get(wallet, KeyPermissions.request(key, venueMs), KeyPermissions.headers(key)));
-        }
+    @Override
+    public Venue venue() {
+        return account.venue();
     }
 
-    /** What anybody may ask; again where there was no answer, since nothing changes by it. */
-    public String get(String pathAndQuery, Map<String, String> headers) throws IOException {
-        return get(rest, pathAndQuery, headers);
+    @Override
+    public boolean isTestnet() {
+        return config.environment() == GatewayConfig.Environment.TESTNET;
     }
 
-    private String get(RestLink link, String pathAndQuery, Map<String, String> headers) throws IOException {
+    @Override
+    public VenueKey key() {
+        return key;
+    }
+
+    @Override
+    public URI host() {
+        return config.hosts(account).rest();
+    }
+
+    @Override
+    public URI host(String name) {
+        return config.addresses().get(name, config.environment()).rest();
+    }
+
+    @Override
+    public long venueTimeMs() {
+        return TimeUnit.NANOSECONDS.toMillis(ProcessClock.epochNs() + figures().clockOffsetNs());
+    }
+
+    /** Retries if there is no response, which is safe because the request changes nothing. */
+    @Override
+    public String get(URI host, String pathAndQuery, Map<String, String> headers) throws IOException {
+        final RestLink link = links.computeIfAbsent(host, _ -> new RestLink(host, route, mailbox, group));
         String cause = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            final List<Page> pages = new ArrayList<>();
-            link.get(pathAndQuery, headers, (status, _, body) -> pages.add(new Page(status, body)));
-            await(() -> !pages.isEmpty());
-            final Page page = pages.isEmpty() ? Page.NONE : pages.getFirst();
-            if (page.status() == OK) {
-                return page.body();
-            } else if (page.status() != 0) {
+            final List<Response> responses = new ArrayList<>();
+            link.get(pathAndQuery, headers, (status, _, body) -> responses.add(new Response(status, body)));
+            await(() -> !responses.isEmpty());
+            final Response response = responses.isEmpty() ? Response.NONE : responses.getFirst();
+            if (response.status() == OK) {
+                return response.body();
+            } else if (response.status() != 0) {
                 throw new IOException("the venue rejected " + pathAndQuery.replaceFirst("[?]timestamp=.*", "")
-                        + " with " + Rejections.explain(page.status(), "")
-                        + (page.body().startsWith("{") ? " " + page.body().replaceAll("\\s+", " ") : ""));
+                        + " with " + Rejections.explain(response.status(), "")
+                        + (response.body().startsWith("{")
+                                ? " " + response.body().replaceAll("\\s+", " ")
+                                : ""));
             }
-            cause = page.body();
+            cause = response.body();
         }
         throw new IOException("cannot reach the venue (" + Rejections.explain(0, cause)
                 + "): check its address, and the settings proxy and certificates");
     }
 
-    /** @throws IOException where the session does not come up, with what the venue said */
+    /** @throws IOException if the session does not become ready, with the reason */
     public void connect(List<VenueShard> shards) throws IOException {
         session.shards(shards);
         if (!await(session::isReady)) {
-            throw new IOException("no session with the venue: " + figures().condition());
+            throw new IOException(
+                    "cannot open a session at the venue: " + figures().condition());
         }
     }
 
-    /** @throws IOException where there is no answer, or a refusal, with the venue's words */
-    public <T> T ask(String what, Question<T> question) throws IOException {
+    /** @throws IOException on a timeout or a rejection, with the venue's message */
+    public <T> T ask(String what, Request<T> request) throws IOException {
         final List<VenueAnswer<T>> answers = new ArrayList<>();
-        question.ask(session, ProcessClock.epochNs(), answers::add);
+        request.ask(session, ProcessClock.epochNs(), answers::add);
         await(() -> !answers.isEmpty());
         if (answers.isEmpty()) {
-            throw new IOException(what + ": no answer");
+            throw new IOException(what + ": no response within 15 s");
         }
         return switch (answers.getFirst()) {
             case VenueAnswer.Ok<T>(var value) -> value;
             case VenueAnswer.Refused<T>(var code, var message) ->
-                throw new IOException(what + ": refused with " + code + " " + message);
+                throw new IOException(what + ": rejected by the venue with " + code + " " + message);
             case VenueAnswer.Unknown<T>(var why) -> throw new IOException(what + ": " + why);
         };
     }
 
-    /** How the session stands. */
     public SessionFigures figures() {
         return session.figures(ProcessClock.epochNs());
     }
 
     private boolean await(BooleanSupplier condition) {
-        final long untilNs = System.nanoTime() + PATIENCE_NS;
+        final long untilNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean() && System.nanoTime() < untilNs) {
             final int work = mailbox.drain(DRAIN);
             session.onTimer(ProcessClock.epochNs());
@@ -180,7 +193,7 @@ public final class VenueVisit implements AutoCloseable, VenueSession.Listener {
     @Override
     public void close() {
         session.close();
-        rest.close();
+        links.values().forEach(RestLink::close);
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
     }
 }

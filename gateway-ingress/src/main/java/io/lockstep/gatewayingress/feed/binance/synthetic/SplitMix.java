@@ -1,4 +1,4 @@
-package io.lockstep.gatewayingress.feed.synthetic;
+package io.lockstep.gatewayingress.feed.binance.synthetic;
 
 /**
  * The SplitMix64 generator. It is written out here because the market must be the same for ever, and a library's way to

@@ -1,4 +1,4 @@
-package io.lockstep.gatewayingress.feed.synthetic;
+package io.lockstep.gatewayingress.feed.binance.synthetic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,7 +1,7 @@
-package io.lockstep.gatewayingress.feed.file;
+package io.lockstep.gatewayingress.feed.okx;
 
 import io.lockstep.gatewayingress.feed.FrameKind;
-import io.lockstep.gatewayingress.feed.okx.Dialect;
+import io.lockstep.gatewayingress.feed.file.LineSource;
 import io.lockstep.gatewayingress.feed.protocol.Decimals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,7 @@ public final class OkxRecording extends LineSource {
     private static final int NANOS_EXPONENT = -9;
 
     private OkxRecording(Path file) throws IOException {
-        super(file, RecordingSource.LINE_BYTES);
+        super(file, LINE_BYTES);
     }
 
     /** @throws IOException if there is no such file, or it is not a gzip file */
@@ -26,7 +26,7 @@ public final class OkxRecording extends LineSource {
     }
 
     @Override
-    boolean readLine(byte[] line, int lineLength) {
+    protected boolean readLine(byte[] line, int lineLength) {
         final String prefix = new String(line, 0, Math.min(PREFIX_BYTES_MAX, lineLength), StandardCharsets.US_ASCII);
         final int colon = prefix.indexOf(": ");
         final int symbol = prefix.indexOf(SYMBOL);

@@ -1,0 +1,35 @@
+package io.lockstep.gatewayingress.feed.binance;
+
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FrameSource;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.SyntheticSource;
+import io.lockstep.gatewayingress.feed.binance.synthetic.SyntheticMarket;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** The synthetic market, with the trading rules of the built-in exchangeInfo. */
+public final class BinanceSyntheticSource implements SyntheticSource {
+    @Override
+    public Set<String> symbols() {
+        return BuiltInExchangeInfo.SYMBOLS;
+    }
+
+    @Override
+    public List<FeedInstrument> rules(List<InstrumentKey> keys) throws IOException {
+        final List<FeedInstrument> instruments = new ArrayList<>();
+        for (final Venue venue : List.of(Venue.BINANCE_SPOT, Venue.BINANCE_USDM)) {
+            final byte[] body = BuiltInExchangeInfo.body(venue);
+            instruments.addAll(ExchangeInfo.parse(venue, body, body.length, keys));
+        }
+        return instruments;
+    }
+
+    @Override
+    public FrameSource frames(long seed, long startNs) {
+        return new SyntheticMarket(seed, startNs, SyntheticMarket.STANDARD_RATE);
+    }
+}
