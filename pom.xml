@@ -54,6 +54,7 @@
     <jline.version>4.5.0</jline.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <jte.version>3.2.5</jte.version>
     <logback.version>1.6.6</logback.version>
     <netty.version>4.2.20.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
@@ -128,6 +129,7 @@
 
       <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>${config.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
+      <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
@@ -342,6 +344,35 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Generates Java sources from a module's HTML templates. -->
+      <id>templates</id>
+      <activation><file><exists>${basedir}/src/main/jte</exists></file></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>gg.jte</groupId>
+            <artifactId>jte-maven-plugin</artifactId>
+            <version>${jte.version}</version>
+            <configuration>
+              <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
+              <contentType>Html</contentType>
+              <trimControlStructures>true</trimControlStructures>
+            </configuration>
+            <executions>
+              <execution><phase>generate-sources</phase><goals><goal>generate</goal></goals></execution>
+            </executions>
+            <dependencies>
+              <!-- No template is in Kotlin, so its compiler need not be downloaded. -->
+              <dependency>
+                <groupId>gg.jte</groupId><artifactId>jte-kotlin</artifactId><version>${jte.version}</version>
+                <exclusions><exclusion><groupId>org.jetbrains.kotlin</groupId><artifactId>*</artifactId></exclusion></exclusions>
+              </dependency>
+            </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- For the launcher's package command: who writes a strategy wants to read what it calls. -->
       <id>with-sources</id>

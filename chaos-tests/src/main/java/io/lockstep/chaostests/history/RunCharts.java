@@ -39,14 +39,13 @@ final class RunCharts {
         return moments.stream().filter(moment -> moment.kind() == kind).toList();
     }
 
-    static String draw(List<Moment> moments, Seconds seconds) {
+    static Svg.Image draw(List<Moment> moments, Seconds seconds) {
         final RunCharts charts = new RunCharts(moments, seconds);
         final List<List<Moment>> rows = charts.rows(charts.faults);
         final int lanes = Math.max(1, rows.size())
                 + charts.rows(charts.elections).size()
                 + charts.rows(charts.notes).size();
         final double height = lanes * ROW + 2 * (CHART + GAP) + GAP + ROW;
-        charts.svg.open(WIDTH, height, "faults, elections, throughput and latency over time");
         charts.shadows(height);
         charts.lanes("faults", "fault", rows);
         charts.lanes("elections", "election", charts.rows(charts.elections));
@@ -54,7 +53,7 @@ final class RunCharts {
         charts.throughput();
         charts.latency();
         charts.timeAxis();
-        return charts.svg.close();
+        return charts.svg.image(WIDTH, height, "faults, elections, throughput and latency over time");
     }
 
     private double x(long timeNs) {
@@ -67,7 +66,7 @@ final class RunCharts {
             svg.rectangle("shadow", x(fault.beginNs()), 0, x(fault.endNs()) - x(fault.beginNs()), height - ROW, "");
         }
         for (final Moment election : elections) {
-            svg.line("elected", x(election.beginNs()), 0, x(election.beginNs()), height - ROW, "");
+            svg.line("elected", x(election.beginNs()), 0, x(election.beginNs()), height - ROW);
         }
     }
 
@@ -144,7 +143,7 @@ final class RunCharts {
         final double bottom = top + CHART;
         for (int i = 0; i <= 4; i++) {
             final double y = bottom - CHART * i / 4;
-            svg.line("grid", LEFT, y, WIDTH - RIGHT, y, "");
+            svg.line("grid", LEFT, y, WIDTH - RIGHT, y);
             svg.text("axis", LEFT - 8, y + 4, "end", plain(most * i / 4));
         }
         for (final Seconds.Step step : seconds.steps()) {
@@ -196,7 +195,7 @@ final class RunCharts {
         final double bottom = top + CHART;
         for (double power = low; power <= high; power++) {
             final double y = bottom - CHART * (power - low) / (high - low);
-            svg.line("grid", LEFT, y, WIDTH - RIGHT, y, "");
+            svg.line("grid", LEFT, y, WIDTH - RIGHT, y);
             svg.text("axis", LEFT - 8, y + 4, "end", duration(Math.pow(10, power)));
         }
         curve("p99", low, high, bottom, Seconds.Step::p99Ns);
@@ -220,7 +219,7 @@ final class RunCharts {
                         .append(Svg.number(x))
                         .append(' ')
                         .append(Svg.number(y));
-                svg.circle(style + " dot", x, y, 1.6, "");
+                svg.circle(style + " dot", x, y, 1.6);
             }
             isBroken = !step.isAnswered();
         }
@@ -245,7 +244,7 @@ final class RunCharts {
         final double step = nice(end / 12);
         for (double at = 0; at <= end; at += step) {
             final double x = x((long) (at / SECONDS_PER_NS));
-            svg.line("tick", x, top, x, top + 4, "");
+            svg.line("tick", x, top, x, top + 4);
             svg.text("axis", x, top + 17, "middle", plain(at) + " s");
         }
     }

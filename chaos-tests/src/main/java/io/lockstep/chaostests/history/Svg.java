@@ -1,92 +1,66 @@
 package io.lockstep.chaostests.history;
 
+import io.lockstep.archivetools.page.HtmlView;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
-/** Text of an inline SVG: shapes that are named by classes, which the page's style gives their colours. */
-final class Svg {
-    private final StringBuilder text = new StringBuilder();
+/** Collects the shapes of an inline SVG. A shape's style is a class of the page's style sheet, and its title a tooltip. */
+public final class Svg {
+    /** An SVG element. */
+    public sealed interface Shape {}
 
-    static String escape(String plain) {
-        return plain.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
+    public record Rectangle(String style, double x, double y, double width, double height, String title)
+            implements Shape {}
+
+    public record Line(String style, double x1, double y1, double x2, double y2) implements Shape {}
+
+    public record Circle(String style, double x, double y, double radius) implements Shape {}
+
+    public record Curve(String style, String path) implements Shape {}
+
+    /** @param anchor start, middle or end */
+    public record Text(String style, double x, double y, String anchor, String text) implements Shape {}
+
+    /** @param label for screen readers */
+    public record Image(double width, double height, String label, List<Shape> shapes) implements HtmlView {
+        @Override
+        public String template() {
+            return "chaos/svg.jte";
+        }
     }
 
-    static String number(double value) {
+    private final List<Shape> shapes = new ArrayList<>();
+
+    Svg() {}
+
+    public static String number(double value) {
         return String.format(Locale.ROOT, "%.1f", value);
     }
 
-    Svg open(double width, double height, String label) {
-        text.append("<svg viewBox=\"0 0 ").append(number(width)).append(' ').append(number(height));
-        text.append("\" role=\"img\" aria-label=\"").append(escape(label)).append("\">\n");
-        return this;
+    Image image(double width, double height, String label) {
+        return new Image(width, height, label, List.copyOf(shapes));
     }
 
-    String close() {
-        return text.append("</svg>\n").toString();
-    }
-
-    /** @param title is shown where the pointer rests; empty for none */
     void rectangle(String style, double x, double y, double width, double height, String title) {
-        text.append("<rect class=\"").append(style);
-        attribute("x", x);
-        attribute("y", y);
-        attribute("width", Math.max(0, width));
-        attribute("height", Math.max(0, height));
-        end("rect", title);
+        shapes.add(new Rectangle(style, x, y, Math.max(0, width), Math.max(0, height), title));
     }
 
-    void line(String style, double x1, double y1, double x2, double y2, String title) {
-        text.append("<line class=\"").append(style);
-        attribute("x1", x1);
-        attribute("y1", y1);
-        attribute("x2", x2);
-        attribute("y2", y2);
-        end("line", title);
+    void line(String style, double x1, double y1, double x2, double y2) {
+        shapes.add(new Line(style, x1, y1, x2, y2));
     }
 
-    void circle(String style, double x, double y, double radius, String title) {
-        text.append("<circle class=\"").append(style);
-        attribute("cx", x);
-        attribute("cy", y);
-        attribute("r", radius);
-        end("circle", title);
+    void circle(String style, double x, double y, double radius) {
+        shapes.add(new Circle(style, x, y, radius));
     }
 
-    /** @param path in the words of SVG */
     void path(String style, String path) {
         if (!path.isEmpty()) {
-            text.append("<path class=\"")
-                    .append(style)
-                    .append("\" d=\"")
-                    .append(path)
-                    .append("\"/>\n");
+            shapes.add(new Curve(style, path));
         }
     }
 
-    /** @param anchor start, middle or end */
-    void text(String style, double x, double y, String anchor, String words) {
-        text.append("<text class=\"").append(style);
-        attribute("x", x);
-        attribute("y", y);
-        text.append("\" text-anchor=\"")
-                .append(anchor)
-                .append("\">")
-                .append(escape(words))
-                .append("</text>\n");
-    }
-
-    private void attribute(String name, double value) {
-        text.append("\" ").append(name).append("=\"").append(number(value));
-    }
-
-    private void end(String element, String title) {
-        if (title.isEmpty()) {
-            text.append("\"/>\n");
-        } else {
-            text.append("\"><title>").append(escape(title)).append("</title></");
-            text.append(element).append(">\n");
-        }
+    void text(String style, double x, double y, String anchor, String text) {
+        shapes.add(new Text(style, x, y, anchor, text));
     }
 }

@@ -85,7 +85,7 @@ final class RunReportTest {
                 .contains("<h1>Leader killed &amp; cut off</h1><span class=\"badge invalid\">invalid</span>")
                 .contains("<dt>seed</dt><dd>17</dd>")
                 .contains("<li>acknowledged, and not in the log: &lt;a&gt;</li>")
-                .contains("<b>6</b> without an answer")
+                .contains("<b>6</b> without a response")
                 .contains("<b>2</b> faults")
                 .contains("prefers-color-scheme: dark");
         assertThat(html)

@@ -3,55 +3,52 @@ package io.lockstep.backtest.page;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.archivetools.UnitWords;
-import io.lockstep.archivetools.page.Html;
+import io.lockstep.archivetools.page.HtmlView;
+import io.lockstep.archivetools.page.Templates;
 import io.lockstep.backtest.report.Words;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.result.Trade;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** Embeds the zoomable candlestick chart in the report: its data, {@code candles.js} and the chart library. */
-final class CandleChart {
+/**
+ * The report's zoomable candlestick chart: its data, {@code candles.js} and the chart library.
+ *
+ * @param json safe inside a script element
+ */
+public record CandleChart(String json) implements HtmlView {
     private static final JsonFactory FACTORY = new JsonFactory();
 
-    private CandleChart() {}
-
-    static void write(Html page, Result result, PriceHistory prices) throws IOException {
+    /** @return null if no instrument has prices */
+    static @Nullable CandleChart of(Result result, PriceHistory prices) throws IOException {
         final List<Result.Traded> markets = result.markets().stream()
                 .filter(each ->
                         !prices.of(each.instrument().instrumentId()).all().isEmpty())
                 .toList();
-        if (markets.isEmpty()) {
-            return;
-        }
-        page.element("h2", "Candles and trades")
-                .raw("""
-                    <div class="tools"><select id="instrument" aria-label="Instrument"></select>\
-                    <button id="previous">Previous trade</button><button id="next">Next trade</button>\
-                    <button id="all">Show all</button><span>Scroll to zoom, drag to pan.</span></div>\
-                    <div id="candles"><noscript>This chart needs JavaScript.</noscript></div><pre id="legend"></pre>""")
-                .raw("<script type=\"application/json\" id=\"chart-data\">")
-                // In JSON, "<" occurs only inside strings. Escaped, no text can end the script element.
-                .raw(data(result, markets, prices).replace("<", "\\u003c"))
-                .raw(
-                        "</script><script type=\"importmap\">{\"imports\":{\"lightweight-charts\":\"data:text/javascript;base64,")
-                .raw(Base64.getEncoder().encodeToString(resource("lightweight-charts.mjs")))
-                .raw("\"}}</script><script type=\"module\">")
-                .raw(new String(resource("candles.js"), StandardCharsets.UTF_8))
-                .raw("</script>");
+        // In JSON, "<" occurs only inside strings. Escaped, no text can end the script element.
+        return markets.isEmpty()
+                ? null
+                : new CandleChart(data(result, markets, prices).replace("<", "\\u003c"));
     }
 
-    private static byte[] resource(String name) throws IOException {
-        try (InputStream in = Objects.requireNonNull(CandleChart.class.getResourceAsStream(name), name)) {
-            return in.readAllBytes();
-        }
+    @Override
+    public String template() {
+        return "backtest/candle-chart.jte";
+    }
+
+    public String script() {
+        return Templates.resource(CandleChart.class, "candles.js");
+    }
+
+    public String libraryBase64() {
+        final String library = Templates.resource(CandleChart.class, "lightweight-charts.mjs");
+        return Base64.getEncoder().encodeToString(library.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String data(Result result, List<Result.Traded> markets, PriceHistory prices) throws IOException {

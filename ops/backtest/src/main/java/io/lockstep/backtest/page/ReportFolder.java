@@ -41,7 +41,7 @@ public final class ReportFolder {
                 rows(Tables.periods("day", result.days().days())));
         table(folder.resolve("profit.csv"), profit(result.equity().line()));
         final PriceHistory prices = PriceHistory.read(market, result.fromNs(), result.toNs());
-        return Files.writeString(folder.resolve("report.html"), Page.of(result, prices, command));
+        return Files.writeString(folder.resolve("report.html"), ReportPage.of(result, prices, command));
     }
 
     /** Writes the files of a parameter search. */

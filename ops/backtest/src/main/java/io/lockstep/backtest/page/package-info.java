@@ -1,4 +1,4 @@
-/** A result as one web page that needs nothing else: no script, no file, no connection. */
+/** The files of {@code --report}: self-contained HTML pages, whose templates are in {@code src/main/jte}, and CSV tables. */
 @NullMarked
 package io.lockstep.backtest.page;
 

@@ -30,7 +30,7 @@ final class ReportFolderTest {
                 ReportFolder.write(folder, result, new BacktestTest().market(), "--set '<script>\"&'"));
 
         assertThat(page.replaceAll("base64,[^\"]+", ""))
-                .contains("market-maker on BTCUSDT", "Profit over time", "--set &#39;&lt;script&gt;&quot;&amp;&#39;")
+                .contains("market-maker on BTCUSDT", "Profit over time", "--set '&lt;script&gt;\"&amp;'")
                 .contains("BTCUSDT perpetual, 1 s", "\"candles\":[[1700000000,", "Results by exit reason")
                 .doesNotContain("<script>", "http:", "https:", "src=", "NaN");
         assertThat(page).as("the chart library").containsPattern("base64,[^\"]{100000}");

@@ -1,7 +1,8 @@
 package io.lockstep.backtest.page;
 
 import io.lockstep.archivetools.UnitWords;
-import io.lockstep.archivetools.page.Html;
+import io.lockstep.archivetools.page.HtmlTable;
+import io.lockstep.archivetools.page.HtmlTable.Cell;
 import io.lockstep.backtest.report.Table;
 import io.lockstep.backtest.report.Words;
 import java.math.BigDecimal;
@@ -9,10 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a table of a result as HTML, with its numbers rounded for reading. The CSV files have the exact values. */
-final class HtmlTable {
+/** Converts a table of a result for a page, with its numbers rounded for reading. The CSV files have the exact values. */
+final class RoundedTable {
     private static final int MAX_ROWS = 500;
     private static final Set<String> TIMES = Set.of("entry", "exit", "time");
     private static final Set<String> PNL = Set.of("profit", "realised", "unrealised", "open", "funding", "expectancy");
@@ -22,47 +24,43 @@ final class HtmlTable {
             "open", "unrealised",
             "won", "winners");
 
-    private HtmlTable() {}
+    private RoundedTable() {}
 
-    /** An empty table is left out. */
-    static void write(Html page, String title, Table table) {
+    static HtmlTable of(String title, Table table) {
         final List<List<@Nullable Object>> rows = table.rows();
-        if (rows.isEmpty()) {
-            return;
-        }
-        page.element("h2", rows.size() > MAX_ROWS ? title + ": the first " + MAX_ROWS : title)
-                .raw("<div class=\"scroll\"><table class=\"rows\"><tr>");
         final List<String> columns = table.columns();
-        for (int i = 0; i < columns.size(); i++) {
-            page.element("th", rows.getFirst().get(i) instanceof String ? "" : "number", heading(columns.get(i)));
-        }
-        page.raw("</tr>");
-        for (final List<@Nullable Object> row : rows.subList(0, Math.min(MAX_ROWS, rows.size()))) {
-            page.raw("<tr>");
-            for (int i = 0; i < columns.size(); i++) {
-                cell(page, columns.get(i), row.get(i));
-            }
-            page.raw("</tr>");
-        }
-        page.raw("</table></div>");
+        final List<Cell> headings = IntStream.range(0, columns.size())
+                .mapToObj(i -> new Cell(
+                        heading(columns.get(i)),
+                        rows.isEmpty() || rows.getFirst().get(i) instanceof String ? "" : "number"))
+                .toList();
+        return new HtmlTable(
+                rows.size() > MAX_ROWS ? title + ": the first " + MAX_ROWS : title,
+                headings,
+                rows.stream().limit(MAX_ROWS).map(row -> cells(columns, row)).toList());
+    }
+
+    private static List<Cell> cells(List<String> columns, List<@Nullable Object> row) {
+        return IntStream.range(0, columns.size())
+                .mapToObj(i -> cell(columns.get(i), row.get(i)))
+                .toList();
     }
 
     private static String heading(String column) {
         return HEADINGS.getOrDefault(column, column.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT));
     }
 
-    private static void cell(Html page, String column, @Nullable Object value) {
-        switch (value) {
-            case null -> page.element("td", "number", "–");
+    private static Cell cell(String column, @Nullable Object value) {
+        return switch (value) {
+            case null -> new Cell("–", "number");
             case BigDecimal number
             when PNL.contains(column) ->
-                page.element(
-                        "td",
-                        "number " + Page.sign(number.signum()),
-                        Words.signed(number.movePointRight(8).longValue()));
-            case BigDecimal number -> page.element("td", "number", number(column, number));
-            default -> page.element("td", TIMES.contains(column) ? time(value.toString()) : value.toString());
-        }
+                new Cell(
+                        Words.signed(number.movePointRight(8).longValue()),
+                        "number " + ReportPage.sign(number.signum()));
+            case BigDecimal number -> new Cell(number(column, number), "number");
+            default -> new Cell(TIMES.contains(column) ? time(value.toString()) : value.toString(), "");
+        };
     }
 
     private static String number(String column, BigDecimal number) {
