@@ -68,7 +68,8 @@ public final class BackupMain implements Callable<Integer> {
     @Override
     public Integer call() {
         if (follow == (from != null)) {
-            throw new CommandLine.ParameterException(command.commandLine(), "give either --from DIR or --follow");
+            throw new CommandLine.ParameterException(
+                    command.commandLine(), "exactly one of --from DIR and --follow is required");
         }
         if (from != null) {
             return copy(from);
@@ -110,7 +111,7 @@ public final class BackupMain implements Callable<Integer> {
             Thread.currentThread().interrupt();
             return 3;
         } catch (RuntimeException e) {
-            return fail(new IOException("it cannot run: " + e, e), 3);
+            return fail(new IOException("the backup failed: " + e, e), 3);
         }
     }
 

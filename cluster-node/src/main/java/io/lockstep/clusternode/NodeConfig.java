@@ -70,7 +70,9 @@ public record NodeConfig(
     }
 
     public NodeConfig {
-        check(id >= 0 && id < members.count(), "id must be one of the members' places: 0 to " + (members.count() - 1));
+        check(
+                id >= 0 && id < members.count(),
+                "id must be an index into the setting members: 0 to " + (members.count() - 1));
         check(
                 startupCanvassTimeoutNs >= 2 * leaderHeartbeatTimeoutNs,
                 "startup-canvass-timeout must be at least twice leader-heartbeat-timeout");
@@ -82,12 +84,18 @@ public record NodeConfig(
                 mtu >= 1_024 && mtu <= 8_192 && mtu % 32 == 0,
                 "mtu must be a multiple of 32 from 1024 to 8192, but is " + mtu);
         check(syncIntervalNs >= 0, "sync-interval must not be negative; 0 disables the background fsync");
-        check(Integer.bitCount(logTermLength) == 1 && logTermLength >= 64 * 1024, "log-term-length: a power of two");
+        check(
+                Integer.bitCount(logTermLength) == 1 && logTermLength >= 64 * 1024,
+                "log-term-length must be a power of two");
         check(
                 Integer.bitCount(segmentLength) == 1 && segmentLength >= logTermLength,
-                "segment-length: a power of two, not below log-term-length");
-        check(backup == null || !members.addresses().contains(backup), "backup: an address of its own, not a member's");
-        check(maxSessions >= members.count() + 2, "max-sessions: every member has one, and two gateways at least");
+                "segment-length must be a power of two, and at least log-term-length");
+        check(
+                backup == null || !members.addresses().contains(backup),
+                "backup must differ from the addresses of all members");
+        check(
+                maxSessions >= members.count() + 2,
+                "max-sessions must allow one session for each member, and at least two more");
     }
 
     private static void check(boolean isGood, String otherwise) {

@@ -78,7 +78,7 @@ public final class NodeMain implements Callable<Integer> {
             Thread.currentThread().interrupt();
             return 3;
         } catch (RuntimeException e) {
-            LOG.error("the member cannot run", e);
+            LOG.error("the member cannot start", e);
             return 3;
         }
     }
@@ -86,7 +86,7 @@ public final class NodeMain implements Callable<Integer> {
     /** A stack trace helps only where nobody expected the error. */
     private static void sayWhy(@Nullable Throwable failure) {
         switch (failure) {
-            case null -> LOG.error("the member stopped: the messages above say why");
+            case null -> LOG.error("the member stopped: see the messages above");
             case MissingStrategyError e -> LOG.error("the member stopped: {}", e.getMessage());
             case DivergenceException e -> LOG.error("the member stopped: {}", e.getMessage());
             case CorruptSnapshotException e ->

@@ -75,10 +75,10 @@ public final class ReplaceMain implements Callable<Integer> {
     public Integer call() {
         if (waitSeconds < 1) {
             throw new CommandLine.ParameterException(
-                    command.commandLine(), "--wait: at least 1 second, not " + waitSeconds);
+                    command.commandLine(), "--wait must be at least 1 second, but is " + waitSeconds);
         }
         if (fetch && from != null) {
-            throw new CommandLine.ParameterException(command.commandLine(), "either --from or --fetch, not both");
+            throw new CommandLine.ParameterException(command.commandLine(), "--from and --fetch cannot be combined");
         }
         settings.set("id", id);
         settings.set("data-dir", dataDir);
@@ -92,7 +92,7 @@ public final class ReplaceMain implements Callable<Integer> {
         final PrintWriter out = command.commandLine().getOut();
         try {
             new MemberReplacement(config, Duration.ofSeconds(waitSeconds), out::println).carryOut(from, fetch);
-            out.println("member " + id + " is replaced. Start it as before: it takes the rest from the others");
+            out.println("member " + id + " is replaced. Start it as before: it will catch up from the other members");
             return 0;
         } catch (IOException e) {
             command.commandLine()

@@ -14,7 +14,7 @@ final class NodeConfigTest {
                         "durability=force", "'durability': replicated or forced, not force",
                         "idle=busy", "'idle': backoff, sleep or spin, not busy",
                         "threads=4", "'threads': auto, few or many, not 4",
-                        "members=[\"127.0.0.1:65530\"]", "members: a member uses the nine ports after its own")
+                        "members=[\"127.0.0.1:65530\"]", "members: a member also uses the next nine ports")
                 .forEach((setting, message) -> assertThatThrownBy(() -> NodeConfig.load(null, List.of(setting)))
                         .hasMessageContaining(message));
         assertThat(NodeConfig.load(null, List.of("durability=Forced")).durability())

@@ -19,7 +19,7 @@ public record ClientOrderId(int cell, int shardId, long orderId, int attempt) {
 
     public ClientOrderId {
         if (cell < 0 || cell > MAX_CELL || shardId < 0 || orderId < 0 || attempt < 0) {
-            throw new IllegalArgumentException("no client order id: " + cell + " " + shardId + " " + orderId);
+            throw new IllegalArgumentException("invalid client order id: " + cell + " " + shardId + " " + orderId);
         }
     }
 
@@ -43,7 +43,7 @@ public record ClientOrderId(int cell, int shardId, long orderId, int attempt) {
     public static ClientOrderId parse(String text) {
         final ClientOrderId found = find(text);
         if (found == null) {
-            throw new IllegalArgumentException("not a client order id of ours: " + text);
+            throw new IllegalArgumentException("not a Lockstep client order id: " + text);
         }
         return found;
     }

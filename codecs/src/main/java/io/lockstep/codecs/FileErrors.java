@@ -13,7 +13,7 @@ public final class FileErrors {
     public static String text(IOException e) {
         return switch (e) {
             case AccessDeniedException denied -> "no permission for " + denied.getFile();
-            case NoSuchFileException missing -> missing.getFile() + " does not exist, or cannot be created there";
+            case NoSuchFileException missing -> missing.getFile() + " does not exist, or cannot be created";
             case FileAlreadyExistsException file -> file.getFile() + " is not a directory";
             case NotDirectoryException file -> file.getFile() + " is not a directory";
             default -> String.valueOf(e.getMessage());

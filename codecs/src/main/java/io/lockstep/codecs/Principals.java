@@ -78,7 +78,7 @@ public final class Principals {
         try {
             return Files.readAllLines(file);
         } catch (CharacterCodingException e) {
-            throw new IOException(file + " is no text in UTF-8, so it holds no principals", e);
+            throw new IOException(file + " is not UTF-8 text, so it is not a principals file", e);
         }
     }
 
@@ -87,11 +87,11 @@ public final class Principals {
             final Principal principal = new Principal(
                     words[0], Role.valueOf(words[1]), HexFormat.of().parseHex(words[2]));
             if (principal.secret().length < MIN_SECRET_LENGTH) {
-                throw new IOException(where + ": the secret is too short");
+                throw new IOException(where + ": the secret is too short; it must have at least 32 hex digits");
             }
             byName.computeIfAbsent(principal.name(), _ -> new ArrayList<>()).add(principal);
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-            throw new IOException(where + ": not <name> <role> <secret in hex>");
+            throw new IOException(where + ": expected <name> <role> <secret in hex>");
         }
     }
 
@@ -120,7 +120,7 @@ public final class Principals {
                 return role;
             }
         }
-        throw new IllegalArgumentException("a principal's name begins with its role: " + name);
+        throw new IllegalArgumentException("a principal's name must begin with its role: " + name);
     }
 
     /** All names in the file. */

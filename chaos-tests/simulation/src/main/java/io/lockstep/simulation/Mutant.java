@@ -16,7 +16,7 @@ enum Mutant {
             engine("session.Sources", "admit", new Change.TakesInstead("DUPLICATE", "NEXT")),
             model("ModelSource", "isApplied", new Change.DoesNothing())),
     ANOTHERS_NUMBER_IS_OURS(
-            "of two processes that command as one source, one gets the answer to the other's command, in engine and model",
+            "two processes share a source, and one gets the response to the other's command, in" + " engine and model",
             Checker.ACKNOWLEDGED,
             engine("session.Writers", "whose", new Change.TakesInstead("ANOTHERS", "ITS_OWN")),
             model("ModelSource", "isTaken", new Change.DoesNothing())),

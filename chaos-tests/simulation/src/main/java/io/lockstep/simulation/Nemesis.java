@@ -223,7 +223,7 @@ final class Nemesis {
 
     /** Everything is healed at once. */
     void healAll() {
-        told.accept("all is healed");
+        told.accept("all faults have ended");
         next = faults.size();
         healings.forEach(healing -> healing.act.run());
         healings.clear();
@@ -241,7 +241,7 @@ final class Nemesis {
     /** One thing breaks, and stays so. */
     void breakForEver(Knobs.Broken what) throws IOException {
         final int member = random.nextInt(MEMBERS);
-        told.accept("broken for ever: " + what + " " + member);
+        told.accept("permanently failed: " + what + " " + member);
         switch (what) {
             case NOTHING -> {}
             case ONE_MEMBER_DOWN -> members.kill(member);

@@ -22,7 +22,7 @@ final class Replays {
         final LogPlayer whole = new LogPlayer();
         whole.play(log, 0);
         if (whole.hash() != log.lastHash()) {
-            differences.add("from the beginning it comes to another state");
+            differences.add("a replay from the start reaches a different state");
         }
         Map.Entry<Integer, List<byte[]>> latest = null;
         for (final Map.Entry<Integer, List<byte[]>> each : log.snapshots().entrySet()) {
@@ -32,7 +32,8 @@ final class Replays {
             final LogPlayer tail = new LogPlayer(latest.getValue());
             tail.play(log, latest.getKey() + 1);
             if (tail.hash() != log.lastHash() || !tail.snapshot().equals(whole.snapshot())) {
-                differences.add("from the snapshot at entry " + latest.getKey() + " it comes to another state");
+                differences.add(
+                        "from the snapshot at entry " + latest.getKey() + " a replay reaches a different state");
             }
         }
         return differences;

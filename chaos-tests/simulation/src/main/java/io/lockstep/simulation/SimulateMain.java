@@ -233,12 +233,12 @@ public final class SimulateMain implements Callable<Integer> {
         final Story story = new Story(STORY_LINES);
         Campaign.run(least, story);
         story.lines().forEach(System.err::println);
-        System.err.println("the least that fails so: " + least.json());
+        System.err.println("minimal failing trace: " + least.json());
         if (store != null) {
             Files.writeString(store, least.json() + System.lineSeparator());
         }
         System.err.println(
-                "again: ./lockstep simulate --seed " + failed.seed() + ", or the trace above with --trace FILE");
+                "to reproduce: ./lockstep simulate --seed " + failed.seed() + ", or the trace above with --trace FILE");
     }
 
     private void print(Totals totals) throws IOException {

@@ -150,7 +150,7 @@ final class ChaosClients implements AutoCloseable {
      */
     List<String> awaitService() {
         return acknowledged.awaitOneMoreOfEach(ALIVE_WITHIN_NS, () -> failure != null).stream()
-                .map(name -> name + " had no command carried out after all was healed")
+                .map(name -> name + " had no command accepted after the faults ended")
                 .toList();
     }
 

@@ -99,7 +99,7 @@ final class ChaosRun {
             }
             cell.keepDisks(!violations.isEmpty());
         } catch (IOException | RuntimeException e) {
-            findings.add("it did not come to its end: " + e);
+            findings.add("the run did not finish: " + e);
             violations = brokenOff();
         }
         violations.forEach(violation -> timeline.add("violation", scenario.word(), violation));
@@ -141,7 +141,7 @@ final class ChaosRun {
         try {
             return judge(RunChecks.ofBrokenOff(findings));
         } catch (IOException e) {
-            findings.add("no report either: " + e);
+            findings.add("cannot write the report: " + e);
             return findings;
         }
     }
@@ -161,7 +161,7 @@ final class ChaosRun {
     private void withClients(ContainerCell cell) throws IOException {
         try (ChaosClients clients = new ChaosClients(cell.cell(), history, seed)) {
             attack(cell);
-            timeline.say("all is healed: everything must come to its end");
+            timeline.say("the faults have ended: waiting for all orders to complete");
             cell.awaitWell();
             findings.addAll(clients.awaitService());
             noteExits(cell, Set.of());
@@ -247,7 +247,7 @@ final class ChaosRun {
                 scenario.faults().stream().filter(this::isPossible).toList();
         if (kinds.isEmpty()) {
             throw new IOException(
-                    scenario.word() + " needs disks of its own: root, a loop device, e2fsprogs and xfsprogs");
+                    scenario.word() + " requires loop disks: root, a loop device, e2fsprogs and xfsprogs");
         }
         final FaultKind kind = kinds.get(scenario.isByLot() ? random.nextInt(kinds.size()) : next++ % kinds.size());
         isOfRelease &= kind.needs() != Needs.RELEASE;

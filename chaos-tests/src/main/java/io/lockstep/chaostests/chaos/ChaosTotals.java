@@ -73,9 +73,7 @@ final class ChaosTotals {
                 classes(),
                 leaderChanges(),
                 orders(),
-                isGood()
-                        ? "all good"
-                        : outcomes.isEmpty() ? "NOT GOOD: no run came to its end" : "NOT GOOD: " + failed());
+                isGood() ? "all good" : outcomes.isEmpty() ? "NOT GOOD: no run finished" : "NOT GOOD: " + failed());
     }
 
     /** Below {@link #HEAD}. */

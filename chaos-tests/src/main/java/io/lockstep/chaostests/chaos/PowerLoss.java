@@ -52,7 +52,7 @@ public final class PowerLoss {
     /**
      * What became of the cell.
      *
-     * @param acknowledged commands, before the power went
+     * @param acknowledged commands, until the members were restarted
      * @param lost of these
      * @param lostSeconds how long before the cut the first of them was acknowledged; 0 where none is lost
      * @param isBack whether the members came together again by themselves
@@ -91,10 +91,11 @@ public final class PowerLoss {
         try (ContainerCell cell = new ContainerCell(directory, settings, people);
                 ChaosClients clients = new ChaosClients(cell.cell(), history, seed)) {
             cell.hold(trades);
-            final long cutNs = history.nowNs();
             final Fault.Struck struck = whose.kind.fault().strike(cell, new SplittableRandom(seed));
+            final long cutNs = history.nowNs() - sinceLastCutNs(cell);
             people.accept(struck.what());
             cell.hold(DARK);
+            final long restartNs = history.nowNs();
             final RecoveryCheck recovery = new RecoveryCheck(cell.cell(), () -> cell.hold(Duration.ZERO));
             struck.healing().heal();
             final boolean isBack = isBack(cell, people);
@@ -102,8 +103,19 @@ public final class PowerLoss {
             final boolean mustHalt = isBack && whose == Whose.ALL && durability.equals("replicated");
             final List<String> violations = mustHalt ? violations(recovery) : List.of();
             cell.members().forEach(ContainerProcess::kill);
-            return compare(history.operations(), longest(cell, directory), cutNs, isBack, failure, violations);
+            final List<Operation> before = history.operations().stream()
+                    .filter(operation -> operation.outcome() == Outcome.OK && operation.returnedNs() <= restartNs)
+                    .toList();
+            return compare(before, longest(cell, directory), cutNs, isBack, failure, violations);
         }
+    }
+
+    /** The disks are cut one after another. Losses are dated from the last, which gives an upper bound. */
+    private static long sinceLastCutNs(ContainerCell cell) {
+        return cell.members().stream()
+                .flatMapToLong(member -> cell.disk(member).sinceCutNs().stream())
+                .min()
+                .orElseThrow();
     }
 
     private static List<String> violations(RecoveryCheck recovery) {
@@ -145,11 +157,8 @@ public final class PowerLoss {
         for (final LogEntry entry : log.entries()) {
             logged.add(entry.input());
         }
-        final List<Operation> acknowledged = history.stream()
-                .filter(operation -> operation.input() != null
-                        && operation.outcome() == Outcome.OK
-                        && operation.returnedNs() <= cutNs)
-                .toList();
+        final List<Operation> acknowledged =
+                history.stream().filter(operation -> operation.input() != null).toList();
         final List<Operation> lost = acknowledged.stream()
                 .filter(operation -> !logged.contains(operation.input()))
                 .toList();
@@ -158,6 +167,11 @@ public final class PowerLoss {
                 .min(Comparator.naturalOrder())
                 .orElse(cutNs);
         return new Loss(
-                acknowledged.size(), lost.size(), (cutNs - firstNs) / NS_PER_SECOND, isBack, failure, violations);
+                acknowledged.size(),
+                lost.size(),
+                Math.max(0, cutNs - firstNs) / NS_PER_SECOND,
+                isBack,
+                failure,
+                violations);
     }
 }

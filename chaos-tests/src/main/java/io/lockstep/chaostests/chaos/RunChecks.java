@@ -24,7 +24,7 @@ final class RunChecks {
     private RunChecks() {}
 
     private static Check ofRun(List<String> findings) {
-        return Check.of("run", "processes that ended by themselves, and what the clients could not explain", findings);
+        return Check.of("run", "unexpected process exits and client errors", findings);
     }
 
     static Checks ofRecovery(List<String> findings, List<String> violations) {
@@ -50,7 +50,7 @@ final class RunChecks {
         checks.add(ofRun(findings));
         checks.add(Check.of(
                 "orders",
-                "the venue's ledger, what is committed, and the members' states",
+                "the venue's ledger, the committed log and the members' states",
                 report.isGood() ? List.of() : List.of(report.summary())));
         final SecretSearch secrets = SecretSearch.ofCell(directory);
         checks.add(Check.of("secrets", secrets.files() + " files of the cell", secrets.findings()));

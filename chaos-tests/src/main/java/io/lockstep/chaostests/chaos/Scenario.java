@@ -20,7 +20,7 @@ enum Scenario {
     FOLLOWER("a follower is killed and paused", KILL_FOLLOWER, PAUSE_FOLLOWER),
     MAJORITY("two or all members are killed or paused", KILL_MAJORITY, PAUSE_MAJORITY, KILL_ALL_MEMBERS),
     GATEWAY(
-            "order gateways are killed, paused, stopped, cut off",
+            "order gateways are killed, paused, stopped and partitioned",
             KILL_GATEWAY,
             PAUSE_GATEWAY,
             STOP_GATEWAY,
@@ -36,28 +36,28 @@ enum Scenario {
             PAUSE_VENUE,
             PAUSE_ZOOKEEPER),
     ROLLING("all members are restarted, one after the other", ROLLING_RESTART),
-    PARTITION("members do not hear each other", ISOLATE_LEADER, ISOLATE_FOLLOWER, CUT_OFF_LEADER, SHATTER),
-    ASYMMETRIC("one way, or two members only", ONE_WAY, BRIDGE),
+    PARTITION("network partitions between members", ISOLATE_LEADER, ISOLATE_FOLLOWER, CUT_OFF_LEADER, SHATTER),
+    ASYMMETRIC("one-way and partial partitions", ONE_WAY, BRIDGE),
     CLIENTS(
-            "a feed and gateways are cut off from the cluster and from the world",
+            "a feed and gateways are partitioned from the cluster and the venue",
             CLIENT_FROM_LEADER,
             GATEWAY_FROM_VENUE,
             GATEWAY_FROM_ZOOKEEPER,
             CUT_OFF_FEED),
-    NETWORK("packets are lost, doubled, delayed, overtaken", LOSS, DUPLICATION, DELAY, REORDERING),
-    CLOCK("clocks are set, drift, or are wrong at a start", CLOCK_JUMP, CLOCK_DRIFT, CLOCK_WRONG_AT_START),
+    NETWORK("packets are lost, duplicated, delayed and reordered", LOSS, DUPLICATION, DELAY, REORDERING),
+    CLOCK("clocks jump, drift, or are wrong at start-up", CLOCK_JUMP, CLOCK_DRIFT, CLOCK_WRONG_AT_START),
     POWER(
-            "one, two and all members lose their power",
+            "one, two and all members lose power",
             POWER_LOSS_OF_ONE,
             POWER_LOSS_OF_LEADER,
             POWER_LOSS_OF_MAJORITY,
             POWER_LOSS_OF_ALL),
-    DISK("disks are full, slow, fail and lie", DISK_FULL, DISK_SLOW, DISK_FAILS, DISK_LIES),
-    FILES("a member's files are cut, flipped, rolled back", LOG_TRUNCATED, LOG_FLIPPED, DISK_ROLLED_BACK),
+    DISK("disks are full or slow, and fsync fails or does nothing", DISK_FULL, DISK_SLOW, DISK_FAILS, DISK_LIES),
+    FILES("a member's files are truncated, corrupted and rolled back", LOG_TRUNCATED, LOG_FLIPPED, DISK_ROLLED_BACK),
     REPLACEMENT("a member's disk is lost, and it is replaced", MEMBER_REPLACED, DISK_LOST),
     EMPTY_MEMBERS("one member, and then a majority, start on empty directories", DISK_LOST, VOLUMES_UNMOUNTED),
     STANDSTILL(
-            "all processes, or one, stand still for 15 s and more",
+            "one or all processes are paused for 15 s or more",
             STANDSTILL_OF_ALL,
             STANDSTILL_OF_LEADER,
             STANDSTILL_OF_ONE),
@@ -69,12 +69,12 @@ enum Scenario {
             POWER_LOSS_OF_LEADER,
             KILL_MAJORITY),
     UPGRADE(
-            "a cell of release 0.1.0 becomes one of this build; then members are killed",
+            "a cell of release 0.1.0 is upgraded to this build; then members are killed",
             ROLLING_UPGRADE,
             KILL_ALL_MEMBERS,
             KILL_LEADER),
     RESTORE("all members are restored from one stale backup, twice; then the gateways lose their send journals"),
-    STORM("anything, by lot", FaultKind.values());
+    STORM("random faults of all kinds", FaultKind.values());
 
     private final String what;
 
@@ -92,7 +92,7 @@ enum Scenario {
                 .filter(scenario -> scenario.word().equals(word))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "--scenario: there is no " + word + "; ./lockstep chaos --list names them"));
+                        "--scenario: unknown scenario " + word + "; ./lockstep chaos --list shows all"));
     }
 
     String what() {

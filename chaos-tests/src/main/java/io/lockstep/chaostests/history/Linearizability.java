@@ -45,7 +45,7 @@ public final class Linearizability {
         if (objects.isEmpty()) {
             findings.add("there is no operation on a " + model.kind());
         }
-        final String seen = operations + " operations (" + open + " without an answer) on " + objects.size()
+        final String seen = operations + " operations (" + open + " without a response) on " + objects.size()
                 + " objects, " + searched + " configurations";
         return new Check("linearizable: " + model.kind(), verdict, seen, findings);
     }

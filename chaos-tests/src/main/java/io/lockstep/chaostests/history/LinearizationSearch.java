@@ -99,7 +99,7 @@ final class LinearizationSearch<S> {
             if (isCall(entry)) {
                 entry = take(operation(entry)) ? next[HEAD] : next[entry];
                 if (seen.size() > limit) {
-                    explanation = "more than " + limit + " configurations: it is not known";
+                    explanation = "more than " + limit + " configurations: the result is unknown";
                     return Verdict.UNKNOWN;
                 }
             } else {
@@ -171,9 +171,10 @@ final class LinearizationSearch<S> {
         if (choices.size() > mostDone) {
             mostDone = choices.size();
             final @Nullable Choice<S> last = choices.peek();
-            explanation = "no order explains the answers; the longest has " + mostDone + " of " + operations.size()
-                    + " operations" + (last == null ? "" : ", at last " + operations.get(last.operation))
-                    + "; the object is " + state + " then, and " + operations.get(stuckAt) + " is not possible";
+            explanation =
+                    "no linearization explains the responses; the longest has " + mostDone + " of " + operations.size()
+                            + " operations" + (last == null ? "" : ", ending with " + operations.get(last.operation))
+                            + "; the object is " + state + " then, and " + operations.get(stuckAt) + " is not possible";
         }
     }
 

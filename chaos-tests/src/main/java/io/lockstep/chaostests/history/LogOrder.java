@@ -45,7 +45,7 @@ public final class LogOrder {
         order.lookAtTime(logged);
         final String seen = log.entries().size() + " inputs up to position " + log.endPosition() + "; "
                 + order.acknowledged + " acknowledged, " + order.refused + " refused, " + order.happened + " of "
-                + order.open + " without an answer happened";
+                + order.open + " without a response took effect";
         final String name = "log order: " + log.name();
         if (order.findings.isEmpty() && order.acknowledged < leastAcknowledged) {
             return new Check(
@@ -65,7 +65,7 @@ public final class LogOrder {
         long position = -1;
         for (final LogEntry entry : log.entries()) {
             if (entry.position() <= position) {
-                findings.add("position " + entry.position() + " comes behind position " + position);
+                findings.add("position " + entry.position() + " follows position " + position);
             }
             position = entry.position();
             final LogEntry earlier = entries.putIfAbsent(key(entry.input()), entry);
@@ -125,13 +125,13 @@ public final class LogOrder {
                 ? told.equals(entry.answer())
                 : (operation.outcome() == Outcome.OK) == entry.answer().isDone();
         if (!isSame) {
-            findings.add("the log's answer at " + entry.position() + " is " + entry.answer() + ": " + operation);
+            findings.add("the log's response at " + entry.position() + " is " + entry.answer() + ": " + operation);
         }
     }
 
     private void lookAtContent(Operation operation, LogEntry entry) {
         if (!entry.input().equals(operation.input())) {
-            findings.add("other bytes were sent than stand in the log at " + entry.position() + ": " + operation);
+            findings.add("the bytes sent differ from the log at " + entry.position() + ": " + operation);
         }
     }
 
@@ -152,7 +152,7 @@ public final class LogOrder {
         for (final LogEntry entry : entries.values()) {
             final long[] range = ranges.get(entry.input().sourceId());
             if (range != null && entry.input().sequence() >= range[0] && !known.containsKey(key(entry.input()))) {
-                findings.add("nobody sent what stands at " + entry.position() + ": " + name(entry.input()));
+                findings.add("no client sent the entry at " + entry.position() + ": " + name(entry.input()));
             }
         }
     }
@@ -175,8 +175,9 @@ public final class LogOrder {
                 foremost = foremost == null || position(before) > position(foremost) ? before : foremost;
             }
             if (foremost != null && position(foremost) > position(operation)) {
-                findings.add("at " + position(operation) + " stands what began after the answer to what stands at "
-                        + position(foremost) + ": " + operation + ", and " + foremost);
+                findings.add(
+                        "at " + position(operation) + " is an operation that began after the response to the one at "
+                                + position(foremost) + ": " + operation + ", and " + foremost);
             }
         }
     }

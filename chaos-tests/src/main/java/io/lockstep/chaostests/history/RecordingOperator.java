@@ -102,7 +102,7 @@ public final class RecordingOperator implements AutoCloseable {
         final long sequence = writer.commit(encoder);
         invocation.sends(LogInput.committed(writer.sourceId(), sequence, encoder));
         if (!await(() -> writer.acknowledged() >= sequence, limitNs)) {
-            invocation.info("no answer in time");
+            invocation.info("timed out");
             return null;
         }
         final Answer answer = refusedSequence == sequence ? refusal : Answer.DONE;

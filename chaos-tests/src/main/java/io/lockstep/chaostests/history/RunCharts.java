@@ -139,7 +139,7 @@ final class RunCharts {
                 .mapToDouble(step -> seconds.perSecond(step.acknowledged() + step.refused() + step.open()))
                 .max()
                 .orElse(1));
-        heading("operations per second", "acknowledged", "acknowledged", "refused", "refused", "open", "no answer");
+        heading("operations per second", "acknowledged", "acknowledged", "refused", "refused", "open", "no response");
         final double bottom = top + CHART;
         for (int i = 0; i <= 4; i++) {
             final double y = bottom - CHART * i / 4;
@@ -170,7 +170,7 @@ final class RunCharts {
         final String latency =
                 step.isAnswered() ? "; p50 " + milliseconds(step.p50Ns()) + ", p99 " + milliseconds(step.p99Ns()) : "";
         return "from " + time(step.beginNs()) + ": " + step.acknowledged() + " acknowledged, " + step.refused()
-                + " refused, " + step.open() + " begun without an answer" + latency;
+                + " refused, " + step.open() + " without a response" + latency;
     }
 
     static String milliseconds(long ns) {
@@ -191,7 +191,7 @@ final class RunCharts {
                 low + 1,
                 Math.ceil(log10(
                         answered.stream().mapToLong(Seconds.Step::p99Ns).max().orElse(1_000_000))));
-        heading("latency of what was answered", "p50", "p50", "p99", "p99");
+        heading("response latency", "p50", "p50", "p99", "p99");
         final double bottom = top + CHART;
         for (double power = low; power <= high; power++) {
             final double y = bottom - CHART * (power - low) / (high - low);

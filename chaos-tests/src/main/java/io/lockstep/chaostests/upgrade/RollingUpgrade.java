@@ -48,7 +48,7 @@ public record RollingUpgrade(TradingCell trading, Change change, int someOrders,
 
     private void change(CellProcess process, String to) throws IOException {
         change.of(process);
-        events.accept(process.name() + " is now of " + to);
+        events.accept(process.name() + " now runs " + to);
         trading.await(
                 process.name() + " to follow the log",
                 () -> trading.cell().status().stream()

@@ -5,12 +5,12 @@ import java.util.Locale;
 /** What happens to a cell in the course of years. */
 enum Blow {
     KILL("a member killed"),
-    LOSE("a member lost with its data, and replaced"),
-    RESTORE("the same from the backup, or the network"),
+    LOSE("a member's data lost, and replaced"),
+    RESTORE("a member replaced from the backup or the network"),
     PAUSE("a process paused for 15 s"),
     STALL("all processes paused for 15 s"),
     FILL("all members' disks filled"),
-    UPGRADE("a process upgraded, or set back");
+    UPGRADE("a process upgraded or rolled back");
 
     private final String what;
 

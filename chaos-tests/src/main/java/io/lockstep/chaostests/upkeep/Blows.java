@@ -143,12 +143,12 @@ final class Blows {
         for (CellProcess process : some) {
             ((PausableProcess) process).pause();
         }
-        events.accept(some.size() == 1 ? some.getFirst().name() + " stands still" : "all processes stand still");
+        events.accept(some.size() == 1 ? some.getFirst().name() + " is paused" : "all processes are paused");
         rest(PAUSE_NS);
         for (CellProcess process : some) {
             ((PausableProcess) process).resume();
         }
-        events.accept(some.size() == 1 ? "it goes on" : "they go on");
+        events.accept(some.size() == 1 ? "it is resumed" : "they are resumed");
     }
 
     /** There and back, as long as both builds know the behaviour of the log. */
@@ -159,7 +159,7 @@ final class Blows {
                 .toList();
         final UpgradedProcess process = some.get(random.nextInt(some.size()));
         process.change();
-        events.accept(process.name() + " is now of " + (process.isReleased() ? "the released build" : "this build"));
+        events.accept(process.name() + " now runs " + (process.isReleased() ? "the released build" : "this build"));
     }
 
     private List<CellProcess> processes() {
@@ -177,20 +177,20 @@ final class Blows {
     private void fill() throws IOException {
         // Either state will do: a log that grows fast takes the remaining room at once.
         awaitDisks(EnumSet.of(DiskSpace.LITTLE, DiskSpace.HARDLY_ANY), LITTLE_PERMILLE);
-        events.accept("there is little room on the members' disks: no new risk");
+        events.accept("the members' disk space is low: no new risk");
         keepFilled(FULL_NS, LITTLE_PERMILLE);
         awaitDisks(EnumSet.of(DiskSpace.HARDLY_ANY), HARDLY_ANY_PERMILLE);
-        events.accept("there is hardly any room: no snapshots");
+        events.accept("the disks are nearly full: no snapshots");
         keepFilled(SETTLE_NS, HARDLY_ANY_PERMILLE);
         final List<Long> snapshots = snapshots();
         keepFilled(FULL_NS, HARDLY_ANY_PERMILLE);
         if (!snapshots().equals(snapshots)) {
-            throw new IOException("a snapshot was taken with hardly any room on the disks");
+            throw new IOException("a snapshot was taken although the disks were nearly full");
         }
         mustLive();
         disks.free();
         awaitDisks(EnumSet.of(DiskSpace.ENOUGH), ALL_PERMILLE);
-        events.accept("there is room again");
+        events.accept("disk space is available again");
     }
 
     /** Fills the disks again and again, since members free room as their old log goes to the cold copy. */
@@ -204,7 +204,7 @@ final class Blows {
 
     /** @param permille no more of each disk is left free meanwhile */
     private void awaitDisks(Set<DiskSpace> spaces, int permille) throws IOException {
-        trading.await("all members to say that the room on their disks is one of " + spaces, () -> {
+        trading.await("all members to report disk space as one of " + spaces, () -> {
             disks.fill(permille);
             final Collection<String> pages =
                     StatusPages.ask(trading.cell().address()).values();
@@ -224,7 +224,7 @@ final class Blows {
 
     /** All members take part, orders come to the venue, and the backup follows. */
     private void awaitWell() throws IOException {
-        trading.await("all members to take part", () -> {
+        trading.await("all members to join", () -> {
             mustLive();
             return trading.cell().status().stream().allMatch(member -> !member.isElecting() && member.position() > 0);
         });
@@ -238,7 +238,7 @@ final class Blows {
     private void mustLive() throws IOException {
         for (CellProcess process : processes()) {
             if (!process.isAlive()) {
-                throw new IOException(process.name() + " has ended by itself: " + process.log() + " says why");
+                throw new IOException(process.name() + " exited unexpectedly: see " + process.log() + " for the cause");
             }
         }
     }

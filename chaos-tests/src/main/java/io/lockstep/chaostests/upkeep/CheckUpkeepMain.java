@@ -108,14 +108,14 @@ public final class CheckUpkeepMain implements Callable<Integer> {
     public Integer call() {
         final Consumer<String> events = json ? System.err::println : System.out::println;
         if (speed < 1) {
-            throw new CommandLine.ParameterException(spec.commandLine(), "--speed must be 1 or more, not " + speed);
+            throw new CommandLine.ParameterException(spec.commandLine(), "--speed must be at least 1, but is " + speed);
         }
         final List<Blow> blows = possible(events);
         try {
             final ReleasedBuild released =
                     from == null ? null : ReleasedBuild.of(Path.of(System.getProperty("lockstep.home", ".")), from);
             if (released != null && !released.hasMemberSetting("backup") && blows.remove(Blow.RESTORE)) {
-                events.accept(from + " knows no backup that follows the cell: the rest is done without");
+                events.accept(from + " has no backup --follow: continuing without a backup");
             }
             final Path directory =
                     dataDir == null ? Files.createTempDirectory("lockstep-check-upkeep-") : directory(dataDir);
@@ -132,7 +132,7 @@ public final class CheckUpkeepMain implements Callable<Integer> {
             return given;
         }
         if (Files.exists(given)) {
-            throw new IOException(given + " exists, and has no cell of an earlier check-upkeep: name a new directory");
+            throw new IOException(given + " exists, but was not created by check-upkeep: choose a new directory");
         }
         return Files.createDirectories(given);
     }
@@ -163,7 +163,7 @@ public final class CheckUpkeepMain implements Callable<Integer> {
         if (from == null) {
             if (faults.contains(Blow.UPGRADE)) {
                 throw new CommandLine.ParameterException(
-                        spec.commandLine(), "--fault upgrade needs --from, the build to begin with");
+                        spec.commandLine(), "--fault upgrade requires --from, the build to start with");
             }
             wanted.remove(Blow.UPGRADE);
         }
@@ -174,7 +174,7 @@ public final class CheckUpkeepMain implements Callable<Integer> {
                 throw new CommandLine.ParameterException(spec.commandLine(), why);
             }
             wanted.remove(Blow.FILL);
-            events.accept(why + ". The rest is done without");
+            events.accept(why + ". Continuing without that fault");
         }
         return wanted;
     }

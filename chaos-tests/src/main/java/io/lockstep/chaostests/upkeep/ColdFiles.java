@@ -60,9 +60,9 @@ record ColdFiles(int files, long bytes, List<String> findings) {
             final Path file = copy.resolve(entry[1]);
             unlisted.remove(entry[1]);
             if (!Files.exists(file)) {
-                findings.add(file + " is in " + INDEX + ", and not there");
+                findings.add(file + " is in " + INDEX + ", but does not exist");
             } else if (!sum(file).equals(entry[0])) {
-                findings.add(file + " is not what " + INDEX + " says");
+                findings.add(file + " does not match its checksum in " + INDEX);
             }
         }
         if (isInUse) {
@@ -85,7 +85,7 @@ record ColdFiles(int files, long bytes, List<String> findings) {
             }
             return HexFormat.of().formatHex(digest.digest());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has it", e);
+            throw new IllegalStateException("SHA-256 is unavailable", e);
         }
     }
 }

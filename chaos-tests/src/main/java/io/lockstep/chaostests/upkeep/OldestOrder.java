@@ -23,7 +23,7 @@ final class OldestOrder {
                 .filter(VenueLedgerFile.Line::isOrder)
                 .map(VenueLedgerFile.Line::clientOrderId)
                 .findFirst()
-                .orElseThrow(() -> new IOException("no order came to the venue"));
+                .orElseThrow(() -> new IOException("no order reached the venue"));
     }
 
     /** Asks a member's log, also while the member writes it. */

@@ -141,7 +141,7 @@ final class UpkeepCheck {
             uses.forEach(DiskUse::close);
             final long logBytes = trading.observer().position();
             final CellReport report = trading.finish();
-            events.accept("checking the cold copies, and asking every member why the first order was sent …");
+            events.accept("verifying cold storage, and explaining the first order from every member's log …");
             for (int id = 0; id < Cell.MEMBERS; id++) {
                 oldest.explain(id);
             }

@@ -41,7 +41,7 @@ record UpkeepResult(
         }
         for (int id = 0; id < disks.size(); id++) {
             if (!disks.get(id).isFlat()) {
-                findings.add("what member " + id + " keeps on its disk grows");
+                findings.add("the disk usage of member " + id + " keeps growing");
             }
         }
         return findings;
@@ -58,14 +58,13 @@ record UpkeepResult(
         dealt.forEach((blow, times) -> row(
                 text,
                 blow.what(),
-                String.format(
-                        "%d times; it traded as before after %s s at most", times.size(), seconds(longest(times)))));
+                String.format("%d times; trading resumed within %s s", times.size(), seconds(longest(times)))));
         row(text, "snapshots", Integer.toString(snapshots));
         row(
                 text,
                 "log",
                 String.format(
-                        "%d MB, %d MB of them brought to a cold copy in %d files",
+                        "%d MB, of which %d MB in cold storage, in %d files",
                         logBytes >> 20, cold.bytes() >> 20, cold.files()));
         for (int id = 0; id < disks.size(); id++) {
             final DiskUse.Halves halves = disks.get(id);
@@ -73,7 +72,7 @@ record UpkeepResult(
                     text,
                     "disk of member " + id,
                     String.format(
-                            "%d MB in the first half of the time, %d MB in the second",
+                            "%d MB in the first half of the run, %d MB in the second",
                             halves.first() >> 20, halves.second() >> 20));
         }
         final OrderAudit audit = report.audit();

@@ -43,7 +43,7 @@ final class ChaosTotalsTest {
         final ChaosTotals totals = new ChaosTotals();
 
         assertThat(totals.isGood()).isFalse();
-        assertThat(totals.summary()).endsWith("NOT GOOD: no run came to its end");
+        assertThat(totals.summary()).endsWith("NOT GOOD: no run finished");
         totals.add(outcome(Scenario.LEADER, 7, List.of()));
         assertThat(totals.isGood()).isTrue();
     }

@@ -31,7 +31,7 @@ final class LinearizabilityTest {
         assertThat(check.findings())
                 .singleElement()
                 .asString()
-                .startsWith("register/x: no order explains the answers; the longest has 2 of 3")
+                .startsWith("register/x: no linearization explains the responses; the longest has 2 of 3")
                 .endsWith("the object is 2 then, and process 1 read register/x → OK 1 is not possible");
     }
 
@@ -95,7 +95,7 @@ final class LinearizabilityTest {
                         "2-3 p1 read x - ok 0"));
         assertThat(check.verdict()).isEqualTo(Verdict.INVALID);
         assertThat(check.findings()).singleElement().asString().startsWith("register/x");
-        assertThat(check.seen()).startsWith("4 operations (0 without an answer) on 2 objects");
+        assertThat(check.seen()).startsWith("4 operations (0 without a response) on 2 objects");
     }
 
     @Test

@@ -59,7 +59,8 @@ final class LogOrderTest {
         assertThat(check.findings()).isEmpty();
         assertThat(check.verdict()).isEqualTo(Verdict.VALID);
         assertThat(check.seen())
-                .isEqualTo("4 inputs up to position 500; 2 acknowledged, 2 refused, 1 of 2 without an answer happened");
+                .isEqualTo(
+                        "4 inputs up to position 500; 2 acknowledged, 2 refused, 1 of 2 without a response took effect");
     }
 
     @Test
@@ -77,7 +78,7 @@ final class LogOrderTest {
         entries.add(new LogEntry(450, new LogInput(SOURCE, 5, "another"), Answer.DONE));
         final Check check = check(history, entries);
         assertThat(check.findings()).isEmpty();
-        assertThat(check.seen()).endsWith("1 of 2 without an answer happened");
+        assertThat(check.seen()).endsWith("1 of 2 without a response took effect");
     }
 
     @Test
@@ -105,14 +106,14 @@ final class LogOrderTest {
     void shouldFindWhatWasRefusedAndDone() {
         final List<LogEntry> entries = entries();
         entries.set(1, entry(200, 2, Answer.DONE));
-        assertFound(check(history(), entries), "the log's answer at 200 is NONE");
+        assertFound(check(history(), entries), "the log's response at 200 is NONE");
     }
 
     @Test
     void shouldFindWhatWasAcknowledgedAndRefused() {
         final List<LogEntry> entries = entries();
         entries.set(3, entry(400, 4, REFUSED));
-        assertFound(check(history(), entries), "the log's answer at 400 is WRONG_STATE");
+        assertFound(check(history(), entries), "the log's response at 400 is WRONG_STATE");
     }
 
     @Test
@@ -126,14 +127,14 @@ final class LogOrderTest {
     void shouldFindOtherBytes() {
         final List<LogEntry> entries = entries();
         entries.set(2, new LogEntry(300, new LogInput(SOURCE, 3, "ff"), Answer.DONE));
-        assertFound(check(history(), entries), "other bytes were sent than stand in the log at 300");
+        assertFound(check(history(), entries), "the bytes sent differ from the log at 300");
     }
 
     @Test
     void shouldFindWhatNobodySent() {
         final List<LogEntry> entries = entries();
         entries.add(entry(450, 7, Answer.DONE));
-        assertFound(check(history(), entries), "nobody sent what stands at 450: input 7 of source 190");
+        assertFound(check(history(), entries), "no client sent the entry at 450: input 7 of source 190");
     }
 
     @Test
@@ -147,7 +148,8 @@ final class LogOrderTest {
     void shouldFindWhatStandsBeforeWhatWasOverWhenItBegan() {
         final List<Operation> history = history();
         history.set(0, operation(1, Outcome.OK, Answer.DONE, 35, 38));
-        assertFound(check(history, entries()), "at 100 stands what began after the answer to what stands at 200");
+        assertFound(
+                check(history, entries()), "at 100 is an operation that began after the response to the one at 200");
     }
 
     @Test
@@ -161,7 +163,7 @@ final class LogOrderTest {
     void shouldFindPositionsThatGoBack() {
         final List<LogEntry> entries = entries();
         entries.set(3, entry(250, 4, Answer.DONE));
-        assertFound(check(history(), entries), "position 250 comes behind position 300");
+        assertFound(check(history(), entries), "position 250 follows position 300");
     }
 
     @Test

@@ -152,7 +152,7 @@ final class BackupTest {
             assertThat(log).hasSize(MemberCluster.TERM_LENGTH); // as the cell's, not as the settings say
             cluster.client().close();
             cluster.members().forEach(MemberUnderTest::stop);
-            refuses(cluster, "new", "needs a cell that runs");
+            refuses(cluster, "new", "requires a running cell");
         }
     }
 

@@ -206,7 +206,7 @@ final class DiskScenarios {
             }
         }
         cluster.errors().excuse(follower.id());
-        assertThatThrownBy(follower::start).hasMessageContaining("that is no power cut");
+        assertThatThrownBy(follower::start).hasMessageContaining("a power failure is not the cause");
         replace(cluster, follower);
     }
 

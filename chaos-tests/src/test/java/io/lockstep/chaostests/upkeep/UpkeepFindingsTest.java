@@ -33,8 +33,8 @@ final class UpkeepFindingsTest {
         assertThat(found.files()).isEqualTo(3);
         assertThat(found.findings())
                 .satisfiesExactly(
-                        spoiled -> assertThat(spoiled).contains("0-1.rec is not what"),
-                        missing -> assertThat(missing).contains("0-2.rec is in SHA256SUMS, and not there"),
+                        spoiled -> assertThat(spoiled).contains("0-1.rec does not match"),
+                        missing -> assertThat(missing).contains("0-2.rec is in SHA256SUMS, but does not exist"),
                         unlisted -> assertThat(unlisted).contains("0-3.rec is not in"));
     }
 

@@ -114,8 +114,8 @@ public final class AfterPowerCut {
         if (snapshotPosition < log.segments().firstKey()) {
             throw new IOException(
                     "the log in " + log.segments().firstEntry().getValue().getParent() + " begins at "
-                            + log.segments().firstKey() + ", and no snapshot is whole from which to go on."
-                            + " See ops/runbooks/damaged-log.md");
+                            + log.segments().firstKey()
+                            + ", and there is no complete snapshot to start from. See ops/runbooks/damaged-log.md");
         }
     }
 

@@ -98,7 +98,8 @@ public final class TornTail {
     private static void mustBeTorn(Map.Entry<Long, Path> segment, Content content, long sure) throws IOException {
         if (segment.getKey() + content.wholeEnd < sure) {
             throw new IOException(segment.getValue() + " is damaged at " + content.wholeEnd + ", and everything up to"
-                    + " position " + sure + " was on the disk: that is no power cut. See ops/runbooks/damaged-log.md");
+                    + " position " + sure
+                    + " was fsynced, so a power failure is not the cause. See ops/runbooks/damaged-log.md");
         }
     }
 

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /** A backup that follows a cell for years: a {@link LiveCopy} with a status page, which lets old log go as a member does. */
 public final class Backup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
-    private static final String FOLLOWS = "the backup follows the cell";
+    private static final String FOLLOWS = "the backup is following the cell";
 
     private final NodeConfig config;
     private final DataDirectory data;
@@ -60,7 +60,7 @@ public final class Backup implements AutoCloseable {
         }
         statusServer.watch(new FreeSpace(data.path(), config.upkeep().warnBelow()));
         statusServer.livesWhile(copy::isAlive);
-        LOG.info("the backup runs, status at http://{}:{}/status", config.httpHost(), own.httpPort());
+        LOG.info("the backup is running, status at http://{}:{}/status", config.httpHost(), own.httpPort());
     }
 
     /**
@@ -84,7 +84,7 @@ public final class Backup implements AutoCloseable {
         }
         data.checkWhole();
         if (data.log() == null) {
-            throw new CopySource.Misfit(data.path() + " is neither empty nor a backup: name another directory");
+            throw new CopySource.Misfit(data.path() + " is neither empty nor a backup: choose another directory");
         }
         AfterPowerCut.repair(data.archive(), data.cluster(), data.forcedLog(), true);
         return true;
@@ -156,8 +156,9 @@ public final class Backup implements AutoCloseable {
             public List<MetricFamilySamples> collect() {
                 return List.of(
                         new GaugeMetricFamily(
-                                "lockstep_backup_position", "Log position up to which the backup has it", (double)
-                                        position()),
+                                "lockstep_backup_position",
+                                "Log position up to which the backup has copied the log",
+                                (double) position()),
                         new GaugeMetricFamily(
                                 "lockstep_backup_snapshot_position",
                                 "Log position of the backup's last snapshot",

@@ -30,7 +30,8 @@ final class CopyMonitor implements ClusterBackupEventsListener {
     private static final long LONGEST_BACK_OFF_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final String NOBODY =
-            "no follower answers: see whether the cell runs, and whether UDP passes both ways";
+            "no follower responds: check that the cell is running, and that the firewall allows UDP"
+                    + " in both directions";
 
     /** Ends a try, and says why; the next one follows by itself. */
     private static final class NotNow extends RuntimeException {
@@ -91,7 +92,7 @@ final class CopyMonitor implements ClusterBackupEventsListener {
     @Override
     public void onBackupResponse(ClusterMember[] all, ClusterMember member, List<RecordingLog.Snapshot> snapshots) {
         if (disk.look() == DiskSpace.HARDLY_ANY) {
-            throw new NotNow("there is hardly any room on the disk");
+            throw new NotNow("the disk is nearly full");
         }
         try {
             if (!isRecording()) {
@@ -167,7 +168,7 @@ final class CopyMonitor implements ClusterBackupEventsListener {
             return;
         }
         if (error instanceof DifferentCellException) {
-            misfit = new CopySource.Misfit("this copy is of another cell: " + error.getMessage());
+            misfit = new CopySource.Misfit("this copy belongs to another cell: " + error.getMessage());
         }
         trouble = error instanceof NotNow ? String.valueOf(error.getMessage()) : error.toString();
         if (error instanceof Error || error instanceof AgentTerminationException) {
@@ -191,7 +192,7 @@ final class CopyMonitor implements ClusterBackupEventsListener {
             throw found;
         }
         if (hasEnded) {
-            throw new IOException("the copy has ended: " + trouble);
+            throw new IOException("the copy failed: " + trouble);
         }
     }
 

@@ -65,8 +65,10 @@ public final class CopySource {
             }
         }
         if (length == 0) {
-            throw new IOException("a new copy needs a cell that runs, and members whose http-host can be reached: "
-                    + (troubles.isEmpty() ? "they have no log yet" : String.join("; ", troubles)));
+            throw new IOException(
+                    "a new copy requires a running cell whose members' status ports (setting http-host) are"
+                            + " reachable: "
+                            + (troubles.isEmpty() ? "the members have no log yet" : String.join("; ", troubles)));
         }
         return Math.toIntExact(length);
     }
@@ -78,18 +80,19 @@ public final class CopySource {
         }
         final PeerStatusClient.Status status = PeerStatusClient.Status.of(member, page(member, "/status"));
         if (last.position() < status.logBegin()) {
-            throw new Misfit(copy.path() + " is too old, or of another cell: it ends before position "
+            throw new Misfit(copy.path() + " is too old or belongs to another cell: it ends before position "
                     + status.logBegin() + ", where the log of member " + member
-                    + " begins. Keep it, and begin a new backup in another directory");
+                    + " begins. Keep it, and start a new backup in another directory");
         }
         if (status.commitPosition() <= last.position()) {
-            throw new IOException("the log of member " + member + " is shorter than the copy's: it is behind, or of"
-                    + " another cell, or its cell has lost the end of its log");
+            throw new IOException("the log of member " + member
+                    + " is shorter than the copy's: the member lags, belongs to another cell, or its cell has"
+                    + " lost the end of its log");
         }
         if (!page(member, LogFingerprint.ROUTE + last.position()).equals(last.header())) { // it may have come meanwhile
-            throw new Misfit(copy.path() + " is of another cell, or the cell has lost the end of its log: member "
-                    + member + " has something else at position " + last.position()
-                    + ". Keep it, and begin a new backup in another directory");
+            throw new Misfit(copy.path() + " belongs to another cell, or the cell has lost the end of its log: member "
+                    + member + " has a different entry at position " + last.position()
+                    + ". Keep it, and start a new backup in another directory");
         }
     }
 

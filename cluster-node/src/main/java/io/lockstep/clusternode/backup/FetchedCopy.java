@@ -33,7 +33,7 @@ final class FetchedCopy {
             try (LiveCopy _ = new LiveCopy(config, config.members().get(config.id()), data, watch)) {
                 await(watch, leader, patience, progress);
             } catch (RuntimeException e) {
-                throw new IOException("it cannot be begun: " + e, e);
+                throw new IOException("cannot start the copy: " + e, e);
             }
         }
     }
@@ -54,11 +54,13 @@ final class FetchedCopy {
             }
             if (nowNs - grownNs > patience.toNanos()) {
                 throw new IOException(
-                        position < goal ? watch.trouble() : "no snapshot comes: try again with a longer --wait");
+                        position < goal
+                                ? watch.trouble()
+                                : "timed out waiting for a snapshot: retry with a longer --wait");
             }
             if (nowNs - toldNs > TELL_EVERY_NS && position > 0) {
                 toldNs = nowNs;
-                progress.accept((Math.max(0, goal - position) >> 20) + " MB of the log to go …");
+                progress.accept((Math.max(0, goal - position) >> 20) + " MB of the log remaining …");
             }
             LockSupport.parkNanos(LOOK_NS);
         }

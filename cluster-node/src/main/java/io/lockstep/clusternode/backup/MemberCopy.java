@@ -47,7 +47,7 @@ public final class MemberCopy {
     /** @param free bytes on the disk of a directory */
     static void make(Path from, Path to, ToLongFunction<Path> free) throws IOException {
         if (Files.exists(to)) {
-            throw new IOException(to + " exists already: move it away, or name another directory");
+            throw new IOException(to + " already exists: move it away, or choose another directory");
         }
         DataDirectory.mustBeFinished(from);
         if (!Files.isRegularFile(from.resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME))) {
@@ -70,7 +70,7 @@ public final class MemberCopy {
                 IoUtil.delete(next.toFile(), true);
             }
         }
-        throw new IOException("files of " + from + " went away while they were copied: try again");
+        throw new IOException("files of " + from + " were deleted during the copy: retry");
     }
 
     /** @return false where the member removed something meanwhile */
@@ -111,8 +111,8 @@ public final class MemberCopy {
             bytes += Files.size(segment);
         }
         if (bytes > free) {
-            throw new IOException("the copy needs " + (bytes >> 20) + " MB, and " + to.getParent() + " has room for "
-                    + (free >> 20) + " MB");
+            throw new IOException("the copy needs " + (bytes >> 20) + " MB, and " + to.getParent() + " has only "
+                    + (free >> 20) + " MB free");
         }
     }
 

@@ -44,14 +44,14 @@ public final class MemberReplacement {
      */
     public void carryOut(@Nullable Path from, boolean mustFetch) throws IOException {
         if (config.members().count() == 1) {
-            throw new IOException(
-                    "this cell has one member, so no other has its log: start it with a backup as its data-dir");
+            throw new IOException("this cell has only one member, so there is no other copy of its log: start it with a"
+                    + " backup as its data-dir");
         }
         try (DataDirectory data = new DataDirectory(config.dataDir());
                 DataSwap exchange = new DataSwap(config.dataDir())) {
-            progress.accept("asking the other members …");
+            progress.accept("checking the other members …");
             final PeerStatusClient.Status first = others.awaitWell(patience);
-            progress.accept("they have all that was committed; member " + first.id() + " leads");
+            progress.accept("the other members have the committed log; member " + first.id() + " leads");
             final Path directory = from == null && !mustFetch ? besideThis(first.id()) : from;
             final String source = directory == null ? "the copy over the network" : directory.toString();
             progress.accept((directory == null ? "taking" : "copying") + " and checking " + source + " …");
@@ -59,7 +59,7 @@ public final class MemberReplacement {
             final PeerStatusClient.Status leader = others.awaitWell(patience); // a long log takes minutes
             mustFit(source, LogFingerprint.nearEnd(log), leader);
             noSecondVote(exchange.next(), leader.term());
-            exchange.carryOut().ifPresent(kept -> progress.accept("what it had before is kept in " + kept));
+            exchange.carryOut().ifPresent(kept -> progress.accept("the member's previous data is kept in " + kept));
             data.checkWhole();
         }
     }
@@ -89,15 +89,16 @@ public final class MemberReplacement {
 
     private void mustFit(String source, LogFingerprint ofCopy, PeerStatusClient.Status leader) throws IOException {
         if (ofCopy.position() < leader.logBegin()) {
-            throw new IOException(source + " is too old, or of another cell: it ends before position "
-                    + leader.logBegin() + ", where the leader's log begins. Take a new copy");
+            throw new IOException(source + " is too old or belongs to another cell: it ends before position "
+                    + leader.logBegin() + ", where the leader's log begins. Make a new copy");
         }
         final LogFingerprint ofLeader = others.sample(leader.id(), ofCopy.position());
         if (ofLeader == null) {
             progress.accept("cannot check that the copy belongs to this cell: the leader's build is too old");
         } else if (!ofLeader.equals(ofCopy)) {
             throw new IOException(source
-                    + " is of another cell, or ends with what was never committed: its log differs from the leader's at position "
+                    + " belongs to another cell, or ends with uncommitted entries: its log differs from the"
+                    + " leader's at position "
                     + ofCopy.position() + ". Take a copy of member " + leader.id());
         }
     }

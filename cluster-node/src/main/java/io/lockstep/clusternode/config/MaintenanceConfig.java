@@ -23,7 +23,8 @@ public record MaintenanceConfig(
         long readerLagBytes) {
     public MaintenanceConfig {
         if (retainDays < 0 || retainSnapshots < 1) {
-            throw new IllegalArgumentException("retain: no days below 0, and one snapshot at least");
+            throw new IllegalArgumentException(
+                    "retain.days must not be negative, and retain.snapshots must be at least 1");
         }
     }
 

@@ -52,8 +52,8 @@ public record MemberAddresses(List<Address> addresses) {
             final HostPort address = HostPort.parse(setting, text);
             if (address.port() > LAST_BASE_PORT) {
                 throw new IllegalArgumentException(
-                        setting + ": a member uses the nine ports after its own, too, so that may be " + LAST_BASE_PORT
-                                + " at most, not " + address.port());
+                        setting + ": a member also uses the next nine ports, so the port must be " + LAST_BASE_PORT
+                                + " or less, but is " + address.port());
             }
             return new Address(address.host(), address.port());
         }
@@ -68,7 +68,8 @@ public record MemberAddresses(List<Address> addresses) {
     public MemberAddresses {
         addresses = List.copyOf(addresses);
         if (addresses.isEmpty() || addresses.size() % 2 == 0) {
-            throw new IllegalArgumentException("members: an odd number of them, 3 usually, not " + addresses.size());
+            throw new IllegalArgumentException(
+                    "members must list an odd number of addresses, usually 3, but lists " + addresses.size());
         }
     }
 

@@ -45,8 +45,7 @@ public final class PortCheck {
         try {
             return new InetSocketAddress(InetAddress.getByName(host), port);
         } catch (UnknownHostException e) {
-            throw new IOException(
-                    "this machine does not know the host " + host + " (settings members, backup, http-host)", e);
+            throw new IOException("cannot resolve the host name " + host + " (settings members, backup, http-host)", e);
         }
     }
 
@@ -54,8 +53,8 @@ public final class PortCheck {
         return new IOException(
                 "cannot open " + protocol + " port " + address.getPort() + " at "
                         + address.getAddress().getHostAddress() + ": " + why.getMessage()
-                        + ". Another process may use it, or the address is another machine's (settings members,"
-                        + " backup, http-host)",
+                        + ". Another process may be using it, or the address belongs to another machine (settings"
+                        + " members, backup, http-host)",
                 why);
     }
 }

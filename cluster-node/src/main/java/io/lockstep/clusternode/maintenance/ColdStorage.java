@@ -51,8 +51,9 @@ public final class ColdStorage {
         }
         directory = Path.of(place(dataDir));
         if (!Files.isDirectory(directory)) {
-            throw new IOException("old files of the log are in " + directory
-                    + ", which is not here: mount it, or write into " + dataDir.resolve(PLACE) + " where it is");
+            throw new IOException(
+                    "the old log segments are in " + directory + ", which does not exist: mount it, or edit "
+                            + dataDir.resolve(PLACE) + " to name its new location");
         }
         ending = ".new-" + owner;
     }
@@ -78,8 +79,10 @@ public final class ColdStorage {
         final Path copy = directory.resolve(segment.getFileName());
         final Path next = directory.resolve(segment.getFileName() + ending);
         String sum = Files.exists(copy) ? null : copy(segment, next);
-        try (LockedFile index =
-                new LockedFile(directory.resolve(INDEX), PATIENCE_NS, "another member writes in " + directory)) {
+        try (LockedFile index = new LockedFile(
+                directory.resolve(INDEX),
+                PATIENCE_NS,
+                "another member is using the cold storage directory " + directory)) {
             if (Files.exists(copy)) {
                 mustBeOfSameLog(segment, copy);
                 Files.deleteIfExists(next);
@@ -102,7 +105,7 @@ public final class ColdStorage {
         ForcedLog.force(next);
         final String sum = text(written);
         if (!sum.equals(sum(next))) {
-            throw new IOException(next + " is not what was written: its disk may be faulty");
+            throw new IOException(next + " does not match its checksum: the disk may be faulty");
         }
         return sum;
     }
@@ -139,7 +142,7 @@ public final class ColdStorage {
     private static void mustBeOfSameLog(Path segment, Path copy) throws IOException {
         final long difference = Files.mismatch(segment, copy);
         if (difference >= 0 && difference < DataHeaderFlyweight.HEADER_LENGTH) {
-            throw new IOException(copy + " is of another log, and nothing is written over it: move it away");
+            throw new IOException(copy + " belongs to another log, and is not overwritten: move it away");
         }
     }
 
@@ -147,7 +150,7 @@ public final class ColdStorage {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has it", e);
+            throw new IllegalStateException("SHA-256 is unavailable", e);
         }
     }
 }

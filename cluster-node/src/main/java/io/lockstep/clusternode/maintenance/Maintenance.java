@@ -214,7 +214,7 @@ public final class Maintenance implements AutoCloseable {
                 && snapshots.isDue(ProcessClock.epochNs(), counters.commitPosition())) {
             final AtomicCounter toggle = ClusterControl.findControlToggle(counters.reader(), CLUSTER_ID);
             if (toggle != null && ClusterControl.ToggleState.SNAPSHOT.toggle(toggle)) {
-                LOG.info("all members take a snapshot");
+                LOG.info("requesting a snapshot from all members");
             }
         }
     }

@@ -82,7 +82,7 @@ public final class PeerStatusClient {
         while (true) {
             final Map<Integer, Status> all = ask();
             if (all.containsKey(self)) {
-                throw new IOException("member " + self + " runs (" + page(self) + " answers): stop it first");
+                throw new IOException("member " + self + " is running (" + page(self) + " responds): stop it first");
             }
             final Status leader = leader(all);
             if (first == null || leader == null || leader.term != first.term) {
@@ -94,26 +94,26 @@ public final class PeerStatusClient {
             }
             if (System.nanoTime() - untilNs > 0) {
                 throw new IOException(
-                        "the other members may not have all that was committed: " + String.join("; ", troubles));
+                        "cannot confirm that the other members have the committed log: " + String.join("; ", troubles));
             }
             LockSupport.parkNanos(LOOK_NS);
         }
     }
 
     private List<String> troubles(Map<Integer, Status> all, @Nullable Status leader) {
-        final List<String> troubles = new ArrayList<>(leader == null ? List.of("none of them leads") : List.of());
+        final List<String> troubles = new ArrayList<>(leader == null ? List.of("there is no leader") : List.of());
         for (int id = 0; id < cluster.members().size(); id++) {
             final Status other = all.get(id);
             if (id == self) {
                 continue;
             }
             if (other == null) {
-                troubles.add("member " + id + " does not answer at " + page(id)
-                        + " (start it, or see to its setting http-host)");
+                troubles.add("member " + id + " does not respond at " + page(id)
+                        + " (start it, or check its setting http-host)");
             } else if (!other.leads() && !other.role.equals("FOLLOWER")) {
-                troubles.add("member " + id + " takes no part yet");
+                troubles.add("member " + id + " has not joined the cluster yet");
             } else if (leader != null && (other.term != leader.term || other.position <= leader.commitPosition)) {
-                troubles.add("member " + id + " does not get beyond position " + other.position);
+                troubles.add("member " + id + " is stuck at position " + other.position);
             }
         }
         return troubles;

@@ -22,14 +22,14 @@ public final class DataDirectory implements AutoCloseable {
         this.path = path.toAbsolutePath().normalize();
         if (Files.isSymbolicLink(this.path) && Files.notExists(this.path)) { // made here, it might vanish under a disk
             throw new IOException(this.path + " is a link to " + Files.readSymbolicLink(this.path)
-                    + ", which is not there: mount its disk, or on a new one make that directory");
+                    + ", which does not exist: mount its disk, or create that directory on a new disk");
         }
         Files.createDirectories(this.path);
         lock = new LockedFile(
                 this.path.resolve("lock"),
                 PATIENCE_NS,
                 "another process uses " + this.path
-                        + ", a member or a replacement of one: stop it, or give this one another data-dir");
+                        + " (a member, or ./lockstep replace): stop it, or set another data-dir");
     }
 
     /** @throws IOException if somebody has deleted the log and left what refers to it, or has replaced only a part */
@@ -55,7 +55,8 @@ public final class DataDirectory implements AutoCloseable {
     /** @throws IOException where it is such a backup */
     public static void mustBeFinished(Path directory) throws IOException {
         if (Files.exists(unfinished(directory))) {
-            throw new IOException(directory + " is a backup that is not whole yet: let ./lockstep backup --follow run");
+            throw new IOException(directory
+                    + " is an incomplete backup: keep ./lockstep backup --follow running until it has caught up");
         }
     }
 

@@ -28,7 +28,7 @@ public record LogLayout(long segmentLength, String coldPlace) {
     public static LogLayout parse(String text) throws IOException {
         final List<String> lines = text.lines().toList();
         if (lines.size() != 2 || !lines.getFirst().matches("[01]?[0-9]{1,9}")) {
-            throw new IOException("what answers at " + ROUTE + " is no member");
+            throw new IOException("the server at " + ROUTE + " is not a Lockstep member");
         }
         return new LogLayout(Long.parseLong(lines.getFirst()), lines.getLast());
     }

@@ -55,6 +55,6 @@ public record LogLengths(long term, long segment) {
         final String warning =
                 (term == 0 || term == config.logTermLength() ? "" : "log-term-length stays " + term + ". ")
                         + (segment == config.segmentLength() ? "" : "segment-length stays " + segment + ". ");
-        return warning.isEmpty() ? "" : warning + "This log was begun so, and other settings have no effect on it";
+        return warning.isEmpty() ? "" : warning + "The log was created with these lengths, and they cannot be changed";
     }
 }

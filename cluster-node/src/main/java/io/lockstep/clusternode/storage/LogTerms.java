@@ -46,7 +46,7 @@ public final class LogTerms {
         for (String line : text.lines().toList()) {
             final Matcher term = LINE.matcher(line);
             if (!term.matches()) {
-                throw new IOException("what answers at " + ROUTE + " is no member");
+                throw new IOException("the server at " + ROUTE + " is not a Lockstep member");
             }
             final long id = Long.parseLong(term.group(1));
             if (id < last.leadershipTermId && copy.isUnknown(id)) {

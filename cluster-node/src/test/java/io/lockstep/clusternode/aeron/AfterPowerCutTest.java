@@ -167,7 +167,7 @@ final class AfterPowerCutTest {
         new MadeRecording(FULL).spoil(SOME).save(file(0, 2));
         new ForcedLog(directory)
                 .force(Recording.all(archive()).values().iterator().next());
-        assertThatThrownBy(() -> repair()).hasMessageContaining("that is no power cut");
+        assertThatThrownBy(() -> repair()).hasMessageContaining("a power failure is not the cause");
         assertThat(file(0, 3)).exists();
     }
 
@@ -177,6 +177,6 @@ final class AfterPowerCutTest {
         for (int recording = 1; recording <= 4; recording++) {
             new MadeRecording(SOME).spoil(SOME - 1).save(file(recording, 0));
         }
-        assertThatThrownBy(() -> repair()).hasMessageContaining("no snapshot is whole");
+        assertThatThrownBy(() -> repair()).hasMessageContaining("no complete snapshot");
     }
 }

@@ -45,7 +45,7 @@ final class ColdStorageTest {
         final byte[] other = new byte[LENGTH];
         other[12] = 1;
         Files.write(segment, other);
-        assertThatThrownBy(() -> open("new").add(segment)).hasMessageContaining("of another log");
+        assertThatThrownBy(() -> open("new").add(segment)).hasMessageContaining("belongs to another log");
         assertThat(directory.resolve("store/node-0/0-0.rec")).hasBinaryContent(new byte[LENGTH]);
     }
 

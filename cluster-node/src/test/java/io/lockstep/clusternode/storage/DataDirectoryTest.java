@@ -48,7 +48,7 @@ final class DataDirectoryTest {
     void shouldSayWhereItsLinkLeadsNowhere() throws IOException {
         final Path link = Files.createSymbolicLink(path.resolve("node-0"), path.resolve("disk/node-0"));
         assertThatThrownBy(() -> new DataDirectory(link).close())
-                .hasMessageContaining("is a link to " + path.resolve("disk/node-0") + ", which is not there");
+                .hasMessageContaining("is a link to " + path.resolve("disk/node-0") + ", which does not exist");
         assertThat(path.resolve("disk")).doesNotExist();
     }
 
@@ -56,9 +56,9 @@ final class DataDirectoryTest {
     void shouldBeOfNoUseAsABackupThatIsNotWholeYet() throws IOException {
         Files.createFile(DataDirectory.unfinished(path));
         try (DataDirectory directory = new DataDirectory(path)) {
-            assertThatThrownBy(directory::checkWhole).hasMessageContaining("not whole yet");
+            assertThatThrownBy(directory::checkWhole).hasMessageContaining("incomplete backup");
         }
-        assertThatThrownBy(() -> MemberCopy.make(path, path.resolve("copy"))).hasMessageContaining("not whole yet");
+        assertThatThrownBy(() -> MemberCopy.make(path, path.resolve("copy"))).hasMessageContaining("incomplete backup");
     }
 
     /** As {@code archive verify} holds it, to see whether the member runs. */

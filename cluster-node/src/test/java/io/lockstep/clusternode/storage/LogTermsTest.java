@@ -62,8 +62,9 @@ final class LogTermsTest {
         try (RecordingLog copy = new RecordingLog(cluster("copy"), true)) {
             copy.appendTerm(0, 1, 64, -1);
             for (String text : List.of("<html>", "0 0", "0 -32 1", "0 0 9999999999999999999")) {
-                assertThatThrownBy(() -> LogTerms.addMissing(copy, text)).hasMessageContaining("is no member");
-                assertThatThrownBy(() -> LogLayout.parse(text)).hasMessageContaining("is no member");
+                assertThatThrownBy(() -> LogTerms.addMissing(copy, text))
+                        .hasMessageContaining("is not a Lockstep member");
+                assertThatThrownBy(() -> LogLayout.parse(text)).hasMessageContaining("is not a Lockstep member");
             }
             assertThat(copy.entries()).hasSize(1);
         }

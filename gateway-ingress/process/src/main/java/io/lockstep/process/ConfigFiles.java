@@ -76,7 +76,7 @@ public final class ConfigFiles {
         try {
             return ConfigFactory.parseFile(file.toFile());
         } catch (StackOverflowError e) {
-            throw new ConfigException.Generic("too many brackets inside each other in " + file, e);
+            throw new ConfigException.Generic("brackets are nested too deeply in " + file, e);
         }
     }
 
@@ -84,7 +84,8 @@ public final class ConfigFiles {
     public static int length(Config config, String path) {
         final long bytes = config.getBytes(path);
         if (bytes > Integer.MAX_VALUE) {
-            throw new ConfigException.BadValue(config.getValue(path).origin(), path, "less than 2 GiB, not " + bytes);
+            throw new ConfigException.BadValue(
+                    config.getValue(path).origin(), path, "must be less than 2 GiB, but is " + bytes);
         }
         return (int) bytes;
     }
@@ -94,7 +95,7 @@ public final class ConfigFiles {
         for (String setting : settings) {
             final int equals = setting.indexOf('=');
             if (equals <= 0) {
-                throw new ConfigException.Generic("--set wants path=value, not " + setting);
+                throw new ConfigException.Generic("--set expects PATH=VALUE, but got " + setting);
             }
             final String path = name + "." + setting.substring(0, equals);
             final String value = setting.substring(equals + 1);

@@ -55,13 +55,13 @@ public final class FreeSpace extends Collector {
         final long free = bytes();
         return free >= warnBelow
                 ? ""
-                : "the disk of " + directory + " is nearly full: " + (free >> 20) + " MB are left, and less than "
-                        + (warnBelow >> 20) + " MB are few";
+                : "the disk of " + directory + " is nearly full: " + (free >> 20)
+                        + " MB are free, below the warning threshold of " + (warnBelow >> 20) + " MB";
     }
 
     @Override
     public List<MetricFamilySamples> collect() {
         return List.of(new GaugeMetricFamily(
-                "lockstep_disk_free_bytes", "Room on the disk where this process keeps its data", bytes()));
+                "lockstep_disk_free_bytes", "Free space on the disk that holds this process's data", bytes()));
     }
 }

@@ -21,7 +21,7 @@ public record HostPort(String host, int port) {
         final Matcher matcher = TEXT.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    setting + ": host:port wanted, with an IPv6 address in brackets, not " + text);
+                    setting + " must be host:port, with an IPv6 address in brackets, but is " + text);
         }
         return new HostPort(matcher.group(1), Integer.parseInt(matcher.group(2)));
     }

@@ -81,8 +81,8 @@ public final class StatusServer implements AutoCloseable {
         } catch (SocketException e) {
             throw new IOException(
                     "cannot open TCP port " + port + " at " + host + ": " + e.getMessage()
-                            + ". Another process may use it, or the address is another machine's (settings http-host,"
-                            + " http-port)",
+                            + ". Another process may be using it, or the address belongs to another machine (settings"
+                            + " http-host, http-port)",
                     e);
         }
     }

@@ -90,7 +90,7 @@ public final class WorkLoop {
             System.err.println("lockstep " + name + ": " + e.getMessage());
             return 2;
         } catch (RuntimeException e) {
-            LOG.error("{} stops because of an error", name, e);
+            LOG.error("{} stopped because of an error", name, e);
             return 3;
         }
     }
@@ -105,7 +105,7 @@ public final class WorkLoop {
             } catch (NotThereYetException e) {
                 if (!told.equals(e.getMessage())) {
                     told = String.valueOf(e.getMessage());
-                    LOG.warn("{} waits: {}", name, told);
+                    LOG.warn("{} is waiting: {}", name, told);
                 }
                 betweenTries.idle();
             }

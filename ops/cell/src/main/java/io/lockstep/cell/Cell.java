@@ -326,7 +326,7 @@ public final class Cell implements AutoCloseable {
         final long untilNs = System.nanoTime() + START_NS;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > untilNs || !process.isAlive()) {
-                throw new IOException(what + " does not come up" + lastWords(process) + "; see " + process.log());
+                throw new IOException(what + " did not start" + lastWords(process) + "; see " + process.log());
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
         }

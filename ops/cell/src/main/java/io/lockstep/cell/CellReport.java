@@ -138,7 +138,7 @@ public final class CellReport {
             text.append(killed).append(" killed: ");
             text.append(
                     gap == Failover.NONE
-                            ? "no order came after it"
+                            ? "no order was sent afterwards"
                             : String.format("%,d ms between the last order before and the first after it", gap));
             text.append(System.lineSeparator());
         }

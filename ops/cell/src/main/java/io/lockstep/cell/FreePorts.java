@@ -35,7 +35,8 @@ public final class FreePorts {
                 return base;
             }
         }
-        throw new IOException("no free ports between " + FIRST_BASE + " and " + LAST_BASE + ": stop what uses them");
+        throw new IOException(
+                "no free ports between " + FIRST_BASE + " and " + LAST_BASE + ": stop the processes that use them");
     }
 
     /** @return false where another process has it */

@@ -123,7 +123,7 @@ public final class TradingCell implements AutoCloseable {
                     CELL,
                     follower);
             watcher.onObserver(observer, driver.aeronDirectoryName());
-            events.accept("bringing the cell into the log: shards, risk limits, strategies …");
+            events.accept("applying the cell's configuration: shards, risk limits, strategies …");
             desk = new OperatorDesk(
                     new OperatorConfig(cell.address(), cell.principals(), "operator", OPERATOR_SOURCE, PATIENCE_NS),
                     driver.aeronDirectoryName());
@@ -176,7 +176,7 @@ public final class TradingCell implements AutoCloseable {
         await("a leader", () -> leader() != null);
         final CellProcess leader = leader();
         if (leader == null) {
-            throw new IOException("the leader was there, and is not any more");
+            throw new IOException("the cell has lost its leader");
         }
         leaderKillsNs.add(ProcessClock.epochNs());
         leader.kill();
@@ -246,7 +246,7 @@ public final class TradingCell implements AutoCloseable {
         // Strategies cancel their own orders; those of an operator would stay, as a stop order that waits for its
         // price.
         commands().cancelAll();
-        await("the end of all orders", () -> observer.view().openOrders() == 0);
+        await("all orders to complete", () -> observer.view().openOrders() == 0);
         awaitAgreement();
         observer.close();
         desk.close();

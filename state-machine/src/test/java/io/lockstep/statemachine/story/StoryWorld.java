@@ -316,7 +316,7 @@ public final class StoryWorld {
         if (!reader.isComplete()
                 || after.hash() != before.hash()
                 || !bytes(after).equals(bytes(before))) {
-            throw new IllegalStateException("the restored engine is another");
+            throw new IllegalStateException("the restored engine differs");
         }
         continueOn(after);
     }

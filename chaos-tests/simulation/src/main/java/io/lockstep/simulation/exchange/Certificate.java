@@ -65,7 +65,7 @@ final class Certificate {
             managers.init(keys, PASSWORD.toCharArray());
             return SslContextBuilder.forServer(managers).build();
         } catch (GeneralSecurityException e) {
-            throw new IOException("no TLS on this machine", e);
+            throw new IOException("TLS is unavailable in this JVM", e);
         }
     }
 }

@@ -91,7 +91,7 @@ public final class CheckFeedMain implements Callable<Integer> {
     private void serve(Path directory, FrameSource frames) throws IOException {
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier();
                 StandIn exchange = new StandIn(directory, port, frames, Faults.NONE)) {
-            System.out.println("An exchange with BTCUSDT and ETHUSDT runs until Ctrl-C. To listen to it:");
+            System.out.println("An exchange with BTCUSDT and ETHUSDT runs until Ctrl-C. To connect to it:");
             System.out.println("  export SSL_CERT_FILE=" + exchange.certificate());
             System.out.println("  ./lockstep demo --source binance:" + exchange.url());
             barrier.await();

@@ -43,8 +43,8 @@ final class FeedCheck {
 
         String summary() {
             return String.format(
-                    "%s%n%d orders; %d faults; books: %d equal, %d wrong, %d times being made anew; %d things that"
-                            + " Binance does not allow%s%s",
+                    "%s%n%d orders; %d faults; books: %d equal, %d wrong, %d resynchronising; %d violations"
+                            + " of Binance's rules%s%s",
                     report.summary(),
                     orders,
                     strikes,

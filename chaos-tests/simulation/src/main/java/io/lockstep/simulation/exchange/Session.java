@@ -84,7 +84,7 @@ final class Session {
         for (final Object each : names) {
             final String name = String.valueOf(each);
             if (!place.names.matcher(name).matches()) {
-                violate("wants " + name + ", which no document has there");
+                violate("wants " + name + ", which is not documented for that path");
                 return;
             }
             final String[] words = name.split("@");

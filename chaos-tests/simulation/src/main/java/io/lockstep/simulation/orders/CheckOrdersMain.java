@@ -118,7 +118,7 @@ public final class CheckOrdersMain implements Callable<Integer> {
             summary.faults()
                     .forEach((fault, count) ->
                             out.printf("%,10d of %,12d %s%n", count.times(), count.chances(), fault.word()));
-            summary.deaths().forEach((point, times) -> out.printf("%,10d times died %s%n", times, point));
+            summary.deaths().forEach((point, times) -> out.printf("%,10d kills at %s%n", times, point));
             out.printf(
                     "%,d attempts, %,d orders and %,d fills at the venue, %,d in doubt, %,d gateways died,"
                             + " %,d paused, %,d leaders changed%n",
@@ -135,7 +135,7 @@ public final class CheckOrdersMain implements Callable<Integer> {
                     summary.forgotten().size(),
                     summary.ledgerDifferences().size(),
                     summary.inDoubtUnresolved().size());
-            out.println("never died: " + summary.unmet());
+            out.println("never killed at: " + summary.unmet());
             summary.wrong().stream().limit(LINES_SHOWN).forEach(out::println);
         }
         out.flush();

@@ -52,7 +52,7 @@ public final class AgreedLog {
         } else if (hashes.get(entry.index()) != hash) {
             observer.onViolation(
                     Checker.AGREEMENT,
-                    "member " + member.id() + " comes to another state behind entry " + entry.index());
+                    "member " + member.id() + " reaches a different state after entry " + entry.index());
         }
     }
 

@@ -121,7 +121,7 @@ public final class World implements AutoCloseable {
     private void tickBefore(long untilNs) throws IOException {
         tick();
         if (time.nowNs() > untilNs) {
-            throw new IllegalStateException("the world does not begin to trade: " + condition());
+            throw new IllegalStateException("the simulated cell did not start trading: " + condition());
         }
     }
 

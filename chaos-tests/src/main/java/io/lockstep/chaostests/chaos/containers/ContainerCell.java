@@ -227,7 +227,7 @@ public final class ContainerCell implements AutoCloseable {
         while (!condition.holds()) {
             if (System.nanoTime() > untilNs) {
                 throw new IOException(
-                        what + ": waited in vain with " + MemberStates.of(Cell.MEMBERS, StatusPages.ask(cell.address()))
+                        what + ": timed out with " + MemberStates.of(Cell.MEMBERS, StatusPages.ask(cell.address()))
                                 + (exits.isEmpty() ? "" : "; " + exits.getLast()) + ". The processes' logs are in "
                                 + cell.logs());
             }
@@ -273,7 +273,7 @@ public final class ContainerCell implements AutoCloseable {
     public record Exit(String process, long code, String log, String lastWords) {
         @Override
         public String toString() {
-            return process + " ended by itself with " + code + ", see " + log + ": " + lastWords;
+            return process + " exited unexpectedly with code " + code + ", see " + log + ": " + lastWords;
         }
     }
 
@@ -288,7 +288,7 @@ public final class ContainerCell implements AutoCloseable {
     public List<String> takeHungStops() {
         return processes().stream()
                 .filter(ContainerProcess::takeHungStop)
-                .map(process -> process.name() + " was asked to stop, and had to be killed, see " + process.log())
+                .map(process -> process.name() + " did not stop on SIGTERM and was killed, see " + process.log())
                 .toList();
     }
 
@@ -321,7 +321,7 @@ public final class ContainerCell implements AutoCloseable {
 
     /** @throws IOException where they do not come together within some minutes */
     public void awaitTogether() throws IOException {
-        await("all members at one place", () -> {
+        await("all members at the same log position", () -> {
             lookForExits();
             return isTogether();
         });

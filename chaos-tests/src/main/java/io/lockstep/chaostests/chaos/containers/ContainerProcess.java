@@ -104,7 +104,7 @@ public final class ContainerProcess implements CellProcess {
         return new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> !line.startsWith("\t"))
-                .reduce("it said nothing", (before, line) -> line);
+                .reduce("no output", (before, line) -> line);
     }
 
     private boolean isPaused() {
@@ -126,7 +126,7 @@ public final class ContainerProcess implements CellProcess {
             final long untilNs = System.nanoTime() + GONE_NS;
             while (isAlive()) {
                 if (System.nanoTime() > untilNs) {
-                    throw new IllegalStateException(name + " was killed, and is still there after 20 s");
+                    throw new IllegalStateException(name + " was killed, but is still running after 20 s");
                 }
                 LockSupport.parkNanos(LOOK_NS);
             }

@@ -21,8 +21,9 @@ public final class Images {
      */
     public static String build(Path home) throws IOException {
         if (!isEngineThere()) {
-            throw new IOException("no Docker engine answers: install it (apt-get install docker.io iptables) and start"
-                    + " it (dockerd), as root");
+            throw new IOException(
+                    "no Docker engine responds: install it (apt-get install docker.io iptables) and start it"
+                            + " (dockerd) as root");
         }
         final String output =
                 Shell.run(home.resolve("ops/docker/build").toAbsolutePath().toString());

@@ -3,6 +3,7 @@ package io.lockstep.chaostests.chaos.containers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.IoUtil;
@@ -22,6 +23,7 @@ public final class LoopDisk implements AutoCloseable {
 
     private final Path image;
     private final Path directory;
+    private OptionalLong cutNs = OptionalLong.empty();
 
     public LoopDisk(Path image, Path directory) throws IOException {
         this(image, directory, USUAL_GB);
@@ -78,7 +80,8 @@ public final class LoopDisk implements AutoCloseable {
         retry(() -> {
             final String device = Shell.run("losetup", "--associated", image.toString());
             if (!device.isEmpty()) {
-                throw new IOException("another mount still holds the disk, it would come back as it was: " + device);
+                throw new IOException(
+                        "another mount still holds the disk, so the power cut would have no effect: " + device);
             }
         });
     }
@@ -106,6 +109,12 @@ public final class LoopDisk implements AutoCloseable {
     /** Nothing reaches it any more. Whoever uses it must be killed then. */
     public void cutPower() throws IOException {
         Shell.run("xfs_io", "-x", "-c", "shutdown", directory.toString());
+        cutNs = OptionalLong.of(System.nanoTime());
+    }
+
+    /** The time since the last power cut, if there was one. */
+    public OptionalLong sinceCutNs() {
+        return cutNs.stream().map(ns -> System.nanoTime() - ns).findFirst();
     }
 
     /** The power is back: it has what was forced. */

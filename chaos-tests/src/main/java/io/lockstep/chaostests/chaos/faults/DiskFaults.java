@@ -60,7 +60,7 @@ final class DiskFaults {
     /** Equal disks fill at the same moment. The cell learns of it through its log, and nobody has a reason to end. */
     static Struck allFull(ContainerCell cell, SplittableRandom random) throws IOException {
         cell.awaitWell();
-        cell.await("the cell to know that its disks are full", () -> {
+        cell.await("the cell to report full disks", () -> {
             for (ContainerProcess member : cell.members()) { // again, since members make room as their old log goes
                 cell.disk(member).fillButFor(HARDLY_ANY_PERMILLE);
             }
@@ -78,14 +78,14 @@ final class DiskFaults {
     static Struck slow(ContainerCell cell, SplittableRandom random) throws IOException {
         final int millis = random.nextInt(MIN_DELAY_MILLIS, MAX_DELAY_MILLIS + 1);
         final ContainerProcess member = Draw.one(cell.members(), random);
-        return ForceFaults.inject(member, "delay_enter=" + millis * 1_000, "takes " + millis + " ms for each force");
+        return ForceFaults.inject(member, "delay_enter=" + millis * 1_000, "takes " + millis + " ms for each fsync");
     }
 
     /** One force fails: what it should have written may be there or not, and no later one makes it good. */
     static Struck failing(ContainerCell cell, SplittableRandom random) throws IOException {
         final ContainerProcess member = Draw.one(cell.members(), random);
         final int call = random.nextInt(1, MAX_FAILING_CALL + 1);
-        return ForceFaults.inject(member, "error=EIO:when=" + call, "fails to force, once")
+        return ForceFaults.inject(member, "error=EIO:when=" + call, "fails one fsync")
                 .mayEnd(member);
     }
 
@@ -93,8 +93,8 @@ final class DiskFaults {
     static Struck lying(ContainerCell cell, SplittableRandom random) throws IOException {
         cell.awaitWell();
         final ContainerProcess member = Draw.one(cell.members(), random);
-        final Struck lies = ForceFaults.inject(member, "retval=0", "lies when it is forced");
-        return new Struck(lies.what() + ", and loses its power", () -> {
+        final Struck lies = ForceFaults.inject(member, "retval=0", "ignores fsync");
+        return new Struck(lies.what() + ", and loses power", () -> {
                     final Struck loss = powerLoss((c, r) -> List.of(member)).strike(cell, random);
                     loss.healing().heal();
                 })

@@ -61,7 +61,7 @@ final class FileFaults {
                 file.setLength(cut);
                 file.setLength(length);
             }
-            return segment.getFileName() + " is lost from " + cut + " on, of " + end;
+            return segment.getFileName() + " is truncated at " + cut + " of " + end;
         });
     }
 
@@ -84,7 +84,7 @@ final class FileFaults {
     static Struck lost(ContainerCell cell, SplittableRandom random) throws IOException {
         final ContainerProcess member = killAny(cell, random);
         empty(cell.cell().directory().resolve(member.name()));
-        return new Struck(member.name() + ": its disk is lost, and another is empty", () -> {
+        return new Struck(member.name() + ": its disk is swapped for an empty one", () -> {
             member.start();
             VolumeFaults.awaitRefusal(cell, member);
             replace(cell, member);
@@ -111,7 +111,7 @@ final class FileFaults {
         empty(directory);
         Shell.run("cp", "-a", "--sparse=always", copy + "/.", directory.toString());
         Shell.run("rm", "-rf", copy.toString());
-        return new Struck(member.name() + ": its disk is a copy from before", () -> bringBack(cell, member))
+        return new Struck(member.name() + ": its disk is rolled back to an earlier copy", () -> bringBack(cell, member))
                 .mayEnd(member);
     }
 
@@ -159,7 +159,7 @@ final class FileFaults {
                     return segment;
                 }
             }
-            throw new IOException("no segments in " + directory + " with anything in them");
+            throw new IOException("no segments in " + directory + " with any data");
         }
     }
 

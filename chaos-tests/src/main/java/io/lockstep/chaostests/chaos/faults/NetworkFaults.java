@@ -68,7 +68,7 @@ final class NetworkFaults {
             for (ContainerProcess process : hit) {
                 process.shell("iptables -A INPUT ! -i lo -j DROP && iptables -A OUTPUT ! -o lo -j DROP");
             }
-            return new Struck(ProcessFaults.names(hit) + " from everybody", clear(hit));
+            return new Struck(ProcessFaults.names(hit) + " from all other processes", clear(hit));
         };
     }
 
@@ -78,12 +78,12 @@ final class NetworkFaults {
         final List<ContainerProcess> followers = others(cell, leader);
         if (random.nextBoolean()) {
             deafen(leader, followers);
-            return new Struck(leader.name() + ", the leader, hears no member", clear(List.of(leader)));
+            return new Struck(leader.name() + ", the leader, receives from no member", clear(List.of(leader)));
         }
         for (ContainerProcess follower : followers) {
             deafen(follower, List.of(leader));
         }
-        return new Struck(leader.name() + ", the leader, is heard by no member", clear(followers));
+        return new Struck(leader.name() + ", the leader, reaches no member", clear(followers));
     }
 
     /** Two members do not hear each other, and the third hears both. */
@@ -98,7 +98,7 @@ final class NetworkFaults {
         for (ContainerProcess member : cell.members()) {
             deafen(member, others(cell, member));
         }
-        return new Struck("each member by itself", clear(cell.members()));
+        return new Struck("every member isolated", clear(cell.members()));
     }
 
     /** A client cannot reach the one that leads now. */
@@ -128,7 +128,7 @@ final class NetworkFaults {
             member.shell("iptables -A INPUT ! -i lo -p udp -m statistic --mode random --probability " + percent / 100.0
                     + " -j DROP");
         }
-        return new Struck("members lose " + percent + "% of what they receive", clear(cell.members()));
+        return new Struck("members lose " + percent + "% of incoming packets", clear(cell.members()));
     }
 
     /** What members say to each other arrives twice now and then. */
@@ -143,7 +143,7 @@ final class NetworkFaults {
             }
             member.shell(String.join(" && ", rules));
         }
-        return new Struck("members hear " + percent + "% twice", clear(cell.members()));
+        return new Struck("members receive " + percent + "% twice", clear(cell.members()));
     }
 
     /** A thin line: what is more than it takes waits. */
@@ -152,8 +152,7 @@ final class NetworkFaults {
         final ContainerProcess member = Draw.one(cell.members(), random);
         member.shell("tc qdisc add dev eth0 root tbf rate 1mbit burst 3kb latency " + latency + "ms");
         return new Struck(
-                member.name() + " behind a line of 1 Mbit/s with a queue of " + latency + " ms",
-                clear(List.of(member)));
+                member.name() + " limited to 1 Mbit/s with a queue of " + latency + " ms", clear(List.of(member)));
     }
 
     /** Some packets go through a slow class and are overtaken. */
@@ -168,6 +167,6 @@ final class NetworkFaults {
                     "iptables -t mangle -A POSTROUTING -p udp -m statistic --mode random --probability "
                             + percent / 100.0 + " -j CLASSIFY --set-class 1:20"));
         }
-        return new Struck(percent + "% of what members send is overtaken", clear(cell.members()));
+        return new Struck(percent + "% of the members' packets are reordered", clear(cell.members()));
     }
 }

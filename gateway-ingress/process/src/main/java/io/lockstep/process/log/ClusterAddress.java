@@ -23,7 +23,7 @@ public record ClusterAddress(List<String> members, String egressHost, long cellI
     public ClusterAddress {
         members = List.copyOf(members);
         if (members.isEmpty()) {
-            throw new IllegalArgumentException("members: at least one, host:port each");
+            throw new IllegalArgumentException("members must list at least one host:port");
         }
         members.forEach(member -> HostPort.parse("members", member));
         egressHost = HostPort.bracketed(egressHost);

@@ -160,10 +160,11 @@ public final class LogWriter {
 
     private long commit(MessageEncoderFlyweight encoder, boolean ackRequested) {
         if (!isStarted()) {
-            throw new IllegalStateException("the cluster has not answered yet");
+            throw new IllegalStateException("the cluster has not responded yet");
         }
         if (!policy.mayBeUnanswered(1)) {
-            throw new IllegalStateException("no room: " + UNANSWERED_MAX + " inputs have no answer yet");
+            throw new IllegalStateException(
+                    "the send window is full: " + UNANSWERED_MAX + " inputs are not acknowledged yet");
         }
         if (ackRequested) {
             policy.onAsked();
@@ -313,7 +314,7 @@ public final class LogWriter {
     }
 
     static IllegalStateException anotherWriter(int sourceId) {
-        return new IllegalStateException("another process writes as source " + sourceId);
+        return new IllegalStateException("another process is writing as source " + sourceId);
     }
 
     private IllegalStateException forgotten(long lastApplied) {

@@ -59,7 +59,7 @@ final class MessageWindow {
             at = 0;
         }
         if (tail + needed - head > capacity) {
-            throw new IllegalStateException("no room: " + length + " bytes, " + free() + " free");
+            throw new IllegalStateException("the send window is full: " + length + " bytes, " + free() + " free");
         }
         ring.putInt(at, length);
         ring.putBytes(at + RECORD_HEADER, message, 0, length);

@@ -59,7 +59,7 @@ public final class StatusPages {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } catch (IOException e) {
-            throw new IOException("member " + id + " does not answer at " + page, e);
+            throw new IOException("member " + id + " does not respond at " + page, e);
         }
     }
 

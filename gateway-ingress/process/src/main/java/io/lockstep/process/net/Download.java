@@ -97,7 +97,8 @@ public final class Download {
             }
         });
         channel.closeFuture()
-                .addListener(_ -> end(Answer.none(new Failure(0, -1, "it closes the connection without an answer"))));
+                .addListener(_ ->
+                        end(Answer.none(new Failure(0, -1, "the server closed the connection without a response"))));
     }
 
     private static DefaultFullHttpRequest request(URI uri) {

@@ -23,7 +23,7 @@ public record Failure(int status, long retryAfterSeconds, String reason, boolean
 
     static Failure of(@Nullable HttpResponse response) {
         if (response == null) {
-            return new Failure(0, -1, "it does not speak the protocol of web sockets");
+            return new Failure(0, -1, "the server does not speak the WebSocket protocol");
         }
         final int status = response.status().code();
         return new Failure(status, number(response.headers(), RETRY_AFTER), "it answers " + status);

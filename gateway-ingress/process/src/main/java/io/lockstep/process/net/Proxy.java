@@ -70,7 +70,7 @@ public record Proxy(Kind kind, String host, int port, String user, String passwo
     /** Names no part of the text: there may be a password in it. */
     private static IllegalArgumentException failure(@Nullable Exception cause) {
         return new IllegalArgumentException(
-                "a proxy is http://HOST:PORT or socks5://HOST:PORT, with USER:PASSWORD@ before HOST if it wants them",
+                "proxy must be http://HOST:PORT or socks5://HOST:PORT, optionally with USER:PASSWORD@" + " before HOST",
                 cause);
     }
 

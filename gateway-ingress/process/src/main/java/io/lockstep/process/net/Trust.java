@@ -60,9 +60,9 @@ public final class Trust {
             }
             return new Trust(store);
         } catch (NoSuchFileException e) {
-            throw new IOException("there is no file of certificates " + file, e);
+            throw new IOException("cannot find the certificate file " + file, e);
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + " is no file of certificates in PEM: " + e.getMessage(), e);
+            throw new IOException(file + " is not a PEM certificate file: " + e.getMessage(), e);
         }
     }
 
@@ -80,7 +80,7 @@ public final class Trust {
             managers.init(store);
             return managers.getTrustManagers();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("no certificates on this machine", e);
+            throw new IllegalStateException("cannot load this machine's trusted certificates", e);
         }
     }
 
@@ -90,7 +90,7 @@ public final class Trust {
             context.init(null, managers, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("no TLS on this machine", e);
+            throw new IllegalStateException("TLS is unavailable in this JVM", e);
         }
     }
 

@@ -64,7 +64,7 @@ public final class VenueBodies {
             }
             throw refusal(url, path, answer.failure());
         } catch (TimeoutException e) {
-            throw new NotThereYetException(url.resolve(path) + " does not answer", e);
+            throw new NotThereYetException(url.resolve(path) + " does not respond", e);
         } catch (ExecutionException e) {
             throw new IOException(e);
         } catch (InterruptedException e) {
@@ -78,7 +78,7 @@ public final class VenueBodies {
         final long nowMs = System.currentTimeMillis();
         if (bans.isBanned(url, nowMs)) {
             final Instant until = Instant.ofEpochMilli(bans.untilMs(url, nowMs));
-            final Failure failure = new Failure(BANNED, -1, "it wants no requests from this address until " + until);
+            final Failure failure = new Failure(BANNED, -1, "the venue has banned this IP address until " + until);
             taker.accept(new Download.Answer(new byte[0], failure, -1));
             return;
         }
@@ -123,7 +123,7 @@ public final class VenueBodies {
                     : new NotThereYetException(
                             "cannot reach " + url + ": " + failure.reason()
                                     + (Route.isHere(url.getHost())
-                                            ? ". Is it started? ./lockstep venue-simulator starts the paper venue"
+                                            ? ". Is it running? ./lockstep venue-simulator starts the paper venue"
                                             : ". Is this machine online? A proxy is set with live.proxy"),
                             null);
         }

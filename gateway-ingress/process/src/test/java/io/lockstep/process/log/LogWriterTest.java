@@ -144,7 +144,7 @@ final class LogWriterTest {
             commit(telling, i);
         }
         assertThat(telling.hasRoom(1)).isFalse();
-        assertThatThrownBy(() -> commit(telling, 1)).hasMessageContaining("64 inputs have no answer yet");
+        assertThatThrownBy(() -> commit(telling, 1)).hasMessageContaining("64 inputs are not acknowledged yet");
         telling.onAck(nowNs, 1);
         assertThat(telling.hasRoom(1)).isTrue();
     }
@@ -171,7 +171,7 @@ final class LogWriterTest {
         commit(1);
         assertThatThrownBy(() -> writer.onAck(nowNs, 5))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("another process writes as source 7");
+                .hasMessageContaining("another process is writing as source 7");
     }
 
     @Test
@@ -182,7 +182,7 @@ final class LogWriterTest {
         commit(1);
         assertThatThrownBy(() -> writer.onRejected(nowNs, 1, RejectReason.NUMBER_TAKEN, 0))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("another process writes as source 7");
+                .hasMessageContaining("another process is writing as source 7");
     }
 
     /** Where it tells of every rejection nothing can be lost: what was another's is told, and its numbers go on behind. */

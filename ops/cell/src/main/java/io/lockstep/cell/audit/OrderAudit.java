@@ -138,9 +138,9 @@ public final class OrderAudit {
             } else if (attempt.state() == OrderState.NOT_SENT && accepted.contains(name)) {
                 invented.add(name + ": NOT_SENT in the log, and accepted by the venue");
             } else if (hasArrived && committed.declaredUnsent().contains(name)) {
-                invented.add(name + ": never sent, said its gateway, and it arrived at the venue");
+                invented.add(name + ": reported as not sent, but it arrived at the venue");
             } else if (working.contains(name)) {
-                lost.add(name + ": " + attempt.state() + " in the log, and still works at the venue");
+                lost.add(name + ": " + attempt.state() + " in the log, but still open at the venue");
             }
         });
     }

@@ -87,11 +87,11 @@ public final class QuietStrategies implements StrategyTrace {
         final RuntimeException thrown = way.thrown;
         if (thrown != null) {
             final StackTraceElement[] stack = thrown.getStackTrace();
-            return "it was stopped, because it threw " + thrown + (stack.length == 0 ? "" : " at " + stack[0]);
+            return "it was stopped because it threw " + thrown + (stack.length == 0 ? "" : " at " + stack[0]);
         } else if (way.told == 0) {
-            return "it was told of no market data while it ran";
+            return "it received no market data while it ran";
         } else if (way.wanted > 0) {
-            return String.format("all %,d that it wanted were refused: %s", way.wanted, counts(way.refused));
+            return String.format("all %,d proposed orders were rejected: %s", way.wanted, counts(way.refused));
         }
         final String reasons = way.reasons.entrySet().stream()
                 .map(reason -> reason.getKey() + " was "
@@ -99,9 +99,9 @@ public final class QuietStrategies implements StrategyTrace {
                         + " and had to reach "
                         + UnitWords.of(reason.getKey(), reason.getValue().threshold(), instrument))
                 .collect(Collectors.joining(", "));
-        return String.format("it looked at the market %,d times and wanted none", way.told)
-                + (reasons.isEmpty() ? "" : ". At last " + reasons)
-                + (way.closed.isEmpty() ? "" : ". Orders would have been refused at times: " + counts(way.closed));
+        return String.format("it received %,d market events and proposed no order", way.told)
+                + (reasons.isEmpty() ? "" : ". Most recently, " + reasons)
+                + (way.closed.isEmpty() ? "" : ". At times, orders would have been rejected: " + counts(way.closed));
     }
 
     private static String counts(Map<RejectReason, Long> reasons) {

@@ -127,7 +127,7 @@ public final class VenueLedgerFile {
         final Line line = new Line(fields(text));
         final String missing = missing(line);
         if (missing != null) {
-            throw new IOException("no line of a ledger, " + missing + ": " + text);
+            throw new IOException("invalid ledger line, " + missing + ": " + text);
         }
         return line;
     }
@@ -136,17 +136,17 @@ public final class VenueLedgerFile {
         final Map<String, String> fields = new HashMap<>();
         try (JsonParser parser = JSON.createParser(text)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw new IOException("no line of a ledger: " + text);
+                throw new IOException("invalid ledger line: " + text);
             }
             while (parser.nextToken() != JsonToken.END_OBJECT) {
                 final String name = parser.currentName();
                 if (!parser.nextToken().isScalarValue()) {
-                    throw new IOException("no line of a ledger, " + name + " is not one value: " + text);
+                    throw new IOException("invalid ledger line, " + name + " is not one value: " + text);
                 }
                 fields.put(name, parser.getText());
             }
         } catch (JsonProcessingException e) {
-            throw new IOException("no line of a ledger, " + e.getOriginalMessage() + ": " + text, e);
+            throw new IOException("invalid ledger line, " + e.getOriginalMessage() + ": " + text, e);
         }
         return fields;
     }

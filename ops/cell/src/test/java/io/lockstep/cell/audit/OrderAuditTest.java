@@ -106,7 +106,7 @@ final class OrderAuditTest {
         final Ledger ledger =
                 goodLedger().order(505, Committed.name(5)).fact(505, "accepted").fill(505, 903, 4);
         final Committed log = goodLog().place(5).fill(5, 903, 4).state(5, OrderState.CANCELLED);
-        assertThat(log.against(ledger).lost()).singleElement().asString().contains("still works");
+        assertThat(log.against(ledger).lost()).singleElement().asString().contains("still open");
         assertThat(log.against(ledger.fact(505, "expired")).isGood()).isTrue();
     }
 
@@ -200,7 +200,7 @@ final class OrderAuditTest {
         final Ledger ledger = goodLedger().order(504, Committed.name(4)).fact(504, "rejected");
         final OrderAudit audit = goodLog().declaredUnsent(4).against(ledger);
         assertThat(audit.isGood()).isFalse();
-        assertThat(audit.invented()).singleElement().asString().contains("never sent, said its gateway");
+        assertThat(audit.invented()).singleElement().asString().contains("reported as not sent");
     }
 
     @Test

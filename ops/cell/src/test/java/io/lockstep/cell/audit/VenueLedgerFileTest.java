@@ -83,7 +83,7 @@ final class VenueLedgerFileTest {
     void shouldRefuseWhatIsNoLine(String text) {
         assertThatThrownBy(() -> VenueLedgerFile.parse(text))
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith("no line of a ledger");
+                .hasMessageStartingWith("invalid ledger line");
     }
 
     /** Bytes of any kind: lines, or an error with a name; never anything else. */
@@ -100,7 +100,7 @@ final class VenueLedgerFileTest {
             try {
                 read += sum(VenueLedgerFile.parse(text)) == 0 ? 0 : 1;
             } catch (IOException e) {
-                assertThat(e).as(text).hasMessageStartingWith("no line of a ledger");
+                assertThat(e).as(text).hasMessageStartingWith("invalid ledger line");
             }
         }
         assertThat(read).isBetween(100, 4_900);
