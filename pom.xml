@@ -16,6 +16,7 @@
     <module>state-machine/strategy-api</module>
     <module>state-machine</module>
     <module>state-machine/strategies</module>
+    <module>state-machine/events</module>
     <module>gateway-ingress/process</module>
     <module>gateway-ingress/commands</module>
     <module>cluster-node</module>
@@ -105,6 +106,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>strategy-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>process</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><version>${project.version}</version></dependency>

@@ -13,6 +13,7 @@
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
     <dependency><groupId>dev.hardwood</groupId><artifactId>hardwood-core</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>

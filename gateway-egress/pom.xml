@@ -13,6 +13,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>process</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-ingress</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>archive-tools</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId></dependency>

@@ -10,6 +10,7 @@
 
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>process</artifactId></dependency>

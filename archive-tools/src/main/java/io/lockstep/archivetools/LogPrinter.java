@@ -48,7 +48,7 @@ final class LogPrinter implements Watcher {
     }
 
     @Override
-    public void onOutput(DirectBuffer buffer, int offset, int length) {
+    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         if (input != null && outputs != null) {
             said.add(outputs.of(buffer, offset));
         }

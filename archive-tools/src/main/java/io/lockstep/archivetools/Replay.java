@@ -122,11 +122,13 @@ public final class Replay implements LogListener {
     @Override
     public void onTimer(long position, long timeNs) {
         host.onTimer(position, timeNs);
+        host.identifyCell(timeNs);
     }
 
     @Override
     public void onNewTerm(long position, long timeNs, long termId, int leaderMemberId, int newestLevel) {
         host.onNewTerm(leaderMemberId, newestLevel);
+        host.identifyCell(timeNs);
     }
 
     @Override

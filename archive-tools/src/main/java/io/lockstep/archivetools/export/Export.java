@@ -65,7 +65,7 @@ public final class Export implements Watcher, StrategyTrace {
     }
 
     @Override
-    public void onOutput(DirectBuffer buffer, int offset, int length) {
+    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         if (outputs != null && playhead != null && playhead.position() > from) {
             outputs.onOutput(buffer, offset);
         }

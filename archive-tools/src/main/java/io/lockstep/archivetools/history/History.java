@@ -88,6 +88,13 @@ public final class History {
                 .orElse(null);
     }
 
+    /** The position of the snapshot before the one from which a replay to this position would begin; 0 if there is none. */
+    long previousSnapshot(long position) {
+        final Snapshot latest = snapshot(position);
+        final Snapshot previous = latest == null ? null : snapshot(latest.position() - 1);
+        return previous == null ? 0 : previous.position();
+    }
+
     /**
      * An engine that stands at the latest snapshot up to a position, or where an earlier question has come to; where there is neither, at
      * the beginning of the log.
@@ -163,9 +170,6 @@ public final class History {
     }
 
     private Replay replay(Watcher watcher) {
-        return new Replay(
-                strategies,
-                (session, buffer, offset, length) -> watcher.onOutput(buffer, offset, length),
-                (position, timeNs, hash) -> {});
+        return new Replay(strategies, watcher::onOutput, (position, timeNs, hash) -> {});
     }
 }

@@ -66,14 +66,19 @@ public final class Playhead {
         watcher.onBegin(this);
     }
 
-    /** Applies all entries that begin before a position. */
-    public void moveTo(long target) throws IOException {
+    /**
+     * Applies all entries that begin before a position.
+     *
+     * @return false if the log ended before the position
+     */
+    public boolean moveTo(long target) throws IOException {
         boolean isMore = true;
         while (isMore && reader.position() < target) {
             isMore = reader.read(Math.min(target, reader.position() + STRIDE), frames);
             progress.accept(reader.position());
             passed.accept(this);
         }
+        return isMore;
     }
 
     /** What is known of the entry that was applied last, from an earlier replay. */
@@ -140,6 +145,11 @@ public final class Playhead {
     /** Of the leader; -1 is not known. */
     public long termId() {
         return termId;
+    }
+
+    /** Whether the current entry begins a leadership term. */
+    boolean isNewTerm() {
+        return line != null && line.type().equals(LogTypes.NEW_TERM);
     }
 
     /**

@@ -11,7 +11,7 @@ public interface Watcher {
     default void onEntry(Playhead at) {}
 
     /** What the engine says to it, as a message of {@code outbox.xml}; good during the call only. */
-    default void onOutput(DirectBuffer buffer, int offset, int length) {}
+    default void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {}
 
     /** The engine has carried it out. */
     default void onApplied(Playhead at) {}

@@ -86,7 +86,7 @@ public final class WhatIf implements Watcher {
     }
 
     @Override
-    public void onOutput(DirectBuffer buffer, int offset, int length) {
+    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         if (isBegun) {
             original.onOutput(buffer, offset, length);
         }

@@ -104,7 +104,7 @@ final class Collector implements Watcher, RiskTrace, StrategyTrace {
     }
 
     @Override
-    public void onOutput(DirectBuffer buffer, int offset, int length) {
+    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         if (outputs != null) {
             outputs.onOutput(buffer, offset);
         }

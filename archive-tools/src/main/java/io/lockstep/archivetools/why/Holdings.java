@@ -70,7 +70,7 @@ final class Holdings implements Watcher {
     }
 
     @Override
-    public void onOutput(DirectBuffer buffer, int offset, int length) {
+    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         if (playhead == null || outputs == null) {
             return;
         }

@@ -75,7 +75,7 @@ public final class Latest implements Watcher {
     }
 
     @Override
-    public void onOutput(DirectBuffer buffer, int offset, int length) {
+    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         header.wrap(buffer, offset);
         switch (header.templateId()) {
             case PlaceOrderDecoder.TEMPLATE_ID -> {

@@ -61,7 +61,7 @@ final class Moments implements Watcher, StrategyTrace {
     }
 
     @Override
-    public void onOutput(DirectBuffer buffer, int offset, int length) {
+    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         if (isWanted && outputs != null) {
             final LogLine line = outputs.of(buffer, offset);
             said.add(line.text());

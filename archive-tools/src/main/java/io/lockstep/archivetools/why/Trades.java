@@ -44,7 +44,7 @@ final class Trades implements Watcher {
     }
 
     @Override
-    public void onOutput(DirectBuffer buffer, int offset, int length) {
+    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         header.wrap(buffer, offset);
         if (header.templateId() == FillAppliedDecoder.TEMPLATE_ID && playhead != null) {
             fill.wrapAndApplyHeader(buffer, offset, header);

@@ -4,13 +4,16 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
 import io.aeron.security.CredentialsSupplier;
 import io.lockstep.codecs.Principals;
+import io.lockstep.events.stream.EventListener;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.gatewayegress.observer.LiveEventStream;
 import io.lockstep.gatewayegress.observer.ObservedLog;
-import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import java.io.IOException;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /** The media driver of a program that reads a {@link MemberCluster}'s log. */
 final class ReaderProcess implements AutoCloseable {
@@ -35,14 +38,19 @@ final class ReaderProcess implements AutoCloseable {
                 .controlResponseChannel("aeron:udp?term-length=64k|endpoint=127.0.0.1:0"));
     }
 
-    Observer observe(long startPosition, Observer.Listener listener) throws IOException {
-        return new Observer(
-                new ObservedLog(cluster.address(), principal("reader"), startPosition),
+    LiveEventStream open(StreamStart start, @Nullable String readerName) throws IOException {
+        return new LiveEventStream(
+                new ObservedLog(cluster.address(), principal("reader"), 0),
                 driver.aeronDirectoryName(),
                 Strategies::create,
-                (_, _, _, _) -> {},
-                (_, _, _) -> {},
-                listener);
+                start,
+                readerName);
+    }
+
+    LiveEventStream observe(StreamStart start, EventListener listener) throws IOException {
+        final LiveEventStream stream = open(start, null);
+        stream.start(listener);
+        return stream;
     }
 
     @Override

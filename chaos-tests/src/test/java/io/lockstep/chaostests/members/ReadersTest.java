@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.archive.client.AeronArchive;
-import io.lockstep.gatewayegress.observer.Observer;
+import io.lockstep.events.Cursor;
+import io.lockstep.events.Event;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.stream.EventContext;
+import io.lockstep.events.stream.EventListener;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.gatewayegress.observer.LiveEventStream;
 import io.lockstep.process.log.Login;
-import io.lockstep.statemachine.wire.EngineHost;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,7 +20,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,22 +33,31 @@ final class ReadersTest {
     private Path directory;
 
     /** Records the position and state hash after each delivered entry. */
-    private static final class Delivered implements Observer.Listener {
+    private static final class Delivered implements EventListener {
         private record Entry(long position, long hash) {}
 
         private final List<Entry> entries = new CopyOnWriteArrayList<>();
+        private volatile @Nullable EventContext context;
         private volatile long gapFrom = -1;
         private volatile long gapTo = -1;
 
         @Override
-        public void onCaughtUp(EngineHost host) {}
+        public Set<EventKind> kinds() {
+            return EventKind.withoutMarketData();
+        }
 
         @Override
-        public void onNewTerm(long position, long timeNs, long termId, int leaderMemberId) {}
+        public void onEvent(Event event) {}
 
         @Override
-        public void onApplied(EngineHost host) {
-            entries.add(new Entry(host.position(), host.hash()));
+        public void onStart(EventContext started) {
+            context = started;
+        }
+
+        @Override
+        public void onEntryEnd(long position, long timeNs) {
+            entries.add(
+                    new Entry(position, Objects.requireNonNull(context).host().hash()));
         }
 
         @Override
@@ -60,7 +77,7 @@ final class ReadersTest {
                             .allMatch(member -> !member.isInElection() && member.replays() == 0));
             final MemberUnderTest leader = cluster.awaitLeader();
             final List<MemberUnderTest> followers = cluster.followersOf(leader);
-            try (Observer observer = reader.observe(0, new Delivered())) {
+            try (LiveEventStream observer = reader.observe(StreamStart.BEGINNING, new Delivered())) {
                 cluster.await("a replay", () -> observer.position() > 0);
                 assertThat(leader.replays()).isZero();
                 final MemberUnderTest source =
@@ -96,7 +113,7 @@ final class ReadersTest {
                 ReaderProcess reader = new ReaderProcess(cluster)) {
             final Delivered all = new Delivered();
             final Delivered.Entry held;
-            try (Observer _ = reader.observe(0, all)) {
+            try (LiveEventStream _ = reader.observe(StreamStart.BEGINNING, all)) {
                 growBySegments(cluster);
                 DiskScenarios.snapshot(cluster);
                 cluster.awaitOrders(MemberCluster.SOME_ORDERS);
@@ -113,10 +130,16 @@ final class ReadersTest {
             }
             assertThat(cluster.members()).allMatch(member -> member.logBegin() == 0);
 
-            report(cluster, held.position);
+            final StreamStart start =
+                    StreamStart.resume(Objects.requireNonNull(all.context).cell(), Cursor.endOf(held.position));
+            try (LiveEventStream named = reader.open(start, "kafka")) {
+                named.start(new Delivered());
+                named.acknowledge(start.after());
+                cluster.await("the position to be reported", () -> named.reportedPosition() == held.position);
+            }
             awaitLogBegin(cluster, 1);
             final Delivered resumed = new Delivered();
-            try (Observer _ = reader.observe(held.position, resumed)) {
+            try (LiveEventStream _ = reader.observe(start, resumed)) {
                 cluster.await("resumed entries", () -> !resumed.entries.isEmpty());
             }
             assertThat(resumed.entries.getFirst()).isEqualTo(all.entries.get(all.entries.indexOf(held) + 1));
@@ -125,12 +148,21 @@ final class ReadersTest {
             report(cluster, Integer.MAX_VALUE);
             awaitLogBegin(cluster, held.position + 1);
             final Delivered late = new Delivered();
-            try (Observer _ = reader.observe(held.position, late)) {
+            try (LiveEventStream _ = reader.observe(start, late)) {
                 cluster.await("a gap", () -> late.gapFrom >= 0);
             }
             assertThat(late.gapFrom).isEqualTo(held.position);
             assertThat(late.gapTo).isGreaterThan(held.position);
+            assertRefused(reader, start);
         }
+    }
+
+    private static void assertRefused(ReaderProcess reader, StreamStart start) {
+        final EventListener strict = EventListener.of(Set.of(), _ -> {});
+        assertThatThrownBy(() -> reader.open(start, null).run(strict)).hasMessageContaining("is no longer available");
+        assertThatThrownBy(() -> reader.open(StreamStart.resume("00000000000000ab", start.after()), null)
+                        .run(strict))
+                .hasMessageContaining("but the reader expects cell 00000000000000ab");
     }
 
     private static void growBySegments(MemberCluster cluster) {

@@ -31,17 +31,18 @@ final class ModulesTest {
         state-machine/strategy-api:
         state-machine: codecs strategy-api
         state-machine/strategies: state-machine
+        state-machine/events: codecs state-machine
         gateway-ingress/process: codecs
         gateway-ingress/commands: codecs process state-machine
         cluster-node: codecs process state-machine strategies
         gateway-ingress: codecs commands process state-machine
-        archive-tools: codecs state-machine strategies
+        archive-tools: codecs events state-machine strategies
         archive-tools/market-files: codecs gateway-ingress
         gateway-egress/venue-simulator: codecs gateway-ingress process
-        gateway-egress: archive-tools codecs gateway-ingress process state-machine
+        gateway-egress: archive-tools codecs events gateway-ingress process state-machine
         gateway-egress/edge: archive-tools codecs commands gateway-egress process state-machine strategies
-        ops/backtest: archive-tools codecs gateway-egress gateway-ingress market-files process state-machine strategies venue-simulator
-        ops/cell: archive-tools backtest cluster-node codecs edge gateway-egress gateway-ingress market-files process state-machine\
+        ops/backtest: archive-tools codecs events gateway-egress gateway-ingress market-files process state-machine strategies venue-simulator
+        ops/cell: archive-tools backtest cluster-node codecs edge events gateway-egress gateway-ingress market-files process state-machine\
          strategies venue-simulator
         chaos-tests: archive-tools cell cluster-node codecs gateway-egress gateway-ingress process state-machine venue-simulator
         chaos-tests/simulation: cell codecs gateway-egress gateway-ingress process state-machine venue-simulator

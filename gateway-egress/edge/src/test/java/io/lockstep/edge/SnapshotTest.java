@@ -41,7 +41,7 @@ final class SnapshotTest {
         }
         final CellHistory late = new CellHistory(PlayCell.SOURCE);
         final boolean isTold = cell.ask(host -> {
-            late.onBegunFromSnapshot(host);
+            late.onBegunFromSnapshot(host, host.position());
             assertThat(openOrders(late))
                     .isNotEmpty()
                     .hasSize(host.state().orders().openCount())

@@ -17,6 +17,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,7 +56,8 @@ final class LogTail implements AutoCloseable {
             CredentialsSupplier credentials,
             long patienceNs,
             Begin from,
-            Supplier<LogListener> listener)
+            Supplier<LogListener> listener,
+            Consumer<Throwable> failures)
             throws IOException {
         final int counterId = commitPositionCounterId(cluster, memberId, Duration.ofNanos(patienceNs));
         archive = AeronArchive.connect(new AeronArchive.Context()
@@ -81,8 +83,13 @@ final class LogTail implements AutoCloseable {
             throw e;
         }
         final LogFrames frames = new LogFrames(listener.get());
-        assembler = new FragmentAssembler((buffer, offset, length, header) ->
-                frames.onFrame(header.position(), FrameDescriptor.UNFRAGMENTED, buffer, offset, length));
+        assembler = new FragmentAssembler((buffer, offset, length, header) -> {
+            try {
+                frames.onFrame(header.position(), FrameDescriptor.UNFRAGMENTED, buffer, offset, length);
+            } catch (RuntimeException | Error e) {
+                failures.accept(e); // Aeron would swallow it
+            }
+        });
     }
 
     /** The counter has another number in each member and each run: the member's status server tells it. */

@@ -15,11 +15,21 @@ import org.jspecify.annotations.Nullable;
  * Which log an {@link Observer} reads, and from where.
  *
  * @param principal null reads without credentials, which members allow only during an upgrade or by a setting
- * @param startPosition outputs and callbacks begin with the first entry after this log position
+ * @param startPosition the replay begins at the last snapshot at or before this position
+ * @param skipsOneSnapshot begins one snapshot earlier if the log allows, to rebuild state that snapshots do not contain
  */
-public record ObservedLog(ClusterAddress cluster, Principals.@Nullable Principal principal, long startPosition) {
+public record ObservedLog(
+        ClusterAddress cluster,
+        Principals.@Nullable Principal principal,
+        long startPosition,
+        boolean skipsOneSnapshot) {
     private static final List<Role> PREFERENCE =
             List.of(Role.READER, Role.OPERATOR, Role.FEED, Role.GATEWAY, Role.MEMBER);
+
+    public ObservedLog(ClusterAddress cluster, Principals.@Nullable Principal principal, long startPosition) {
+        this(cluster, principal, startPosition, false);
+    }
+
     /** From the beginning of the log, as a reader if the file has one, or anonymously if there is no file. */
     public static ObservedLog of(ClusterAddress cluster, Path principalsFile) throws IOException {
         if (Files.notExists(principalsFile)) {

@@ -7,7 +7,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.NullCredentialsSupplier;
 import io.lockstep.archivetools.Replay;
-import io.lockstep.archivetools.log.DelegatingListener;
+import io.lockstep.archivetools.log.LogListener;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.ErrorLines;
@@ -43,33 +43,45 @@ public final class Observer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
-    /** A dead member costs no more than this; where none answers in time, all are asked again with twice as much. */
-    private static final long LEAST_PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+    /** The first timeout for a member; it doubles after each round in which no member responds. */
+    private static final long MIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private static final int MOST_DOUBLINGS = 3;
+    private static final int MAX_DOUBLINGS = 3;
     private static final int NO_MEMBER = -1;
 
-    /** Told, on the observer's thread, when it has come up with the log for now; the engine may be looked at. */
+    /** Called on the observer's thread, which may read the engine's state. */
     public interface Listener {
+        /** The member has no further committed entry at the moment. */
         void onCaughtUp(EngineHost host);
 
-        /** Another leader, or the same one again. */
+        /** A leader was elected; it can be the previous one. */
         void onNewTerm(long position, long timeNs, long termId, int leaderMemberId);
 
-        /** An entry of the log was applied, and all that the engine said to it was told; the engine may be looked at. */
-        default void onApplied(EngineHost host) {}
+        /** The engine is about to apply the entry that ends at this position. */
+        default void onEntry(EngineHost host, long position, long timeNs) {}
 
-        /** An input of the log, before it is applied; the engine may still reject it. */
+        /** The entry's message, before it is applied; the engine may still reject it. */
         default void onInput(long timeNs, DirectBuffer buffer, int offset, int length) {}
 
-        /** The log no longer has what would be next: the engine is another, from a snapshot, and what led to it is not told. */
-        default void onBegunFromSnapshot(EngineHost host) {}
+        /** The entry was applied, and all its outputs were delivered. */
+        default void onApplied(EngineHost host) {}
+
+        /** A new engine was loaded from a snapshot. The entries that led to it are not delivered. */
+        default void onBegunFromSnapshot(EngineHost host, long position) {}
 
         /** Retention has removed the entries after {@code from} up to {@code to}; their outputs are never delivered. */
         default void onGap(long from, long to) {}
+
+        /** A member belongs to another cell than the expected one. The observer tries the other members. */
+        default void onDifferentCell(long expectedIdentity, long foundIdentity) {}
+
+        /** The engine or a callback threw. Unless the listener closes it, the observer continues with the next entry. */
+        default void onFailure(Throwable failure) {
+            LOG.error("cannot process a log entry", failure);
+        }
     }
 
-    /** Is told all that can be told: what the engine says, and where it stands. */
+    /** A listener that also receives the engine's outputs. */
     public interface Follower extends Listener, OutputSink {}
 
     private static final long SLEEP_MS = 8;
@@ -77,14 +89,14 @@ public final class Observer implements AutoCloseable {
             ArchiveException.AUTHENTICATION_REJECTED,
             " requires authentication: check the setting principals",
             ArchiveException.UNAUTHORISED_ACTION,
-            " has no room for another reader: stop one, or raise its setting max-readers");
+            " has reached its limit of readers: stop one, or raise its setting max-readers");
 
     /** A healthy member's log grows ten times a second; one that is cut off from its peers keeps the replay open and sends nothing. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final ClusterAddress cluster;
     private final CellPin cell;
-    private final long startPosition;
+    private final ObservedLog source;
     private final CredentialsSupplier credentials;
     private final ErrorLines refusals = new ErrorLines(line -> LOG.error("cannot read the log: {}", line));
     private final Listener listener;
@@ -116,22 +128,16 @@ public final class Observer implements AutoCloseable {
             Listener listener) {
         cluster = source.cluster();
         cell = CellPin.inMemory(cluster.cellIdentity());
-        startPosition = source.startPosition();
+        this.source = source;
         final Principals.Principal principal = source.principal();
         credentials = principal == null ? new NullCredentialsSupplier() : new Login(principal, this::checkCell);
         this.listener = listener;
         this.aeronDirectory = aeronDirectory;
-        replays = () -> new Replay(
-                strategies,
-                (session, buffer, offset, length) -> {
-                    if (hasStarted()) {
-                        sink.onOutput(session, buffer, offset, length);
-                    }
-                },
-                checkpoints);
+        replays = () -> new Replay(strategies, sink, checkpoints);
         replay = replays.get();
         thread = new Thread(this::run, "observer");
         thread.setDaemon(true);
+        thread.setUncaughtExceptionHandler((_, failure) -> listener.onFailure(failure));
         thread.start();
     }
 
@@ -140,12 +146,12 @@ public final class Observer implements AutoCloseable {
         if (identity == CellIdentity.NONE && cell.identity() != CellIdentity.NONE) {
             throw new AeronException("the member has no cell identity yet");
         }
-        cell.check(identity);
-    }
-
-    /** Entries up to the start position only rebuild the engine's state. */
-    private boolean hasStarted() {
-        return position >= startPosition;
+        try {
+            cell.check(identity);
+        } catch (DifferentCellException e) {
+            listener.onDifferentCell(cell.identity(), identity);
+            throw e;
+        }
     }
 
     /** Of the log, behind the last entry seen. */
@@ -177,7 +183,7 @@ public final class Observer implements AutoCloseable {
                     .clientName("observer")
                     .errorHandler(error -> LOG.debug("aeron: {}", error.toString())))) {
                 while (running && !aeron.isClosed()) {
-                    followed = followAny(aeron, followed, LEAST_PATIENCE_NS << Math.min(failedRounds, MOST_DOUBLINGS));
+                    followed = followAny(aeron, followed, MIN_TIMEOUT_NS << Math.min(failedRounds, MAX_DOUBLINGS));
                     failedRounds = followed == NO_MEMBER ? failedRounds + 1 : 0;
                 }
             } catch (AeronException e) {
@@ -198,16 +204,17 @@ public final class Observer implements AutoCloseable {
     }
 
     /** @return whether the member could be followed for a while */
-    private boolean follow(Aeron aeron, int memberId, long patienceNs) {
+    private boolean follow(Aeron aeron, int memberId, long timeoutNs) {
         boolean isFollowed = false;
         try (LogTail tail = new LogTail(
                 aeron,
                 cluster,
                 memberId,
                 credentials,
-                patienceNs,
+                timeoutNs,
                 (archive, recordings) -> begin(aeron, archive, recordings),
-                Applier::new)) {
+                Applier::new,
+                listener::onFailure)) {
             LOG.info("following member {} from position {}", memberId, position);
             isFollowed = true;
             follow(tail);
@@ -225,8 +232,14 @@ public final class Observer implements AutoCloseable {
 
     /** Resumes at the current position, unless a snapshot is closer to the start position or the log no longer has the next entry. */
     private long begin(Aeron aeron, AeronArchive archive, Recordings recordings) throws IOException {
-        final long wanted = Math.max(position, startPosition);
-        final Map.Entry<Long, Long> before = recordings.snapshots().floorEntry(wanted);
+        final boolean hasLeftLatestSnapshot = position > 0 && source.startPosition() == Long.MAX_VALUE;
+        final long wanted = hasLeftLatestSnapshot ? position : Math.max(position, source.startPosition());
+        Map.Entry<Long, Long> before = recordings.snapshots().floorEntry(wanted);
+        if (before != null && source.skipsOneSnapshot()) {
+            final Map.Entry<Long, Long> previous = recordings.snapshots().lowerEntry(before.getKey());
+            final boolean hasPrevious = previous != null && previous.getKey() >= recordings.logBegin();
+            before = hasPrevious || recordings.logBegin() == 0 ? previous : before;
+        }
         if (before != null && before.getKey() > position && before.getKey() >= recordings.logBegin()) {
             load(aeron, archive, before.getValue(), before.getKey(), wanted);
         } else if (position < recordings.logBegin()) {
@@ -251,7 +264,7 @@ public final class Observer implements AutoCloseable {
                         position);
                 listener.onGap(wanted, position);
             }
-            listener.onBegunFromSnapshot(fromSnapshot.host());
+            listener.onBegunFromSnapshot(fromSnapshot.host(), position);
         } finally {
             turn.unlock();
         }
@@ -259,82 +272,83 @@ public final class Observer implements AutoCloseable {
 
     private void follow(LogTail tail) {
         final IdleStrategy idle = new SleepingMillisIdleStrategy(SLEEP_MS);
-        boolean told = false;
-        long heardNs = System.nanoTime();
+        boolean isCaughtUp = false;
+        long lastEntryNs = System.nanoTime();
         while (running) {
             final int frames;
             turn.lock();
             try {
                 frames = tail.poll();
-                if (frames == 0 && !told && hasStarted()) {
+                if (frames == 0 && !isCaughtUp) {
                     listener.onCaughtUp(replay.host());
                 }
             } finally {
                 turn.unlock();
             }
             if (frames > 0) {
-                heardNs = System.nanoTime();
-            } else if (frames < 0 || System.nanoTime() - heardNs > SILENCE_NS) {
+                lastEntryNs = System.nanoTime();
+            } else if (frames < 0 || System.nanoTime() - lastEntryNs > SILENCE_NS) {
                 return;
             }
-            told = frames == 0;
+            isCaughtUp = frames == 0;
             idle.idle(frames);
         }
     }
 
-    /** Keeps the position of every entry, also of those that are no inputs. */
-    private final class Applier extends DelegatingListener {
-        private Applier() {
-            super(replay);
+    /** Applies each entry, and surrounds it with the listener's callbacks. */
+    private final class Applier implements LogListener {
+        private void begin(long newPosition, long timeNs) {
+            listener.onEntry(replay.host(), newPosition, timeNs);
         }
 
-        private void applied(long newPosition) {
-            final boolean isDelivered = hasStarted();
+        private void end(long newPosition) {
             position = newPosition;
-            if (isDelivered) {
-                listener.onApplied(replay.host());
-            }
+            listener.onApplied(replay.host());
         }
 
         @Override
         public void onMessage(
                 long newPosition, long timeNs, long sessionId, DirectBuffer buffer, int offset, int length) {
+            begin(newPosition, timeNs);
             listener.onInput(timeNs, buffer, offset, length);
-            super.onMessage(newPosition, timeNs, sessionId, buffer, offset, length);
-            applied(newPosition);
+            replay.onMessage(newPosition, timeNs, sessionId, buffer, offset, length);
+            end(newPosition);
         }
 
         @Override
         public void onSessionOpened(long newPosition, long timeNs, long sessionId, byte[] encodedPrincipal) {
-            super.onSessionOpened(newPosition, timeNs, sessionId, encodedPrincipal);
-            applied(newPosition);
+            begin(newPosition, timeNs);
+            replay.onSessionOpened(newPosition, timeNs, sessionId, encodedPrincipal);
+            end(newPosition);
         }
 
         @Override
         public void onSessionClosed(long newPosition, long timeNs, long sessionId) {
-            super.onSessionClosed(newPosition, timeNs, sessionId);
-            applied(newPosition);
+            begin(newPosition, timeNs);
+            replay.onSessionClosed(newPosition, timeNs, sessionId);
+            end(newPosition);
         }
 
         @Override
         public void onTimer(long newPosition, long timeNs) {
-            super.onTimer(newPosition, timeNs);
-            applied(newPosition);
+            begin(newPosition, timeNs);
+            replay.onTimer(newPosition, timeNs);
+            end(newPosition);
         }
 
         @Override
         public void onNewTerm(long newPosition, long timeNs, long termId, int leaderMemberId, int newestLevel) {
-            super.onNewTerm(newPosition, timeNs, termId, leaderMemberId, newestLevel);
-            if (hasStarted()) {
-                listener.onNewTerm(newPosition, timeNs, termId, leaderMemberId);
-            }
-            position = newPosition;
+            begin(newPosition, timeNs);
+            replay.onNewTerm(newPosition, timeNs, termId, leaderMemberId, newestLevel);
+            listener.onNewTerm(newPosition, timeNs, termId, leaderMemberId);
+            end(newPosition);
         }
 
         @Override
         public void onSnapshot(long newPosition, long timeNs) {
-            super.onSnapshot(newPosition, timeNs);
-            position = newPosition;
+            begin(newPosition, timeNs);
+            replay.onSnapshot(newPosition, timeNs);
+            end(newPosition);
         }
     }
 
@@ -342,6 +356,8 @@ public final class Observer implements AutoCloseable {
     public void close() {
         running = false;
         LockSupport.unpark(thread);
-        CloseHelper.quietClose(() -> thread.join(TimeUnit.SECONDS.toMillis(5)));
+        if (!thread.equals(Thread.currentThread())) {
+            CloseHelper.quietClose(() -> thread.join(TimeUnit.SECONDS.toMillis(5)));
+        }
     }
 }

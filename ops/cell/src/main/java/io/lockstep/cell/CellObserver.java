@@ -148,10 +148,24 @@ public final class CellObserver implements Observer.Listener, AutoCloseable {
     }
 
     @Override
-    public void onBegunFromSnapshot(EngineHost host) {
+    public void onBegunFromSnapshot(EngineHost host, long position) {
         text = null;
         if (also != null) {
-            also.onBegunFromSnapshot(host);
+            also.onBegunFromSnapshot(host, position);
+        }
+    }
+
+    @Override
+    public void onEntry(EngineHost host, long position, long timeNs) {
+        if (also != null) {
+            also.onEntry(host, position, timeNs);
+        }
+    }
+
+    @Override
+    public void onGap(long from, long to) {
+        if (also != null) {
+            also.onGap(from, to);
         }
     }
 

@@ -103,7 +103,7 @@ public final class CellHistory implements Observer.Follower {
 
     /** What is open is known again; what happened before is not. */
     @Override
-    public void onBegunFromSnapshot(EngineHost host) {
+    public void onBegunFromSnapshot(EngineHost host, long position) {
         final EntryReader begun = new EntryReader(this, host.state());
         reader = begun;
         said.clear();

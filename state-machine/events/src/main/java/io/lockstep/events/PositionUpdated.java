@@ -1,0 +1,26 @@
+package io.lockstep.events;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.math.BigDecimal;
+
+/**
+ * A shard's position after a fill, funding payment or correction. Amounts are totals since the shard was defined, in its
+ * settlement asset.
+ *
+ * @param quantity negative for a short position
+ * @param cost the entry value of the open position
+ * @param realisedPnl before fees and funding
+ * @param unrealisedPnl at the mid price; 0 without a price
+ * @param fees paid
+ * @param funding received; negative if paid
+ */
+public record PositionUpdated(
+        @JsonUnwrapped EventHeader header,
+        ShardRef shard,
+        BigDecimal quantity,
+        BigDecimal cost,
+        BigDecimal realisedPnl,
+        BigDecimal unrealisedPnl,
+        BigDecimal fees,
+        BigDecimal funding)
+        implements Event {}

@@ -1,0 +1,5 @@
+/** Reading events: the stream and listener interfaces that all sources share. */
+@NullMarked
+package io.lockstep.events.stream;
+
+import org.jspecify.annotations.NullMarked;
