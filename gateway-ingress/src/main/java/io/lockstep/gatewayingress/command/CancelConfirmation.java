@@ -1,7 +1,10 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.log.OpenAttemptsQueryEncoder;
+import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.outbox.RejectReason;
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.commands.cell.Target;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +29,11 @@ public final class CancelConfirmation {
 
     /** The same for all orders of the cell. */
     public List<String> await(long timeoutNs) throws IOException {
-        return await(Directory.Target.EVERYTHING, timeoutNs);
+        return await(Target.EVERYTHING, timeoutNs);
     }
 
     /** @return one line for each account that still has orders of the target at the venue when the timeout expires */
-    List<String> await(Directory.Target target, long timeoutNs) throws IOException {
+    List<String> await(Target target, long timeoutNs) throws IOException {
         final long deadlineNs = System.nanoTime() + timeoutNs;
         List<String> unconfirmed = query(target);
         while (!unconfirmed.isEmpty() && System.nanoTime() < deadlineNs) {
@@ -40,7 +43,7 @@ public final class CancelConfirmation {
         return unconfirmed;
     }
 
-    private List<String> query(Directory.Target target) throws IOException {
+    private List<String> query(Target target) throws IOException {
         final List<String> lines = new ArrayList<>();
         for (int accountId : commands.directory().shards().stream()
                 .map(Directory.Shard::accountId)
@@ -49,7 +52,7 @@ public final class CancelConfirmation {
             desk.told().forget();
             final RejectReason reason = desk.carryOut(desk.begin(new OpenAttemptsQueryEncoder())
                     .accountId(accountId)
-                    .scopeKind(target.scope())
+                    .scopeKind(Scope.valueOf(target.scope().name()))
                     .scopeId(target.id()));
             if (reason == RejectReason.MALFORMED) {
                 throw new IOException("a member runs an older build");

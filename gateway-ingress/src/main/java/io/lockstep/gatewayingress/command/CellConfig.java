@@ -5,8 +5,10 @@ import com.typesafe.config.ConfigValueType;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.commands.DefineShard;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.ConfigFiles;
+import io.lockstep.statemachine.engine.ledger.PositionSide;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cell: what all members must share, in people's numbers; {@code ops/config/cell.conf} says what each means. Quantities
+ * The settings that all members share, in user units; {@code ops/config/cell.conf} documents them. Quantities
  * and money are decimal text, durations nanoseconds, parameters as {@link Unit} reads them.
  */
 public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies) {
@@ -26,7 +28,7 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
     private static final Logger LOG = LoggerFactory.getLogger(CellConfig.class);
 
     /**
-     * What is traded, and its number.
+     * An instrument and its number.
      *
      * @param quote as {@link InstrumentKey#quoteAsset}
      */
@@ -47,10 +49,21 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
         }
     }
 
-    /** Which account may trade which instrument, and how much. */
-    public record Shard(int id, int accountId, int instrumentId, Limits limits) {}
+    /** Which account may trade which instrument, and within which limits. */
+    public record Shard(int id, int accountId, int instrumentId, Limits limits, PositionSide positionSide) {
+        /** A shard of an account in one-way mode. */
+        public Shard(int id, int accountId, int instrumentId, Limits limits) {
+            this(id, accountId, instrumentId, limits, PositionSide.NET);
+        }
 
-    /** What a shard may do. */
+        boolean overlaps(int otherAccountId, int otherInstrumentId, PositionSide otherSide) {
+            return accountId == otherAccountId
+                    && instrumentId == otherInstrumentId
+                    && DefineShard.overlap(positionSide, otherSide);
+        }
+    }
+
+    /** A shard's mandatory limits. */
     public record Limits(
             String maxOrder,
             String maxOrderNotional,
@@ -62,7 +75,7 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
             long placeWithinNs) {}
 
     /**
-     * What trades.
+     * A strategy.
      *
      * @param parameters by name, each with or without a unit
      */
@@ -86,7 +99,7 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
         strategies = List.copyOf(strategies);
     }
 
-    /** @throws RuntimeException that says what is wrong */
+    /** @throws RuntimeException that names the invalid setting */
     public static CellConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("cell", file, settings);
         return new CellConfig(
@@ -117,7 +130,10 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
                         limits.getLong("max-orders"),
                         durationNs(limits, "window"),
                         durationNs(limits, "stale-after"),
-                        durationNs(limits, "place-within")));
+                        durationNs(limits, "place-within")),
+                config.hasPath("position-side")
+                        ? config.getEnum(PositionSide.class, "position-side")
+                        : PositionSide.NET);
     }
 
     private static long ppm(Config config, String path) {
@@ -160,6 +176,7 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
         return shards.stream()
                 .filter(shard -> shard.id() == id)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no shard " + id + " in cell.conf"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "shard " + id + " is not in cell.conf. Add it to shards, or correct the strategy"));
     }
 }

@@ -1,55 +1,51 @@
 package io.lockstep.gatewayingress.command;
 
-import java.io.IOException;
+import io.lockstep.codecs.Unit;
+import io.lockstep.commands.cell.CellQueries;
+import io.lockstep.commands.cell.Directory;
 import org.jspecify.annotations.Nullable;
 
-/** What there is in a cell, as a table for people. */
+/** Prints a cell's shards and strategies, or one strategy's parameters. */
 final class CellText {
-    private final Commands commands;
+    private CellText() {}
 
-    CellText(Commands commands) {
-        this.commands = commands;
+    /** @param strategyName null lists all shards and strategies */
+    static String of(CellQueries cell, @Nullable String strategyName) {
+        final Directory directory = cell.directory();
+        return strategyName == null ? all(directory) : one(cell, directory.strategy(strategyName));
     }
 
-    /** @param strategyName null shows all shards and strategies, otherwise one strategy with its parameters */
-    String of(@Nullable String strategyName) throws IOException {
-        final Directory directory = commands.directory();
-        return strategyName == null ? all(directory) : one(directory, directory.strategy(strategyName));
-    }
-
-    private static String all(Directory directory) throws IOException {
+    private static String all(Directory directory) {
         final StringBuilder text = new StringBuilder(String.format("%-6s %-24s%n", "shard", "name"));
         for (Directory.Shard shard : directory.shards()) {
             text.append(String.format("%-6d %-24s%n", shard.id(), shard.name()));
         }
-        text.append(String.format("%n%-9s %-24s %-14s %-9s %s%n", "strategy", "name", "kind", "state", "on"));
+        text.append(String.format("%n%-9s %-24s %-14s %-9s %s%n", "strategy", "name", "kind", "state", "shards"));
         for (Directory.Strategy strategy : directory.strategies()) {
             text.append(String.format(
                     "%-9d %-24s %-14s %-9s %s%n",
-                    strategy.id(), strategy.name(), strategy.kind(), strategy.state(), where(directory, strategy)));
+                    strategy.id(), strategy.name(), strategy.kind(), strategy.state(), shards(directory, strategy)));
         }
         final String more = directory.knownLevel() > directory.level()
-                ? "; every member knows level " + directory.knownLevel() + ": ./lockstep command upgrade"
+                ? "; every member supports level " + directory.knownLevel() + ": ./lockstep command upgrade"
                 : "";
         return text + "\nbehaviour level " + directory.level() + more;
     }
 
-    private static String where(Directory directory, Directory.Strategy strategy) throws IOException {
+    private static String shards(Directory directory, Directory.Strategy strategy) {
         final Directory.Shard other = directory.findShard(strategy.otherShardId());
-        return directory.shard(Integer.toString(strategy.shardId())).name()
-                + (other == null ? "" : ", " + other.name());
+        return directory.shard(strategy.shardId()).name() + (other == null ? "" : ", " + other.name());
     }
 
-    private String one(Directory directory, Directory.Strategy strategy) throws IOException {
-        final Directory.Shard shard = directory.shard(Integer.toString(strategy.shardId()));
+    private static String one(CellQueries cell, Directory.Strategy strategy) {
+        final Directory.Shard shard = cell.directory().shard(strategy.shardId());
         final StringBuilder text = new StringBuilder(strategy.name() + ", a " + strategy.kind() + " on "
-                + where(directory, strategy) + ", " + strategy.state());
-        for (DirectoryReader.Parameter parameter : commands.parameters(strategy)) {
+                + shards(cell.directory(), strategy) + ", " + strategy.state());
+        for (CellQueries.Parameter parameter : cell.parameters(strategy)) {
+            final Unit unit = shard.unit(parameter.name());
             text.append(String.format(
-                    "%n  %-22s %-14s usually %s",
-                    parameter.name(),
-                    shard.unit(parameter.name()).format(parameter.value()),
-                    shard.unit(parameter.name()).format(parameter.standard())));
+                    "%n  %-22s %-14s default %s",
+                    parameter.name(), unit.format(parameter.value()), unit.format(parameter.standard())));
         }
         return text.toString();
     }

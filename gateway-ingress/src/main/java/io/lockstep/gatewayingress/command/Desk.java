@@ -1,35 +1,36 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.outbox.RejectReason;
+import io.lockstep.commands.input.MessageWriter;
 import java.io.IOException;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.jspecify.annotations.Nullable;
 
-/** Where an operator says something to a cell, and hears what became of it before saying more. */
-public interface Desk {
-    /** Begins a command: fill it in, then {@link #carryOut} it. */
-    <E extends MessageEncoderFlyweight> E begin(E encoder);
-
+/** An operator's session with a cell. Each input is answered before the next one is sent. */
+public interface Desk extends MessageWriter {
     /**
-     * Says the command begun last.
+     * Sends the message that was begun last, and waits for the response.
      *
-     * @return why it was not carried out, or {@code NONE}
-     * @throws IOException where it is not known what became of it
+     * @return why it was rejected, or {@code NONE}
+     * @throws IOException if the outcome is unknown
      */
     RejectReason carryOut(MessageEncoderFlyweight encoder) throws IOException;
 
-    /** Which strategies of jars the members have now. */
+    /** The strategy jars that the members have now. */
     default StrategyVersions versions() {
         return StrategyVersions.NONE;
     }
 
-    /** What the engine told beside its answers. */
+    /** The engine's responses to queries. */
     DirectoryReader told();
 
-    /** The number of the order that the latest command opened; null where it did not, or that was not told. */
+    /** The ID of the first order that the latest input opened; null if there is none, or the response was lost. */
     @Nullable
     Long latestOrder();
 
-    /** The change of ours that was last said to wait for a second person; 0 where none was. */
+    /** The latest change of this session that is pending approval; 0 if there is none. */
     long pendingChange();
+
+    /** Ends the session. */
+    default void close() {}
 }

@@ -1,5 +1,8 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.ShardName;
+import io.lockstep.codecs.TargetDigest;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.DirectoryEndDecoder;
 import io.lockstep.codecs.outbox.InstrumentInfoDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
@@ -9,6 +12,11 @@ import io.lockstep.codecs.outbox.ParameterInfoDecoder;
 import io.lockstep.codecs.outbox.ShardInfoDecoder;
 import io.lockstep.codecs.outbox.StrategyInfoDecoder;
 import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.commands.cell.CellQueries.Parameter;
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +24,10 @@ import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what the engine tells an operator's session beside the answers to its inputs. Any of it may get lost. */
+/** Collects the engine's responses to an operator's queries. Any of their messages can be lost. */
 public final class DirectoryReader {
-    /** How to speak of an instrument in whole numbers. */
+    /** An instrument with the exponents of its ticks and lots. */
     record Instrument(Venue venue, String symbol, int priceExponent, int quantityExponent) {}
-
-    /** A strategy's parameter. */
-    record Parameter(String name, long value, long standard, long min, long max) {}
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final InstrumentInfoDecoder instrumentInfo = new InstrumentInfoDecoder();
@@ -43,7 +48,7 @@ public final class DirectoryReader {
     private CancelConfirmation.@Nullable OpenAttempts openAttempts;
     private @Nullable Directory directory;
 
-    /** One of the engine's answers. */
+    /** Takes one message of a response. */
     public void onMessage(DirectBuffer buffer, int offset) {
         header.wrap(buffer, offset);
         ledger.onMessage(header, buffer, offset);
@@ -73,25 +78,41 @@ public final class DirectoryReader {
     }
 
     private void onShard(ShardInfoDecoder m) {
+        final Venue venue = m.venue();
+        final String symbol = m.symbol();
+        final boolean countsContracts = VenueRegistry.market(venue).countsContracts();
+        // The response lacks the settlement asset. Inverse contracts, which are quoted in USD, settle in the base
+        // asset.
+        final boolean isInverse = countsContracts && m.quoteAsset().equals("USD");
         shards.put(
                 m.shardId(),
                 new Directory.Shard(
                         m.shardId(),
+                        ShardName.of(venue, symbol, m.positionSide(), m.accountId()),
+                        TargetDigest.shard(
+                                venue.value(),
+                                symbol,
+                                m.accountId(),
+                                m.positionSide().value()),
                         m.accountId(),
                         m.instrumentId(),
-                        m.venue(),
-                        m.positionSide(),
-                        m.priceExponent(),
-                        m.quantityExponent(),
-                        m.symbol(),
+                        PositionSide.valueOf(m.positionSide().name()),
+                        Unit.amount(m.priceExponent(), m.quoteAsset()),
+                        Unit.amount(m.quantityExponent(), countsContracts ? "contracts" : m.baseAsset()),
                         m.baseAsset(),
-                        m.quoteAsset()));
+                        isInverse ? m.baseAsset() : m.quoteAsset()));
     }
 
     private void onStrategy(StrategyInfoDecoder m) {
         strategies.put(
                 m.strategyId(),
-                new Directory.Strategy(m.strategyId(), m.shardId(), m.otherShardId(), m.state(), m.kind(), m.name()));
+                new Directory.Strategy(
+                        m.strategyId(),
+                        m.shardId(),
+                        m.otherShardId(),
+                        StrategyState.valueOf(m.state().name()),
+                        m.kind(),
+                        m.name()));
     }
 
     private void onEnd(DirectoryEndDecoder m) {
@@ -106,7 +127,7 @@ public final class DirectoryReader {
         parameters.put(m.index(), new Parameter(m.name(), m.value(), m.standard(), m.min(), m.max()));
     }
 
-    /** Before it is asked for again: nothing that was there before counts. */
+    /** Discards earlier responses before a new query. */
     void forget() {
         shards.clear();
         strategies.clear();
@@ -118,13 +139,17 @@ public final class DirectoryReader {
         directory = null;
     }
 
-    /** Null where a part of it is missing. */
+    /** Null while the response is incomplete. */
     @Nullable
     Directory directory() {
         return directory;
     }
 
-    /** Null where a part of them is missing. */
+    boolean hasAnyParameter() {
+        return !parameters.isEmpty();
+    }
+
+    /** Null while the response is incomplete. */
     @Nullable
     List<Parameter> parameters() {
         return parameters.size() == parameterCount ? List.copyOf(parameters.values()) : null;
@@ -135,7 +160,7 @@ public final class DirectoryReader {
         return instruments.get(id);
     }
 
-    /** The number of the first order that an input opened; null where it was not told. */
+    /** The ID of the first order that an input opened; null if no response reported it. */
     public @Nullable Long order(long sequence) {
         return orders.get(sequence);
     }

@@ -1,11 +1,12 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.Principals;
-import io.lockstep.codecs.log.TradingState;
 import io.lockstep.codecs.snapshot.Role;
+import io.lockstep.commands.HaltTrading;
+import io.lockstep.commands.cell.Target;
 import io.lockstep.process.RuntimeDirectory;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,28 +18,27 @@ final class Kill {
     private static final long CONFIRMATION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final OperatorConfig config;
-    private final PrintStream out;
-    private final PrintStream err;
+    private final CommandMain.Connector connector;
+    private final PrintWriter out;
+    private final PrintWriter err;
     private final LocalGateways gateways;
 
-    Kill(OperatorConfig config, PrintStream out, PrintStream err) {
+    Kill(OperatorConfig config, CommandMain.Connector connector, PrintWriter out, PrintWriter err) {
         this.config = config;
+        this.connector = connector;
         this.out = out;
         this.err = err;
         gateways = new LocalGateways(new MemberAddresses(config.cluster().members(), InetAddress::getAllByName));
     }
 
     /** @return the exit code: 0 if the halt is in the log */
-    int run(CommandMain.@Nullable TradingScope scope) {
-        final String killFileName = killFileName(scope);
+    int run(HaltTrading command) {
+        final String killFileName = killFileName(command);
         if (killFileName != null) {
             gateways.stop(RuntimeDirectory.parents(), killFileName);
         }
-        try (OperatorDesk desk = new OperatorDesk(config)) {
-            final Commands commands = new Commands(desk, config.timeoutNs());
-            final Directory.Target target = CommandMain.TradingScope.target(scope, commands);
-            out.println(commands.trading(TradingState.HALTED, target));
-            afterHalt(new CancelConfirmation(desk, commands), target);
+        try {
+            halt(command, connector.connect(config));
             return 0;
         } catch (IOException | RuntimeException e) {
             err.println("lockstep command: " + e.getMessage());
@@ -47,18 +47,29 @@ final class Kill {
         }
     }
 
-    /** Null if gateways cannot stop the scope by themselves: they do not know which strategy an order belongs to. */
-    static @Nullable String killFileName(CommandMain.@Nullable TradingScope scope) {
-        if (scope == null) {
-            return "everything";
-        } else if (scope.account != null) {
-            return "account-" + scope.account;
+    private void halt(HaltTrading command, Desk desk) throws IOException {
+        try {
+            final Commands commands = new Commands(desk, config.timeoutNs());
+            out.println(commands.execute(command));
+            afterHalt(new CancelConfirmation(desk, commands), commands.target(command));
+        } finally {
+            desk.close();
         }
-        return scope.shard == null || scope.shard.contains("/") ? null : "shard-" + scope.shard;
+    }
+
+    /** Null if gateways cannot stop the scope by themselves: they do not know which strategy an order belongs to. */
+    private static @Nullable String killFileName(HaltTrading command) {
+        final String shard = command.shard();
+        if (command.account() != null) {
+            return "account-" + command.account();
+        } else if (shard != null) {
+            return shard.contains("/") ? null : "shard-" + shard;
+        }
+        return command.strategy() == null ? "everything" : null;
     }
 
     /** A failure here does not change the exit code, because the halt holds. */
-    private void afterHalt(CancelConfirmation confirmation, Directory.Target target) {
+    private void afterHalt(CancelConfirmation confirmation, Target target) {
         try {
             gateways.release();
             list(

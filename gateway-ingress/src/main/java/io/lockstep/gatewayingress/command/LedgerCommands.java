@@ -1,160 +1,122 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.codecs.Decimals;
-import io.lockstep.codecs.ReasonText;
-import io.lockstep.codecs.log.CorrectionRequestedEncoder;
-import io.lockstep.codecs.log.LedgerQueryEncoder;
-import io.lockstep.codecs.log.ToleranceSetEncoder;
-import io.lockstep.codecs.outbox.RejectReason;
-import java.io.IOException;
-import java.util.List;
+import io.lockstep.commands.CorrectLedger;
+import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.SetTolerance;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** Queries and corrects a cell's ledger. A rejection, and a change that waits for approval, is an {@link IOException}. */
+/** The subcommands that list and correct the ledger. */
+@SuppressWarnings("NullAway.Init")
 final class LedgerCommands {
-    /** In place of a shard: the row is a wallet. */
-    static final int WALLET = 65_535;
+    private LedgerCommands() {}
 
-    static final String RUNBOOK = "Runbook: ops/runbooks/ledger-difference.md";
-    static final int UNIT_EXPONENT = -8;
+    @Command(
+            name = "ledger",
+            description =
+                    "Lists wallets and derivative positions with their difference from the venue, their tolerances, and pending corrections.",
+            footer = {"", "Runbook: ops/runbooks/ledger-difference.md"})
+    static final class Show extends Subcommand {
+        @Option(names = "--json", description = "Print one JSON object, for scripts.")
+        boolean isJson;
 
-    private static final int SINCE_LEVEL = 6;
-
-    private final Desk desk;
-    private final Commands commands;
-
-    LedgerCommands(Desk desk, Commands commands) {
-        this.desk = desk;
-        this.commands = commands;
+        @Override
+        public Integer call() {
+            return parent.run(commands -> {
+                final LedgerReport report = commands.query(cell -> new LedgerReport(cell.directory(), cell.ledger()));
+                return isJson ? report.json() : report.text();
+            });
+        }
     }
 
-    LedgerReport report() throws IOException {
-        return new LedgerReport(commands.directory(), query());
-    }
+    @Command(
+            name = "correct",
+            description = "Corrects a wallet or a position in the ledger. Needs four-eyes approval.",
+            footer = {
+                "",
+                "Examples:",
+                "  correct --account 0 500 USDT --reason 'deposit 8f3a'",
+                "  correct --shard 1 -0.01 --price 60000 --reason 'closed on the website'",
+                "",
+                "Runbook: ops/runbooks/ledger-difference.md"
+            })
+    static final class Correct extends Subcommand.Binding {
+        @Option(
+                names = "--account",
+                paramLabel = "N",
+                description = "The wallet's account, by its number in cell.conf.")
+        @Nullable
+        Integer account;
 
-    private LedgerReader.Ledger query() throws IOException {
-        requireLevel();
-        final long deadlineNs = System.nanoTime() + commands.patienceNs();
-        do {
-            desk.told().forget();
-            commands.must("ledger query", desk.carryOut(desk.begin(new LedgerQueryEncoder())));
-            final LedgerReader.Ledger ledger = desk.told().ledger().ledger();
-            if (ledger != null) {
-                return ledger;
+        @Option(
+                names = "--shard",
+                paramLabel = "SHARD",
+                description = "The position's shard, by name or number. It must be halted.")
+        @Nullable
+        String shard;
+
+        @Option(
+                names = "--price",
+                paramLabel = "PRICE",
+                description = "A position is corrected as if by a fill at this price.")
+        @Nullable
+        String price;
+
+        @Option(
+                names = "--reason",
+                required = true,
+                paramLabel = "TEXT",
+                description = "Why; recorded in the log. At most 160 bytes.")
+        String reason;
+
+        @Parameters(
+                index = "0",
+                paramLabel = "AMOUNT",
+                description = "Venue less ledger: positive adds to the ledger, negative subtracts.")
+        String amount;
+
+        @Parameters(index = "1", arity = "0..1", paramLabel = "ASSET", description = "The wallet's asset.")
+        @Nullable
+        String asset;
+
+        @Override
+        OperatorCommand bind() {
+            final boolean isWallet = account != null && asset != null && shard == null && price == null;
+            final boolean isPosition = shard != null && price != null && account == null && asset == null;
+            if (!isWallet && !isPosition) {
+                throw usageError("Give --account and ASSET for a wallet, or --shard and --price for a position.");
             }
-        } while (System.nanoTime() < deadlineNs);
-        throw new IOException("the cell did not send its complete ledger in time. Try again");
-    }
-
-    private void requireLevel() throws IOException {
-        if (commands.directory().level() < SINCE_LEVEL) {
-            throw new IOException("this command needs behaviour level " + SINCE_LEVEL + ", but the cell is at level "
-                    + commands.directory().level() + ". Upgrade all members, then run: ./lockstep command upgrade");
+            return new CorrectLedger(account == null ? null : account.toString(), asset, shard, price, amount, reason);
         }
     }
 
-    String correctWallet(int accountId, String amount, String asset, String reason) throws IOException {
-        final long units = nonZero("AMOUNT", amount, UNIT_EXPONENT);
-        final String checkedReason = ReasonText.checked(reason);
-        final LedgerReader.Balance wallet = wallet(accountId, asset);
-        final RejectReason answer = desk.carryOut(desk.begin(new CorrectionRequestedEncoder())
-                .accountId(accountId)
-                .shardId(WALLET)
-                .amount(units)
-                .priceTicks(0)
-                .asset(wallet.asset())
-                .reason(checkedReason));
-        final String warning = wallet.difference() == units
-                ? ""
-                : "\nwarning: the last comparison found a difference of "
-                        + Decimals.plain(wallet.difference(), UNIT_EXPONENT) + " " + wallet.asset() + ", not " + amount;
-        return outcome("correction of account " + accountId + " by " + amount + " " + wallet.asset(), answer, warning);
-    }
+    @Command(
+            name = "tolerance",
+            description = "Sets how much one wallet may differ from the venue. Raising it needs four-eyes approval.",
+            footer = {"", "Runbook: ops/runbooks/ledger-difference.md"})
+    static final class Tolerance extends Subcommand.Binding {
+        @Option(
+                names = "--account",
+                required = true,
+                paramLabel = "N",
+                description = "The wallet's account, by its number in cell.conf.")
+        int account;
 
-    String correctPosition(String shardName, String quantity, String price, String reason) throws IOException {
-        requireLevel();
-        final Directory.Shard shard = commands.directory().shard(shardName);
-        final long lots = nonZero("AMOUNT", quantity, shard.quantityExponent());
-        final long ticks = nonZero("--price", price, shard.priceExponent());
-        if (ticks < 0) {
-            throw new IOException("--price must be positive, but is \"" + price + '"');
-        }
-        final String checkedReason = ReasonText.checked(reason);
-        final RejectReason answer = desk.carryOut(desk.begin(new CorrectionRequestedEncoder())
-                .accountId(shard.accountId())
-                .shardId(shard.id())
-                .amount(lots)
-                .priceTicks(ticks)
-                .asset("")
-                .reason(checkedReason));
-        if (answer == RejectReason.WRONG_STATE) {
-            throw new IOException("a position can only be corrected while its shard is halted. Halt it first:"
-                    + " ./lockstep command kill --shard " + shard.id());
-        }
-        return outcome(
-                "correction of " + shard.name() + " by " + quantity + " " + shard.quantityUnit() + " at " + price,
-                answer,
-                "");
-    }
+        @Option(names = "--reason", paramLabel = "TEXT", description = "Why; required for raising it.")
+        @Nullable
+        String reason;
 
-    String setTolerance(int accountId, String amount, String asset, @Nullable String reason) throws IOException {
-        final long units = decimal("AMOUNT", amount, UNIT_EXPONENT);
-        if (units < 0) {
-            throw new IOException("a tolerance must not be negative, but is \"" + amount + '"');
-        }
-        final String checkedReason = reason == null ? "" : ReasonText.checked(reason);
-        final LedgerReader.Balance wallet = wallet(accountId, asset);
-        if (units > wallet.toleranceUnits() && reason == null) {
-            throw new IOException("raising a tolerance needs a reason. Add --reason TEXT");
-        }
-        final RejectReason answer = desk.carryOut(desk.begin(new ToleranceSetEncoder())
-                .accountId(accountId)
-                .toleranceUnits(units)
-                .asset(wallet.asset())
-                .reason(checkedReason));
-        return outcome("tolerance of " + amount + " " + wallet.asset() + " for account " + accountId, answer, "");
-    }
+        @Parameters(index = "0", paramLabel = "AMOUNT", description = "In the asset; 0 permits only rounding.")
+        String amount;
 
-    private LedgerReader.Balance wallet(int accountId, String asset) throws IOException {
-        final List<LedgerReader.Balance> wallets = query().balances().stream()
-                .filter(each -> each.accountId() == accountId && each.shardId() == WALLET && each.isCompared())
-                .toList();
-        return wallets.stream()
-                .filter(each -> each.asset().equalsIgnoreCase(asset))
-                .findFirst()
-                .orElseThrow(() -> new IOException("account " + accountId + " has no reconciled wallet of " + asset
-                        + (wallets.isEmpty()
-                                ? ". Check the account's number, and that its gateway has connected to the venue"
-                                : ", only "
-                                        + wallets.stream()
-                                                .map(LedgerReader.Balance::asset)
-                                                .toList())));
-    }
+        @Parameters(index = "1", paramLabel = "ASSET", description = "The wallet's asset.")
+        String asset;
 
-    private String outcome(String what, RejectReason answer, String warning) throws IOException {
-        if (answer == RejectReason.SECOND_PERSON) {
-            throw new IOException(what + " waits for a second person as change " + desk.pendingChange()
-                    + ". That person approves it with: " + Commands.consent(desk.pendingChange()) + warning);
+        @Override
+        OperatorCommand bind() {
+            return new SetTolerance(Integer.toString(account), asset, amount, reason);
         }
-        commands.must(what, answer);
-        return what + " is in force";
-    }
-
-    private static long nonZero(String name, String text, int exponent) throws IOException {
-        final long number = decimal(name, text, exponent);
-        if (number == 0) {
-            throw new IOException(name + " must not be 0");
-        }
-        return number;
-    }
-
-    private static long decimal(String name, String text, int exponent) throws IOException {
-        final long number = Decimals.parse(text.replaceFirst("^\\+(?=[0-9])", ""), exponent);
-        if (number == Decimals.INVALID) {
-            throw new IOException(name + " must be a decimal number such as 0.05, in steps of "
-                    + Decimals.plain(1, exponent) + " and at most " + Decimals.plain(Long.MAX_VALUE, exponent)
-                    + ", but is \"" + text + '"');
-        }
-        return number;
     }
 }

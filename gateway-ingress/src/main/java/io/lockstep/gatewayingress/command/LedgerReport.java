@@ -3,6 +3,8 @@ package io.lockstep.gatewayingress.command;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.Unit;
+import io.lockstep.commands.cell.Directory;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigDecimal;
@@ -26,7 +28,7 @@ record LedgerReport(Directory directory, LedgerReader.Ledger ledger) {
                     name(each.shardId(), each.asset()),
                     amount(each.shardId(), each.amount()),
                     each.isCompared() ? difference : "not compared",
-                    amount(LedgerCommands.WALLET, each.toleranceUnits())));
+                    amount(Directory.NO_SHARD, each.toleranceUnits())));
         }
         text.append(ledger.changes().isEmpty() ? "\npending approvals: none" : "\npending approvals:");
         for (final LedgerReader.Change each : ledger.changes()) {
@@ -54,7 +56,7 @@ record LedgerReport(Directory directory, LedgerReader.Ledger ledger) {
                 json.writeStringField("ledger", amount(each.shardId(), each.amount()));
                 json.writeStringField("difference", amount(each.shardId(), each.difference()));
                 json.writeBooleanField("isDifferenceExact", each.difference() == 0 || each.isDifferenceExact());
-                json.writeStringField("tolerance", amount(LedgerCommands.WALLET, each.toleranceUnits()));
+                json.writeStringField("tolerance", amount(Directory.NO_SHARD, each.toleranceUnits()));
                 json.writeBooleanField("isCompared", each.isCompared());
                 json.writeEndObject();
             }
@@ -81,7 +83,7 @@ record LedgerReport(Directory directory, LedgerReader.Ledger ledger) {
     private void start(JsonGenerator json, int accountId, int shardId, String asset) throws IOException {
         json.writeStartObject();
         json.writeNumberField("account", accountId);
-        json.writeStringField(shardId == LedgerCommands.WALLET ? "asset" : "shard", name(shardId, asset));
+        json.writeStringField(shardId == Directory.NO_SHARD ? "asset" : "shard", name(shardId, asset));
     }
 
     private List<LedgerReader.Balance> balances() {
@@ -102,12 +104,14 @@ record LedgerReport(Directory directory, LedgerReader.Ledger ledger) {
 
     private String amount(int shardId, BigInteger amount) {
         final Directory.Shard shard = directory.findShard(shardId);
-        final int exponent = shard == null ? LedgerCommands.UNIT_EXPONENT : shard.quantityExponent();
+        final int exponent =
+                shard == null ? Unit.money("").exponent() : shard.quantities().exponent();
         return new BigDecimal(amount, -exponent).stripTrailingZeros().toPlainString();
     }
 
     private String price(LedgerReader.Change change) {
         final Directory.Shard shard = directory.findShard(change.shardId());
-        return Decimals.plain(change.priceTicks(), shard == null ? 0 : shard.priceExponent());
+        return Decimals.plain(
+                change.priceTicks(), shard == null ? 0 : shard.prices().exponent());
     }
 }

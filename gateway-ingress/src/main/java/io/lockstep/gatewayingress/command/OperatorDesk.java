@@ -21,8 +21,8 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator's session: commands go into the log, each once, and each is known to be carried out or rejected before the
- * next. Used by one thread, which waits, but never longer than the timeout.
+ * An operator's session with the cluster. Each input is applied once, and is answered before the next is sent. Used by one
+ * thread, which never waits longer than the timeout.
  */
 public final class OperatorDesk implements Desk, AutoCloseable {
     private static final int WINDOW = 256 * 1024;
@@ -39,16 +39,16 @@ public final class OperatorDesk implements Desk, AutoCloseable {
     private long pendingChange;
     private long latest;
 
-    /** @throws IOException where the cluster does not answer in time, with what to do */
+    /** @throws IOException if the cluster does not respond in time */
     public OperatorDesk(OperatorConfig config) throws IOException {
         this(config, null);
     }
 
     /**
-     * Beside others of its process.
+     * Opens one of several sessions of a process.
      *
      * @param aeronDirectory of a media driver that outlives it; null is one of its own
-     * @throws IOException where the cluster does not answer in time, with what to do
+     * @throws IOException if the cluster does not respond in time
      */
     public OperatorDesk(OperatorConfig config, @Nullable String aeronDirectory) throws IOException {
         this.config = config;
@@ -69,8 +69,10 @@ public final class OperatorDesk implements Desk, AutoCloseable {
         link = new ClusterLink(config.cluster(), principal, directory, new Listener());
         if (!await(writer::isStarted)) {
             close();
-            throw new IOException("the cluster does not answer: do its members run at "
-                    + config.cluster().members() + ", and have they the same principals file?");
+            throw new IOException(
+                    "no response from the cluster at " + config.cluster().members()
+                            + " within the timeout. Check that its members are running, and that their principals file has the same secret for "
+                            + config.principal());
         }
     }
 
@@ -126,35 +128,35 @@ public final class OperatorDesk implements Desk, AutoCloseable {
     }
 
     /**
-     * Sends the command begun last and waits until it was carried out or rejected. Where somebody else commands as the same
-     * source, and was first with the number, it is said again under the next, until the time is over: then it was not.
+     * Sends the message that was begun last, and waits for the response. If another process with the same source id has taken its
+     * sequence number, it is sent again under the next one, until the timeout.
      *
-     * @throws IOException where the cluster does not answer in time, or cannot tell; the command may be carried out
+     * @throws IOException if the outcome is unknown; the command may still be executed
      */
     @Override
     public RejectReason carryOut(MessageEncoderFlyweight encoder) throws IOException {
         final long untilNs = System.nanoTime() + config.timeoutNs();
-        RejectReason reason = say(encoder);
+        RejectReason reason = send(encoder);
         while (reason == RejectReason.NUMBER_TAKEN && System.nanoTime() < untilNs) {
-            reason = say(encoder);
+            reason = send(encoder);
         }
         if (reason == RejectReason.NUMBER_FORGOTTEN) {
-            throw new IOException("nobody knows any more whether the command was carried out: too many others have"
-                    + " commanded as source " + config.sourceId() + " since");
+            throw new IOException("the command's outcome is unknown: too many other processes have used source-id "
+                    + config.sourceId() + " since. Check its effect before repeating it");
         }
         return reason;
     }
 
-    private RejectReason say(MessageEncoderFlyweight encoder) throws IOException {
+    private RejectReason send(MessageEncoderFlyweight encoder) throws IOException {
         if (!await(() -> writer.hasRoom(1))) {
             throw new IOException(
-                    "no answer from the cluster in time: the command was not sent, and one before it may be"
-                            + " carried out yet");
+                    "no response from the cluster within the timeout. This command was not sent, but the previous one may still be executed");
         }
         final long sequence = writer.commit(encoder);
         latest = sequence;
         if (!await(() -> writer.acknowledged() >= sequence)) {
-            throw new IOException("no answer from the cluster in time: the command may be carried out yet");
+            throw new IOException(
+                    "no response from the cluster within the timeout. The command may still be executed: check its effect before repeating it");
         }
         final RejectReason reason = rejections.remove(sequence);
         return reason == null ? RejectReason.NONE : reason;
@@ -173,16 +175,17 @@ public final class OperatorDesk implements Desk, AutoCloseable {
     /**
      * Makes every member take a snapshot, and waits until each has it.
      *
-     * @throws IOException where the cluster refuses, or somebody does not answer in time
+     * @throws IOException if the cluster rejects the request, or a member does not confirm it in time
      */
     public void takeSnapshot() throws IOException {
         final SnapshotRequest request = new SnapshotRequest(config.cluster());
         snapshotAnswer = null;
         if (!await(() -> link.requestSnapshot(ProcessClock.epochNs())) || !await(() -> snapshotAnswer != null)) {
-            throw new IOException("no answer from the cluster in time");
+            throw new IOException(
+                    "no response to the snapshot request within the timeout. Check that the cluster has a leader");
         }
         if (!"".equals(snapshotAnswer)) {
-            throw new IOException("the cluster refuses: " + snapshotAnswer);
+            throw new IOException("the cluster rejected the snapshot request: " + snapshotAnswer);
         }
         await(request::isDone);
         request.mustBeDone();

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ./lockstep principals}: makes the file of who may speak to the cluster. */
+/** {@code ./lockstep principals}: creates the file of names, roles and secrets with which processes authenticate. */
 @Command(
         name = "lockstep principals",
         mixinStandardHelpOptions = true,
@@ -77,14 +77,16 @@ public final class PrincipalsMain implements Callable<Integer> {
                 return 0;
             }
             if (Files.exists(file) && !force) {
-                throw new IOException(file + " exists already: --force replaces it, and locks out who has the old one");
+                throw new IOException(
+                        file
+                                + " already exists. Use --force to replace it; processes that have the old secrets can then no longer authenticate");
             }
             final Path parent = file.toAbsolutePath().getParent();
             if (parent != null) {
                 Files.createDirectories(parent);
             }
             Principals.create(file, names);
-            System.out.println("made " + file);
+            System.out.println("created " + file + " with secrets for " + String.join(", ", names));
             return 0;
         } catch (IOException | IllegalArgumentException e) {
             System.err.println("lockstep principals: " + e.getMessage());

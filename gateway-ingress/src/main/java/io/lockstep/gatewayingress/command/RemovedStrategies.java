@@ -1,8 +1,8 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.codecs.log.StrategyAction;
-import io.lockstep.codecs.outbox.RejectReason;
-import io.lockstep.codecs.outbox.StrategyState;
+import io.lockstep.commands.ControlStrategy;
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import java.io.IOException;
 import java.util.List;
 
@@ -12,7 +12,7 @@ final class RemovedStrategies {
 
     RemovedStrategies(Directory directory, CellConfig cell) {
         strategies = directory.strategies().stream()
-                .filter(known -> known.state() != StrategyState.STOPPED && known.state() != StrategyState.FAULTED)
+                .filter(known -> !known.isStopped())
                 .filter(known -> cell.strategies().stream().noneMatch(listed -> listed.id() == known.id()))
                 .toList();
     }
@@ -28,10 +28,8 @@ final class RemovedStrategies {
     /** Stops them all, and returns one line for each. */
     List<String> stop(Commands commands) throws IOException {
         for (Directory.Strategy strategy : strategies) {
-            final RejectReason reason = commands.command(strategy, StrategyAction.STOP);
-            if (reason != RejectReason.WRONG_STATE) { // it has stopped in the meantime
-                commands.must("stop " + strategy.name(), reason);
-            }
+            commands.executeIfApplicable(
+                    new ControlStrategy(commands.directory().strategyReference(strategy.id()), StrategyAction.STOP));
         }
         return strategies.stream()
                 .map(strategy ->

@@ -1,14 +1,17 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.Unit;
-import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.Scope;
 import io.lockstep.codecs.outbox.StateCause;
 import io.lockstep.codecs.outbox.TradingState;
+import io.lockstep.commands.SetTradingState;
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.commands.cell.Target;
 import io.lockstep.gatewayingress.command.RiskStatus.Change;
 import io.lockstep.gatewayingress.command.RiskStatus.ScopeStatus;
+import io.lockstep.statemachine.engine.RejectReason;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +20,6 @@ import java.util.stream.Collectors;
 
 /** Reports halts, limits and pending approvals for {@code show}, {@code unkill} and {@code approve}. */
 final class RiskReport {
-    /** The first behaviour level whose builds answer the query. */
-    private static final int SINCE_LEVEL = 6;
-
     private static final int OPERATORS = 65_535;
     private static final String COMMAND = "./lockstep command ";
 
@@ -32,45 +32,27 @@ final class RiskReport {
     }
 
     /** Queries the cell and formats its response. A failure becomes a note, because the command before it has succeeded. */
-    static String query(Desk desk, Commands commands, Function<RiskReport, String> format) {
+    static String query(Commands commands, Function<RiskReport, String> format) {
         try {
-            final Directory directory = commands.directory();
-            if (directory.knownLevel() < SINCE_LEVEL) {
-                throw new IOException("a member runs an older build");
-            }
-            return format.apply(new RiskReport(directory, status(desk, commands)));
+            return commands.query(cell -> format.apply(new RiskReport(cell.directory(), cell.riskStatus())));
         } catch (IOException e) {
             return "\ncannot list halts, limits and pending approvals: " + e.getMessage();
         }
     }
 
     /** Requests that a scope resumes, and reports what remains restricted, also while the request awaits approval. */
-    static String unkill(Desk desk, Commands commands, Directory.Target target) throws IOException {
-        final long pendingBefore = desk.pendingChange();
+    static String unkill(Commands commands, SetTradingState resume) throws IOException {
+        final Target target = commands.target(resume);
         try {
-            commands.trading(io.lockstep.codecs.log.TradingState.ACTIVE, target);
-        } catch (IOException e) {
-            if (desk.pendingChange() == pendingBefore) {
-                throw e;
-            }
-            throw new IOException(e.getMessage() + query(desk, commands, RiskReport::remaining), e);
+            commands.execute(resume);
+        } catch (RejectedCommandException e) {
+            throw e.reason() == RejectReason.SECOND_PERSON
+                    ? new IOException(e.getMessage() + query(commands, RiskReport::remaining), e)
+                    : e;
         }
-        final String remaining = query(desk, commands, RiskReport::remaining);
+        final String remaining = query(commands, RiskReport::remaining);
         return target.name()
                 + (remaining.isEmpty() ? ": trading is ACTIVE" : ": this scope itself is not halted" + remaining);
-    }
-
-    private static RiskStatus status(Desk desk, Commands commands) throws IOException {
-        final long untilNs = System.nanoTime() + commands.patienceNs();
-        do {
-            desk.told().forget();
-            commands.must("the query", desk.carryOut(desk.begin(new RiskStatusQueryEncoder())));
-            final RiskStatus status = desk.told().risk().status();
-            if (status != null) {
-                return status;
-            }
-        } while (System.nanoTime() < untilNs);
-        throw new IOException("no complete response within the timeout");
     }
 
     /** All three lists, to append to other output. */
@@ -140,7 +122,7 @@ final class RiskReport {
             if (change.state() == TradingState.ACTIVE
                     && change.scope() == scope.kind()
                     && change.scopeId() == scope.id()) {
-                return Commands.consent(change.id());
+                return Commands.approvalCommand(change.id());
             }
         }
         return switch (scope.kind()) {
@@ -169,7 +151,7 @@ final class RiskReport {
         for (Change change : status.changes()) {
             lines.add("change " + change.id() + ", requested by " + change.person() + ": "
                     + name(change.scope(), change.scopeId()) + ": " + describe(change));
-            lines.add("  to approve: " + Commands.consent(change.id()));
+            lines.add("  to approve: " + Commands.approvalCommand(change.id()));
         }
         return lines;
     }

@@ -33,7 +33,7 @@ final class SnapshotRequest {
         final Collection<String> pages = StatusPages.ask(cluster).values();
         if (pages.stream().anyMatch(page -> page.contains(NO_ROOM))) {
             throw new IOException(
-                    "the disks of most members are nearly full, and a snapshot might not fit: make room first");
+                    "the disks of most members are nearly full, and a snapshot might not fit. Free disk space first");
         }
         missing = IntStream.range(0, cluster.members().size()).boxed().toList();
         askedAt = pages.stream()
@@ -59,12 +59,12 @@ final class SnapshotRequest {
     /** @throws IOException that names those of whom it is not known */
     void mustBeDone() throws IOException {
         if (!missing.isEmpty()) {
-            throw new IOException("the cluster took a snapshot, but nobody knows whether these members have it: "
-                    + missing.stream()
-                            .map(id -> id + " (http://" + cluster.status(id) + "/status)")
-                            .collect(Collectors.joining(", "))
-                    + ". Start those that do not run, see that their page can be read from here (setting http-host), and"
-                    + " ask again");
+            throw new IOException(
+                    "the cluster took a snapshot, but these members have not confirmed it: "
+                            + missing.stream()
+                                    .map(id -> id + " (http://" + cluster.status(id) + "/status)")
+                                    .collect(Collectors.joining(", "))
+                            + ". Check that they are running and that their status page is reachable from here (setting http-host), then repeat the command");
         }
     }
 }

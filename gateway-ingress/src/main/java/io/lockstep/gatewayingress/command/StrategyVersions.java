@@ -76,7 +76,21 @@ public final class StrategyVersions {
         return newest;
     }
 
-    /** Members that did not answer. */
+    /**
+     * As {@link #newest}, but also rejects a version that no member reports, because it would stop every member.
+     *
+     * @throws IOException if the version is not installed
+     */
+    String installed(String kind) throws IOException {
+        final String newest = newest(kind);
+        if (isOfJar(newest) && ofMembers.values().stream().noneMatch(versions -> versions.contains(newest))) {
+            throw new IOException("no member reports a jar with " + newest
+                    + ". Copy it into the folder strategies of each member (node.conf)");
+        }
+        return newest;
+    }
+
+    /** Members that did not respond. */
     List<String> silent() {
         return silent;
     }
@@ -91,8 +105,8 @@ public final class StrategyVersions {
     private void mustHave(String id, int owner) throws IOException {
         for (final Map.Entry<Integer, List<String>> member : ofMembers.entrySet()) {
             if (!member.getValue().contains(id)) {
-                throw new IOException("member " + member.getKey() + " has no jar with " + id + ", and member " + owner
-                        + " has. Copy it into the folder strategies of each (node.conf)");
+                throw new IOException("member " + member.getKey() + " has no jar with " + id + ", but member " + owner
+                        + " has one. Copy it into the folder strategies of each member (node.conf)");
             }
         }
     }

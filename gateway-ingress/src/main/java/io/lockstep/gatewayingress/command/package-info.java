@@ -1,6 +1,6 @@
 /**
- * Operators' commands and the cell's configuration, brought into the log; whether a command is allowed is decided by
- * the engine.
+ * The command line for operators. It binds arguments and cell.conf to the records of {@code io.lockstep.commands}, sends them, and
+ * prints the responses.
  */
 @NullMarked
 package io.lockstep.gatewayingress.command;

@@ -2,17 +2,18 @@ package io.lockstep.gatewayingress.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.ChangeKind;
 import io.lockstep.codecs.outbox.MarketOrigin;
-import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.Scope;
 import io.lockstep.codecs.outbox.StateCause;
-import io.lockstep.codecs.outbox.StrategyState;
 import io.lockstep.codecs.outbox.TradingState;
-import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.RiskStatus.Change;
 import io.lockstep.gatewayingress.command.RiskStatus.ScopeStatus;
+import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,16 @@ import org.junit.jupiter.api.Test;
 final class RiskReportTest {
     private static final Directory DIRECTORY = new Directory(
             List.of(new Directory.Shard(
-                    3, 0, 0, Venue.BINANCE_SPOT, PositionSide.NET, -2, -5, "BTCUSDT", "BTC", "USDT")),
+                    3,
+                    "BTCUSDT.spot#0",
+                    1,
+                    0,
+                    0,
+                    PositionSide.NET,
+                    Unit.amount(-2, "USDT"),
+                    Unit.amount(-5, "BTC"),
+                    "BTC",
+                    "USDT")),
             List.of(new Directory.Strategy(2, 3, 65_535, StrategyState.RUNNING, "market-maker", "maker")),
             6,
             6);

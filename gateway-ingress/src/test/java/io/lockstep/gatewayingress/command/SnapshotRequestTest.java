@@ -35,7 +35,7 @@ final class SnapshotRequestTest {
             final SnapshotRequest request = new SnapshotRequest(new ClusterAddress(List.of(address), "127.0.0.1"));
             page = "{\"snapshotPosition\":4096}";
             assertThat(request.isDone()).isFalse();
-            assertThatThrownBy(request::mustBeDone).hasMessageContaining("nobody knows");
+            assertThatThrownBy(request::mustBeDone).hasMessageContaining("have not confirmed it");
         } finally {
             member.stop(0);
         }

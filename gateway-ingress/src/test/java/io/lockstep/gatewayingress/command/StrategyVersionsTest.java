@@ -31,4 +31,13 @@ final class StrategyVersionsTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("member 0 has no jar with " + NEW);
     }
+
+    @Test
+    void shouldRejectAVersionThatNoMemberHas() throws IOException {
+        final StrategyVersions versions = new StrategyVersions(Map.of(0, List.of(OLD)), List.of());
+
+        assertThat(versions.installed("dip")).isEqualTo(OLD);
+        assertThat(versions.installed("momentum")).isEqualTo("momentum");
+        assertThatThrownBy(() -> versions.installed(NEW)).hasMessageContaining("no member reports a jar with " + NEW);
+    }
 }

@@ -77,7 +77,7 @@ final class LedgerDifferenceTest extends CellOperator {
                 .contains("Give --account and ASSET");
         assertThat(command(1, "correct", "--shard", "BTCUSDT.usdm#1", "-0.01", "--price", "60000", "--reason", "x"))
                 .contains("while its shard is halted");
-        assertThat(command(1, "tolerance", "--account", "0", "3", "BTC")).contains("needs a reason");
+        assertThat(command(1, "tolerance", "--account", "0", "3", "BTC")).contains("--reason is required");
         assertThat(command(1, "tolerance", "--account", "0", "3", "BTC", "--reason", "x"))
                 .contains("waits for a second person");
         assertThat(command(0, "tolerance", "--account", "0", "0", "BTC")).contains("is in force");

@@ -126,7 +126,7 @@ final class OneMemberTest {
     void snapshotOfAMemberThatIsAwayIsNotTakenForDone() throws IOException {
         final String away = "127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray());
         try (OperatorDesk desk = desk(List.of(here, away), TimeUnit.SECONDS.toNanos(10))) {
-            assertThatThrownBy(desk::takeSnapshot).hasMessageContaining("whether these members have it: 1 (http://");
+            assertThatThrownBy(desk::takeSnapshot).hasMessageContaining("have not confirmed it: 1 (http://");
         }
     }
 

@@ -252,7 +252,7 @@ final class ThreeMembersTest {
                 commands.set("Maker-BTC-spot", "quantitylots", "0.02"));
         final IOException unknown =
                 assertThrows(IOException.class, () -> commands.tell("somebody-elses", StrategyAction.PAUSE));
-        assertTrue(String.valueOf(unknown.getMessage()).contains("only [maker-btc-spot, "), unknown::getMessage);
+        assertTrue(String.valueOf(unknown.getMessage()).contains("Use one of [maker-btc-spot, "), unknown::getMessage);
 
         final CellConfig here = CellConfig.load(trading.cell().cellFile(), List.of());
         final CellConfig other = new CellConfig(
@@ -271,7 +271,7 @@ final class ThreeMembersTest {
         try (OperatorDesk desk = desk()) {
             final IOException refused =
                     assertThrows(IOException.class, () -> new CellApply(desk, other, PATIENCE_NS).apply());
-            assertTrue(String.valueOf(refused.getMessage()).contains("of another cell"), refused::getMessage);
+            assertTrue(String.valueOf(refused.getMessage()).contains("describes another cell"), refused::getMessage);
             final IOException twice =
                     assertThrows(IOException.class, () -> new CellApply(desk, withTwin(here), PATIENCE_NS).apply());
             assertTrue(String.valueOf(twice.getMessage()).contains("shard 99: another one has"), twice::getMessage);

@@ -44,6 +44,11 @@ public interface CellQueries {
     /** An order that has not ended. */
     record OpenOrder(int shardId, OrderType type) {}
 
+    /** False while a member runs the first release, which cannot list shards and strategies. */
+    default boolean hasDirectory() {
+        return true;
+    }
+
     Directory directory();
 
     Optional<Instrument> instrument(int id);

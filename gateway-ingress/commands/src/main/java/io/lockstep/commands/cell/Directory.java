@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,14 @@ public record Directory(List<Shard> shards, List<Strategy> strategies, int level
 
     public Shard shard(int id) {
         return shard(Integer.toString(id));
+    }
+
+    /** A text that {@link #strategy} resolves to this number, even if names repeat or are numbers themselves. */
+    public String strategyReference(int id) {
+        final String number = Integer.toString(id);
+        return strategy(number).id() == id
+                ? number
+                : Objects.requireNonNull(findStrategy(id)).name();
     }
 
     public @Nullable Strategy findStrategy(int id) {

@@ -121,7 +121,7 @@ final class LimitValidator {
 
     private Unit unit(RiskLimit limit, Target target) {
         if (IN_REPORTING_ASSET.contains(limit)) {
-            return Unit.money(measuringAsset(target));
+            return Unit.money(cell.hasDirectory() ? measuringAsset(target) : "");
         } else if (target.scope() != Scope.SHARD || limit == RiskLimit.DIFFERENCE_UNITS) {
             return Unit.of(limit.name());
         }

@@ -86,7 +86,7 @@ final class StrategyValidator {
                         CommandEncoder.controlStrategy(strategy, control.action()),
                         action + " of " + strategy.name(),
                         strategy.name() + ": " + action + " accepted")
-                .withRemedy(RejectReason.WRONG_STATE, "The strategy is " + strategy.state() + ".");
+                .withRemedy(RejectReason.WRONG_STATE, "Check the strategy's current state.");
     }
 
     ValidCommand parameter(SetParameter set) {

@@ -41,6 +41,11 @@ public record ValidCommand(
         return inputs.getFirst();
     }
 
+    /** A sentence for a command that was interrupted after some of its inputs. */
+    public String partial(int executed) {
+        return executed + " of its " + inputs.size() + " orders were placed before that.";
+    }
+
     ValidCommand withValue(String newValue) {
         return new ValidCommand(inputs, subject, summary, newValue, warnings, remedies, isUrgent);
     }

@@ -2,6 +2,7 @@ package io.lockstep.backtest.run;
 
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.statemachine.engine.ledger.PositionSide;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +47,10 @@ public final class CellFile {
         final Set<Integer> ids = new HashSet<>();
         for (final CellConfig.Shard shard : cell.shards()) {
             final Integer number = numbers.get(shard.instrumentId());
-            if (number != null) {
+            if (number != null && shard.positionSide() != PositionSide.NET) {
+                throw new IOException("shard " + shard.id() + " has position-side = " + shard.positionSide()
+                        + ", but backtests do not simulate hedge mode. Use one shard without position-side");
+            } else if (number != null) {
                 shards.add(new CellConfig.Shard(shard.id(), shard.accountId(), number, shard.limits()));
                 ids.add(shard.id());
             }

@@ -1,0 +1,150 @@
+package io.lockstep.gatewayingress.command;
+
+import io.lockstep.commands.DefineShard;
+import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.RaiseCapacity;
+import io.lockstep.commands.RequestCheckpoint;
+import io.lockstep.statemachine.engine.Limit;
+import io.lockstep.statemachine.engine.ledger.PositionSide;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The subcommands that set up, inspect and maintain a cell. */
+@SuppressWarnings("NullAway.Init")
+final class CellCommands {
+    private CellCommands() {}
+
+    @Command(
+            name = "apply",
+            description = "Applies cell.conf: defines its shards, limits and strategies, and starts the strategies.")
+    static final class Apply extends Subcommand {
+        @Option(names = "--prune", description = "Also stop the strategies that the file no longer lists.")
+        boolean prune;
+
+        @Override
+        public Integer call() {
+            final CellConfig cell;
+            try {
+                cell = CellConfig.load(parent.cellFile(), List.of());
+            } catch (RuntimeException e) {
+                return parent.fail(2, e);
+            }
+            return parent.run(commands -> new CellApply(commands.desk(), cell, commands.timeoutNs()).apply(prune));
+        }
+    }
+
+    @Command(
+            name = "show",
+            description = "Lists shards, strategies, halts, limits and pending approvals, or a strategy's parameters.")
+    static final class Show extends Subcommand {
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "STRATEGY",
+                description = "Show this strategy's parameters.")
+        @Nullable
+        String strategy;
+
+        @Override
+        public Integer call() {
+            return parent.run(commands -> commands.query(cell -> CellText.of(cell, strategy))
+                    + (strategy == null ? RiskReport.query(commands, RiskReport::all) : ""));
+        }
+    }
+
+    @Command(
+            name = "define-shard",
+            description = "Defines a shard without cell.conf. It trades once shard-limits has set its limits.")
+    static final class Shard extends Subcommand.Binding {
+        @Parameters(index = "0", paramLabel = "ID", description = "A number that no other shard has.")
+        String id;
+
+        @Option(names = "--account", required = true, paramLabel = "N", description = "The account's number.")
+        String account;
+
+        @Option(
+                names = "--instrument",
+                required = true,
+                paramLabel = "N",
+                description = "The instrument's number in cell.conf.")
+        String instrument;
+
+        @Option(
+                names = "--position-side",
+                paramLabel = "SIDE",
+                description = "NET (default), or LONG or SHORT for an account in hedge mode.")
+        @Nullable
+        PositionSide positionSide;
+
+        @Override
+        OperatorCommand bind() {
+            return new DefineShard(id, account, instrument, positionSide);
+        }
+    }
+
+    @Command(name = "capacity", description = "Raises one of the engine's capacities. It can never be lowered again.")
+    static final class Capacity extends Subcommand.Binding {
+        @Parameters(index = "0", paramLabel = "CAPACITY", description = "${COMPLETION-CANDIDATES}")
+        Limit capacity;
+
+        @Parameters(
+                index = "1",
+                paramLabel = "VALUE",
+                description = "The new size. Defaults and maximums: ops/docs/reference.md.")
+        String value;
+
+        @Override
+        OperatorCommand bind() {
+            return new RaiseCapacity(capacity, value);
+        }
+    }
+
+    @Command(
+            name = "upgrade",
+            description = {
+                "Raises the behaviour level, which enables the engine changes of a newer build.",
+                "Until then, a cell created by an older build keeps that build's behaviour. The level cannot be lowered. The levels are listed in ops/docs/reference.md."
+            })
+    static final class Upgrade extends Subcommand {
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "LEVEL",
+                description = "Target level (default: the highest that every member supports).")
+        @Nullable
+        Integer level;
+
+        @Override
+        public Integer call() {
+            return parent.run(commands -> commands.upgrade(level));
+        }
+    }
+
+    @Command(name = "checkpoint", description = "Makes every member report the hash of its state.")
+    static final class Checkpoint extends Subcommand.Binding {
+        @Override
+        OperatorCommand bind() {
+            return new RequestCheckpoint();
+        }
+    }
+
+    @Command(name = "snapshot", description = "Makes every member take a snapshot, and waits until each has it.")
+    static final class Snapshot extends Subcommand {
+        @Override
+        public Integer call() {
+            return parent.withConfig(config -> {
+                try (OperatorDesk desk = new OperatorDesk(config)) {
+                    desk.takeSnapshot();
+                    spec.commandLine().getOut().println("every member has taken a snapshot");
+                    return 0;
+                } catch (IOException | IllegalArgumentException e) {
+                    return parent.fail(1, e);
+                }
+            });
+        }
+    }
+}

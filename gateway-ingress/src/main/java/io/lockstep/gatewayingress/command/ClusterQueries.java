@@ -1,0 +1,208 @@
+package io.lockstep.gatewayingress.command;
+
+import io.lockstep.codecs.log.DirectoryQueryEncoder;
+import io.lockstep.codecs.log.InstrumentQueryEncoder;
+import io.lockstep.codecs.log.LedgerQueryEncoder;
+import io.lockstep.codecs.log.ParametersQueryEncoder;
+import io.lockstep.codecs.log.RiskStatusQueryEncoder;
+import io.lockstep.codecs.outbox.RejectReason;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.commands.cell.CellQueries;
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.commands.cell.Target;
+import io.lockstep.commands.input.CommandEncoder;
+import io.lockstep.commands.input.LogInput;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queries the cluster through an operator's session. Parts of a response can be lost, so each query is repeated until its response is
+ * complete. Failures are {@link UncheckedIOException}s.
+ */
+final class ClusterQueries implements CellQueries {
+    static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** The first behaviour level whose builds answer queries for limits and the ledger. */
+    private static final int RISK_AND_LEDGER_LEVEL = 6;
+
+    /** A strategy without parameters sends no response at all, which only repetition distinguishes from a lost one. */
+    private static final int EMPTY_RESPONSES = 3;
+
+    private final Desk desk;
+    private final long timeoutNs;
+    private @Nullable Directory directory;
+    private @Nullable RiskStatus riskStatus;
+
+    ClusterQueries(Desk desk, long timeoutNs) {
+        this.desk = desk;
+        this.timeoutNs = timeoutNs;
+    }
+
+    /** To be called after a command has defined something or raised the level. */
+    void forgetDirectory() {
+        directory = null;
+    }
+
+    /** To be called before each command, because other operators may have changed limits since the last one. */
+    void forgetRiskStatus() {
+        riskStatus = null;
+    }
+
+    /** Sends one query, after discarding earlier responses. */
+    RejectReason send(LogInput query) {
+        desk.told().forget();
+        try {
+            return desk.carryOut(query.encode(desk));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static UncheckedIOException failure(String message) {
+        return new UncheckedIOException(new IOException(message));
+    }
+
+    private <T> T query(String subject, LogInput query, Function<DirectoryReader, @Nullable T> response) {
+        final long deadlineNs = System.nanoTime() + timeoutNs;
+        do {
+            final RejectReason reason = send(query);
+            if (reason != RejectReason.NONE) {
+                throw failure("the query for " + subject + " was rejected: " + reason);
+            }
+            final T complete = response.apply(desk.told());
+            if (complete != null) {
+                return complete;
+            }
+        } while (System.nanoTime() < deadlineNs);
+        throw failure("the query for " + subject + " timed out without a complete response. Try again");
+    }
+
+    private RejectReason queryDirectory() {
+        final RejectReason reason = send(writer -> writer.begin(new DirectoryQueryEncoder()));
+        directory = desk.told().directory();
+        return reason;
+    }
+
+    @Override
+    public boolean hasDirectory() {
+        return directory != null || queryDirectory() != RejectReason.MALFORMED;
+    }
+
+    @Override
+    public Directory directory() {
+        final long deadlineNs = System.nanoTime() + timeoutNs;
+        while (directory == null) {
+            final RejectReason reason = queryDirectory();
+            if (directory == null && System.nanoTime() > deadlineNs) {
+                throw failure(
+                        reason == RejectReason.MALFORMED
+                                ? "a member runs an older build that cannot answer queries: upgrade all members to this build first"
+                                : "the query for the cell's shards and strategies timed out (last response: " + reason
+                                        + "). Try again");
+            } else if (directory == null) {
+                awaitReports();
+            }
+        }
+        return directory;
+    }
+
+    /** Members report the highest level that they support with each checkpoint. */
+    void awaitReports() {
+        send(CommandEncoder.checkpoint());
+        LockSupport.parkNanos(RETRY_NS);
+        directory = null;
+    }
+
+    @Override
+    public Optional<Instrument> instrument(int id) {
+        return findInstrument(id).map(found -> new Instrument(found.symbol(), VenueRegistry.isSpot(found.venue())));
+    }
+
+    /** Empty if no feed has defined it yet, or if the response was lost. */
+    Optional<DirectoryReader.Instrument> findInstrument(int id) {
+        if (desk.told().instrument(id) == null) {
+            send(writer -> writer.begin(new InstrumentQueryEncoder()).instrumentId(id));
+        }
+        return Optional.ofNullable(desk.told().instrument(id));
+    }
+
+    @Override
+    public List<Parameter> parameters(Directory.Strategy strategy) {
+        final AtomicInteger empty = new AtomicInteger();
+        return query(
+                "the parameters of " + strategy.name(),
+                writer -> writer.begin(new ParametersQueryEncoder()).strategyId(strategy.id()),
+                told -> !told.hasAnyParameter() && empty.incrementAndGet() == EMPTY_RESPONSES
+                        ? List.of()
+                        : told.parameters());
+    }
+
+    RiskStatus riskStatus() {
+        if (directory().knownLevel() < RISK_AND_LEDGER_LEVEL) {
+            throw failure(
+                    "a member runs an older build that cannot report limits: upgrade all members to this build first");
+        }
+        if (riskStatus == null) {
+            riskStatus = query(
+                    "halts and limits",
+                    writer -> writer.begin(new RiskStatusQueryEncoder()),
+                    told -> told.risk().status());
+        }
+        return riskStatus;
+    }
+
+    @Override
+    public Map<RiskLimit, Long> limits(Target target) {
+        final Map<RiskLimit, Long> limits = new EnumMap<>(RiskLimit.class);
+        riskStatus().scopes().stream()
+                .filter(scope -> scope.kind().name().equals(target.scope().name()) && scope.id() == target.id())
+                .forEach(scope ->
+                        scope.limits().forEach((limit, value) -> limits.put(RiskLimit.valueOf(limit.name()), value)));
+        return limits;
+    }
+
+    LedgerReader.Ledger ledger() {
+        if (directory().level() < RISK_AND_LEDGER_LEVEL) {
+            throw failure("this command needs behaviour level " + RISK_AND_LEDGER_LEVEL + ", but the cell is at level "
+                    + directory().level() + ". Upgrade all members, then run: ./lockstep command upgrade");
+        }
+        return query(
+                "the ledger",
+                writer -> writer.begin(new LedgerQueryEncoder()),
+                told -> told.ledger().ledger());
+    }
+
+    @Override
+    public List<Wallet> wallets() {
+        return ledger().balances().stream()
+                .filter(each -> each.shardId() == Directory.NO_SHARD && each.isCompared())
+                .map(each -> new Wallet(each.accountId(), each.asset(), each.difference(), each.toleranceUnits()))
+                .toList();
+    }
+
+    @Override
+    public Optional<ShardStatus> status(Directory.Shard shard) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> reportingAsset() {
+        return Optional.empty();
+    }
+
+    /** The cluster has no such query, so the command line requires the order's shard. */
+    @Override
+    public Optional<OpenOrder> openOrder(long orderId) {
+        return Optional.empty();
+    }
+}

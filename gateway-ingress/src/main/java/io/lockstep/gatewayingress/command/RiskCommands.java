@@ -1,0 +1,293 @@
+package io.lockstep.gatewayingress.command;
+
+import io.lockstep.commands.DecideChange;
+import io.lockstep.commands.HaltTrading;
+import io.lockstep.commands.MoveFunds;
+import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.SetLimit;
+import io.lockstep.commands.SetMargin;
+import io.lockstep.commands.SetMarginBrackets;
+import io.lockstep.commands.SetShardLimits;
+import io.lockstep.commands.SetTradingState;
+import io.lockstep.statemachine.engine.risk.MarginMode;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.risk.TradingState;
+import java.util.stream.Stream;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The subcommands for trading states, limits, margin terms and four-eyes approval. */
+@SuppressWarnings("NullAway.Init")
+final class RiskCommands {
+    private RiskCommands() {}
+
+    @Command(
+            name = "kill",
+            description =
+                    "The kill switch: cancels all open orders, rejects new ones, and names the gateways that it cannot reach.")
+    static final class Halt extends Subcommand {
+        @ArgGroup
+        ScopeOptions scope = new ScopeOptions();
+
+        @Override
+        public Integer call() {
+            return parent.withConfig(config -> new Kill(
+                            config,
+                            parent.connector(),
+                            spec.commandLine().getOut(),
+                            spec.commandLine().getErr())
+                    .run(new HaltTrading(scope.shard, scope.account(), scope.strategy)));
+        }
+    }
+
+    @Command(name = "reduce", description = "Reduce-only mode: accepts only orders that reduce a position.")
+    static final class Reduce extends Subcommand.Binding {
+        @ArgGroup
+        ScopeOptions scope = new ScopeOptions();
+
+        @Override
+        OperatorCommand bind() {
+            return new SetTradingState(TradingState.REDUCING, scope.shard, scope.account(), scope.strategy);
+        }
+    }
+
+    @Command(
+            name = "unkill",
+            description = "Resumes trading in one scope, after four-eyes approval. Lists the scopes that stay halted.")
+    static final class Resume extends Subcommand {
+        @ArgGroup
+        ScopeOptions scope = new ScopeOptions();
+
+        @Override
+        public Integer call() {
+            return parent.run(commands -> RiskReport.unkill(
+                    commands, new SetTradingState(TradingState.ACTIVE, scope.shard, scope.account(), scope.strategy)));
+        }
+    }
+
+    @Command(
+            name = "limit",
+            description =
+                    "Sets a risk limit of everything, an account, a strategy or a shard. Loosening one needs four-eyes"
+                            + " approval. A limit that cannot be evaluated is rejected. See ops/docs/risk.md.")
+    static final class OneLimit extends Subcommand.Binding {
+        @Parameters(
+                index = "0",
+                paramLabel = "LIMIT",
+                description = {
+                    "GROSS_EXPOSURE_UNITS, NET_EXPOSURE_UNITS, OPEN_ORDERS, ORDERS_PER_WINDOW, CANCELS_PER_WINDOW,"
+                            + " EXECUTIONS_PER_WINDOW, WINDOW_NS, DUPLICATE_WINDOW_NS, DAILY_LOSS_UNITS, DRAWDOWN_UNITS,"
+                            + " MARGIN_USE_PPM, LIQUIDATION_DISTANCE_PPM, FUNDS_UNITS.",
+                    "For an account also DIFFERENCE_UNITS. For a shard also MAX_ORDER_LOTS, MAX_ORDER_NOTIONAL_UNITS,"
+                            + " PRICE_COLLAR_PPM, MAX_POSITION_LOTS, STALE_AFTER_NS and PLACE_WITHIN_NS."
+                })
+        io.lockstep.codecs.log.RiskLimit limit;
+
+        @Parameters(
+                index = "1",
+                paramLabel = "VALUE",
+                description =
+                        "An amount for …_UNITS (500 or 500USDT), a quantity for …_LOTS (0.1BTC), a duration for …_NS (500ms;"
+                                + " nanoseconds without a unit), a ratio for …_PPM (50%%), otherwise a whole number. The word none removes the limit.")
+        String value;
+
+        @ArgGroup
+        ScopeOptions scope = new ScopeOptions();
+
+        @Override
+        OperatorCommand bind() {
+            final RiskLimit known = Stream.of(RiskLimit.values())
+                    .filter(each -> each.name().equals(limit.name()))
+                    .findFirst()
+                    .orElseThrow(() -> usageError(limit + " is not a limit. Use one of those listed below."));
+            final boolean remove = value.equals("none") || value.equals("-1");
+            return new SetLimit(known, remove ? null : value, remove, scope.shard, scope.account(), scope.strategy);
+        }
+    }
+
+    @Command(
+            name = "shard-limits",
+            description =
+                    "Sets the eight limits without which a shard cannot trade, as cell.conf does. Loosening needs four-eyes approval.")
+    static final class ShardLimits extends Subcommand.Binding {
+        @Option(
+                names = "--shard",
+                required = true,
+                paramLabel = "SHARD",
+                description = "The shard, by name (BTCUSDT.spot#0) or number.")
+        String shard;
+
+        @Option(
+                names = "--max-order",
+                required = true,
+                paramLabel = "QUANTITY",
+                description = "Largest quantity of an order.")
+        String maxOrder;
+
+        @Option(
+                names = "--max-order-notional",
+                required = true,
+                paramLabel = "AMOUNT",
+                description = "Largest value of an order, in the quote asset.")
+        String maxOrderNotional;
+
+        @Option(
+                names = "--price-collar",
+                required = true,
+                paramLabel = "RATIO",
+                description = "How much worse than the mid price a price may be, such as 1%%.")
+        String priceCollar;
+
+        @Option(
+                names = "--max-position",
+                required = true,
+                paramLabel = "QUANTITY",
+                description = "Largest position, including open orders.")
+        String maxPosition;
+
+        @Option(
+                names = "--max-orders",
+                required = true,
+                paramLabel = "N",
+                description = "Most orders sent within --window.")
+        String maxOrders;
+
+        @Option(names = "--window", required = true, paramLabel = "DURATION", description = "For example 1s.")
+        String window;
+
+        @Option(
+                names = "--stale-after",
+                required = true,
+                paramLabel = "DURATION",
+                description = "Orders are rejected if the market data is older than this.")
+        String staleAfter;
+
+        @Option(
+                names = "--place-within",
+                required = true,
+                paramLabel = "DURATION",
+                description = "An order must reach the venue within this time.")
+        String placeWithin;
+
+        @Override
+        OperatorCommand bind() {
+            return new SetShardLimits(
+                    shard,
+                    maxOrder,
+                    maxOrderNotional,
+                    priceCollar,
+                    maxPosition,
+                    maxOrders,
+                    window,
+                    staleAfter,
+                    placeWithin);
+        }
+    }
+
+    @Command(
+            name = "move-funds",
+            description =
+                    "Moves allocated funds (the limit FUNDS_UNITS) from one scope to another of the same kind. Needs no approval.")
+    static final class Funds extends Subcommand.Binding {
+        @Parameters(
+                index = "0",
+                paramLabel = "AMOUNT",
+                description = "In the reporting asset, or else the settlement asset.")
+        String amount;
+
+        @Option(
+                names = "--from",
+                required = true,
+                paramLabel = "NAME",
+                description = "The scope that gives the funds, by name or number.")
+        String from;
+
+        @Option(names = "--to", required = true, paramLabel = "NAME", description = "The scope that receives them.")
+        String to;
+
+        @Option(
+                names = "--between",
+                paramLabel = "KIND",
+                description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+        MoveFunds.FundsScope between = MoveFunds.FundsScope.STRATEGY;
+
+        @Override
+        OperatorCommand bind() {
+            return new MoveFunds(between, from, to, amount);
+        }
+    }
+
+    @Command(
+            name = "margin",
+            description =
+                    "Sets the margin mode and leverage that risk checks assume until a gateway reports the venue's. Changes nothing at the venue.")
+    static final class Margin extends Subcommand.Binding {
+        @Option(
+                names = "--shard",
+                required = true,
+                paramLabel = "SHARD",
+                description = "The shard, by name (BTCUSDT.spot#0) or number.")
+        String shard;
+
+        @Parameters(index = "0", paramLabel = "MODE", description = "${COMPLETION-CANDIDATES}")
+        MarginMode mode;
+
+        @Parameters(index = "1", paramLabel = "LEVERAGE", description = "From 1 to 1000.")
+        String leverage;
+
+        @Override
+        OperatorCommand bind() {
+            return new SetMargin(shard, mode, leverage);
+        }
+    }
+
+    @Command(
+            name = "margin-brackets",
+            description =
+                    "Sets the maintenance margin brackets that risk checks assume until a gateway reports the venue's.")
+    static final class Brackets extends Subcommand.Binding {
+        @Option(
+                names = "--instrument",
+                required = true,
+                paramLabel = "N",
+                description = "The instrument's number in cell.conf.")
+        String instrument;
+
+        @Parameters(
+                index = "0",
+                paramLabel = "BRACKETS",
+                description = "FLOOR:RATE[:DEDUCTION] for each bracket, as in 0:0.4%%,50000:0.5%%:50.")
+        String brackets;
+
+        @Override
+        OperatorCommand bind() {
+            return new SetMarginBrackets(instrument, brackets);
+        }
+    }
+
+    @Command(name = "approve", description = "Approves a change that another operator requested.")
+    static final class Approve extends Subcommand {
+        @Parameters(index = "0", paramLabel = "CHANGE", description = "Its number.")
+        long change;
+
+        @Override
+        public Integer call() {
+            return parent.run(
+                    commands -> commands.execute(new DecideChange(change, DecideChange.ChangeDecision.APPROVE))
+                            + RiskReport.query(commands, RiskReport::remaining));
+        }
+    }
+
+    @Command(name = "drop", description = "Drops a change that is pending approval.")
+    static final class Drop extends Subcommand.Binding {
+        @Parameters(index = "0", paramLabel = "CHANGE", description = "Its number.")
+        long change;
+
+        @Override
+        OperatorCommand bind() {
+            return new DecideChange(change, DecideChange.ChangeDecision.DROP);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.lockstep.gatewayingress.command;
+
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** At most one of these options; without any, a command applies to the whole cell. */
+final class ScopeOptions {
+    @Option(
+            names = "--shard",
+            paramLabel = "SHARD",
+            description = "Only this shard, by its name (BTCUSDT.spot#0) or number.")
+    @Nullable
+    String shard;
+
+    @Option(names = "--account", paramLabel = "N", description = "Only this account, by its number in cell.conf.")
+    @Nullable
+    Integer accountId;
+
+    @Option(names = "--strategy", paramLabel = "STRATEGY", description = "Only this strategy, by its name or number.")
+    @Nullable
+    String strategy;
+
+    @Nullable
+    String account() {
+        return accountId == null ? null : accountId.toString();
+    }
+}
