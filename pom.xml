@@ -23,6 +23,7 @@
     <module>gateway-ingress</module>
     <module>archive-tools</module>
     <module>archive-tools/market-files</module>
+    <module>archive-tools/history</module>
     <module>gateway-egress/venue-simulator</module>
     <module>gateway-egress</module>
     <module>gateway-egress/edge</module>
@@ -113,6 +114,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>gateway-ingress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>archive-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>market-files</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>history</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>backtest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId><version>${project.version}</version></dependency>

@@ -19,6 +19,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>archive-tools</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>market-files</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>history</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId></dependency>

@@ -20,17 +20,17 @@ final class Arguments {
 
     @Option(
             names = "--source",
-            required = true,
             arity = "1..*",
             paramLabel = "PATH",
-            description = "Market data: files, folders, a quoted glob pattern, or a cell's data directory.")
+            description =
+                    "Market data: files, folders, a quoted glob pattern, or a cell's data directory (default: the history cache).")
     List<String> sources = new ArrayList<>();
 
     @Option(
-            names = "--symbol",
+            names = {"--symbol", "--symbols"},
             split = ",",
             paramLabel = "SYMBOL",
-            description = "The instruments to trade: BTCUSDT, BTCUSDT.spot or BTCUSDT.usdm (default: all).")
+            description = "The instruments to trade: BTCUSDT, BTCUSDT.spot or BTCUSDT.usdm (default: all of --source).")
     List<String> symbols = new ArrayList<>();
 
     @Option(

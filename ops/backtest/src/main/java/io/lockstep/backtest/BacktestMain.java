@@ -4,7 +4,6 @@ import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.archivetools.grid.Cores;
 import io.lockstep.archivetools.grid.Grid;
 import io.lockstep.backtest.data.PastMarket;
-import io.lockstep.backtest.data.Sources;
 import io.lockstep.backtest.page.ReportFolder;
 import io.lockstep.backtest.report.ResultJson;
 import io.lockstep.backtest.report.SearchJson;
@@ -42,6 +41,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
+            "  ./lockstep backtest --strategy my.jar --symbol BTCUSDT,ETHUSDT --from 2024-01-01",
             "  ./lockstep backtest --strategy market-maker --source usdm_btcusdt_20240808.gz",
             "  ./lockstep backtest --strategy momentum --source recordings \\",
             "      --symbol BTCUSDT.usdm --set thresholdPpm=20",
@@ -55,6 +55,9 @@ import picocli.CommandLine.Spec;
 public final class BacktestMain implements Callable<Integer> {
     @Mixin
     private final Arguments arguments = new Arguments();
+
+    @Mixin
+    private final CacheArguments cached = new CacheArguments();
 
     @Mixin
     private final ReadArguments reading = new ReadArguments();
@@ -105,8 +108,7 @@ public final class BacktestMain implements Callable<Integer> {
         final Grid grid = Grid.ofAnySize(arguments.parameters);
         final Search.Options searchOptions = searching.options(grid);
         final Backtest.Span span = Setup.span(arguments);
-        final PastMarket market =
-                Sources.open(arguments.sources, arguments.symbols, span.dataFromNs(), span.toNs(), reading.options());
+        final PastMarket market = cached.open(arguments, span, reading.options(), this::warn);
         final Plan plan = Setup.plan(arguments, grid.fixed(), market, this::warn);
         if (searchOptions != null) {
             return search(market, plan, searchOptions, span);

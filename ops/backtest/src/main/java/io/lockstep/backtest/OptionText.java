@@ -1,11 +1,7 @@
 package io.lockstep.backtest;
 
 import io.lockstep.codecs.Decimals;
-import java.time.DateTimeException;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import io.lockstep.history.cache.TimeRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,14 +10,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Parses option values. An invalid value throws an IllegalArgumentException that names the accepted forms. */
 final class OptionText {
     private static final int UNITS = -8;
-    private static final Pattern MOMENT = Pattern.compile(
-            "(\\d{4}-\\d\\d-\\d\\d)(?:[Tt ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?) ?([Zz]|[+-]\\d\\d:?\\d\\d)?)?");
-    private static final Pattern MONTH = Pattern.compile("\\d{4}-\\d\\d");
     private static final Pattern PART = Pattern.compile("([-+]?[0-9.]+) ?(%|bp|bps|ppm)");
     private static final Pattern DURATION = Pattern.compile("([0-9.]+) ?(ns|us|ms|s|m|min|h|d)");
     private static final Pattern AMOUNT = Pattern.compile("([0-9.]+) ?([A-Za-z][A-Za-z0-9]*)?");
@@ -40,23 +32,7 @@ final class OptionText {
 
     /** A time, in nanoseconds since 1970: 2024-08-08, 2024-08-08T07:35, 2024-08, with or without a zone. */
     static long moment(String text) {
-        try {
-            final Matcher moment = MOMENT.matcher(MONTH.matcher(text).matches() ? text + "-01" : text);
-            if (moment.matches()) {
-                final @Nullable String time = moment.group(2);
-                final @Nullable String zone = moment.group(3);
-                final OffsetDateTime at = OffsetDateTime.of(
-                        LocalDate.parse(moment.group(1)),
-                        time == null ? LocalTime.MIDNIGHT : LocalTime.parse(time),
-                        zone == null ? ZoneOffset.UTC : ZoneOffset.of(zone.toUpperCase(Locale.ROOT)));
-                return Math.addExact(Math.multiplyExact(at.toEpochSecond(), TimeUnit.SECONDS.toNanos(1)), at.getNano());
-            }
-        } catch (DateTimeException | ArithmeticException e) {
-            // reported below, like any other invalid time
-        }
-        throw new IllegalArgumentException("'" + text
-                + "' is not a valid time: use a date (2024-08-08), or a date and time (2024-08-08T07:35 is UTC,"
-                + " 2024-08-08T07:35+09:00 has a zone)");
+        return TimeRange.parseNs(text);
     }
 
     /** Two comma-separated values; a single value stands for both. */

@@ -1,6 +1,5 @@
 package io.lockstep.marketfiles.command;
 
-import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.text.Column;
 import io.lockstep.marketfiles.text.DateOrder;
 import io.lockstep.marketfiles.text.TableKind;
@@ -14,11 +13,11 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Texts of a command line as what they mean. Each says what is possible if it is something else. */
+/** Converters of option values. Their errors list the accepted values. */
 final class Converters {
     private Converters() {}
 
-    private static <E extends Enum<E>> E find(E[] all, String text) {
+    static <E extends Enum<E>> E find(E[] all, String text) {
         final String wanted = text.strip().replace('_', '-');
         return Arrays.stream(all)
                 .filter(one -> label(one).equalsIgnoreCase(wanted))
@@ -29,17 +28,6 @@ final class Converters {
 
     private static String label(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    static final class OfMarket implements ITypeConverter<Market> {
-        @Override
-        public Market convert(String text) {
-            return switch (text.strip().toLowerCase(Locale.ROOT)) {
-                case "usdm", "usd-m", "perp", "perpetual", "futures" -> Market.LINEAR;
-                case "coinm", "coin-m" -> Market.INVERSE;
-                default -> find(new Market[] {Market.SPOT, Market.LINEAR, Market.INVERSE}, text);
-            };
-        }
     }
 
     static final class OfKind implements ITypeConverter<TableKind> {

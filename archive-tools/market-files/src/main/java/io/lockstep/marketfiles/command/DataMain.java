@@ -1,32 +1,46 @@
 package io.lockstep.marketfiles.command;
 
 import io.lockstep.codecs.Release;
+import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** {@code ./lockstep data}: what is in files with market data, and one file from many. */
+/** {@code ./lockstep data}: commands for historical market data. */
 @Command(
         name = "lockstep data",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "Validates and converts market data files for backtests.",
+        description = "Downloads, validates and converts historical market data.",
         subcommands = {CheckCommand.class, ConvertCommand.class},
+        modelTransformer = DataMain.AddCommands.class,
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Supported formats: ops/docs/market-files.md"})
+        footer = {"", "Downloads and the cache: ops/docs/history.md. File formats: ops/docs/market-files.md."})
 public final class DataMain {
+    /** Adds the subcommands of other modules. */
+    static final class AddCommands implements CommandLine.IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec data) {
+            for (final DataCommands module : ServiceLoader.load(DataCommands.class)) {
+                module.commands().forEach(command -> data.addSubcommand(null, new CommandLine(command)));
+            }
+            return data;
+        }
+    }
+
     private DataMain() {}
 
     public static void main(String[] args) {
         System.exit(commandLine().execute(args));
     }
 
-    static CommandLine commandLine() {
+    public static CommandLine commandLine() {
         return new CommandLine(new DataMain()).setParameterExceptionHandler(DataMain::onWrongOption);
     }
 
-    /** Says what is wrong, where the usual way is to print all that is possible and hide it above. */
+    /** Prints only the error: the full usage would push it off the screen. */
     private static int onWrongOption(ParameterException e, String[] arguments) {
         final CommandLine command = e.getCommandLine();
         final String name = command.getCommandSpec().qualifiedName();

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -19,7 +20,7 @@ public final class ReadArguments {
     @Option(
             names = "--market",
             paramLabel = "MARKET",
-            converter = Converters.OfMarket.class,
+            converter = MarketConverter.class,
             description =
                     "Market of the data: spot, linear (also usdm, perpetual) or inverse (also coinm) (default: from the file or folder name).")
     private @Nullable Market market;
@@ -74,6 +75,18 @@ public final class ReadArguments {
             description =
                     "Sort each file completely; needed for large files that are out of order after their first rows.")
     private boolean isSorted;
+
+    /** Converts the value of {@code --market}. */
+    public static final class MarketConverter implements picocli.CommandLine.ITypeConverter<Market> {
+        @Override
+        public Market convert(String text) {
+            return switch (text.strip().toLowerCase(Locale.ROOT)) {
+                case "usdm", "usd-m", "perp", "perpetual", "futures" -> Market.LINEAR;
+                case "coinm", "coin-m" -> Market.INVERSE;
+                default -> Converters.find(new Market[] {Market.SPOT, Market.LINEAR, Market.INVERSE}, text);
+            };
+        }
+    }
 
     /** A text as it is. */
     static final class TextConverter implements picocli.CommandLine.ITypeConverter<String> {

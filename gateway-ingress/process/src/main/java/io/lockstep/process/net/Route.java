@@ -69,7 +69,7 @@ public record Route(Trust trust, @Nullable Proxy proxy) {
     }
 
     /** Whether a host is this machine. */
-    static boolean isHere(String host) {
+    public static boolean isHere(String host) {
         final String name = host.toLowerCase(Locale.ROOT);
         return name.equals("localhost") || name.startsWith("127.") || name.equals("[::1]");
     }

@@ -15,7 +15,7 @@ public final class Atr extends Indicator {
      * @param length the number of bars
      */
     public Atr(Bars bars, int length) {
-this(bars, Param.of(length));
+        this(bars, Param.of(length));
     }
 
     /**
@@ -25,13 +25,13 @@ this(bars, Param.of(length));
      * @param length the number of bars
      */
     public Atr(Bars bars, Param length) {
-super(bars, "atr", 1, 2 + Smoothing.SIZE, max(length, 1) + 1, length);
-this.length = length;
-ranges = new Smoothing(state, data + 2);
+        super(bars, "atr", 1, 2 + Smoothing.SIZE, max(length, 1) + 1, length);
+        this.length = length;
+        ranges = new Smoothing(state, data + 2);
     }
 
     @Override
     void update() {
-main.set(ranges.wilder(trueRange(data), length.getInt()));
+        main.set(ranges.wilder(trueRange(data), length.getInt()));
     }
 }

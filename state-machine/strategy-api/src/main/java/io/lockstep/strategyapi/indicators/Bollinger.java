@@ -20,7 +20,7 @@ public final class Bollinger extends Indicator {
      * @param deviations the distance of the bands in standard deviations, usually 2
      */
     public Bollinger(Bars bars, int length, double deviations) {
-this(bars, Param.of(length), Param.of(deviations));
+        this(bars, Param.of(length), Param.of(deviations));
     }
 
     /**
@@ -31,7 +31,7 @@ this(bars, Param.of(length), Param.of(deviations));
      * @param deviations the distance of the bands in standard deviations, usually 2
      */
     public Bollinger(Bars bars, Param length, Param deviations) {
-this(bars, length, deviations, bars::close, "");
+        this(bars, length, deviations, bars::close, "");
     }
 
     /**
@@ -43,17 +43,17 @@ this(bars, length, deviations, bars::close, "");
      * @param input read once for each bar; bars where it is NaN are skipped
      */
     public Bollinger(Bars bars, Param length, Param deviations, DoubleSupplier input) {
-this(bars, length, deviations, input, " of input");
+        this(bars, length, deviations, input, " of input");
     }
 
     private Bollinger(Bars bars, Param length, Param deviations, DoubleSupplier input, String suffix) {
-super(bars, "bollinger" + suffix, 3, Window.size(length, 2), max(length, 2), length, deviations);
-this.deviations = deviations;
-values = new Window(state, data, length);
-this.upper = output(1);
-this.lower = output(2);
-this.input = input;
-}
+        super(bars, "bollinger" + suffix, 3, Window.size(length, 2), max(length, 2), length, deviations);
+        this.deviations = deviations;
+        values = new Window(state, data, length);
+        this.upper = output(1);
+        this.lower = output(2);
+        this.input = input;
+    }
 
     /** {@return the upper band} */
     public Line upper() {
@@ -67,9 +67,9 @@ this.input = input;
 
     @Override
     void update() {
-final double width = values.add(input.getAsDouble()) ? deviations.get() * values.deviation() : Double.NaN;
-main.set(Double.isNaN(width) ? Double.NaN : values.mean());
-upper.set(get() + width);
-lower.set(get() - width);
+        final double width = values.add(input.getAsDouble()) ? deviations.get() * values.deviation() : Double.NaN;
+        main.set(Double.isNaN(width) ? Double.NaN : values.mean());
+        upper.set(get() + width);
+        lower.set(get() - width);
     }
 }

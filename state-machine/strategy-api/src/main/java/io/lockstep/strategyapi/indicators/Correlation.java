@@ -19,7 +19,7 @@ public final class Correlation extends Indicator {
      * @param other the bars of another instrument in the same time frame
      */
     public Correlation(Bars bars, int length, Bars other) {
-this(bars, Param.of(length), bars::close, other::close);
+        this(bars, Param.of(length), bars::close, other::close);
     }
 
     /**
@@ -31,16 +31,17 @@ this(bars, Param.of(length), bars::close, other::close);
      * @param y read once for each bar
      */
     public Correlation(Bars bars, Param length, DoubleSupplier x, DoubleSupplier y) {
-super(bars, "correlation", 1, 2 * Window.size(length, 2), max(length, 2), length);
-this.x = x;
-this.y = y;
-xs = new Window(state, data, length);
-ys = new Window(state, xs.end(), length);
+        super(bars, "correlation", 1, 2 * Window.size(length, 2), max(length, 2), length);
+        this.x = x;
+        this.y = y;
+        xs = new Window(state, data, length);
+        ys = new Window(state, xs.end(), length);
     }
 
     @Override
     void update() {
-final double spread = xs.addWith(x.getAsDouble(), ys, y.getAsDouble()) ? xs.deviation() * ys.deviation() : Double.NaN;
-main.set(spread == 0 ? 0 : xs.covariance(ys) / spread);
+        final double spread =
+                xs.addWith(x.getAsDouble(), ys, y.getAsDouble()) ? xs.deviation() * ys.deviation() : Double.NaN;
+        main.set(spread == 0 ? 0 : xs.covariance(ys) / spread);
     }
 }

@@ -18,7 +18,7 @@ public final class Donchian extends Indicator {
      * @param length the number of bars
      */
     public Donchian(Bars bars, int length) {
-this(bars, Param.of(length));
+        this(bars, Param.of(length));
     }
 
     /**
@@ -28,11 +28,11 @@ this(bars, Param.of(length));
      * @param length the number of bars
      */
     public Donchian(Bars bars, Param length) {
-super(bars, "donchian", 3, 2 * Window.size(length, 1), max(length, 1), length);
-highs = new Window(state, data, length);
-lows = new Window(state, highs.end(), length);
-this.upper = output(1);
-this.lower = output(2);
+        super(bars, "donchian", 3, 2 * Window.size(length, 1), max(length, 1), length);
+        highs = new Window(state, data, length);
+        lows = new Window(state, highs.end(), length);
+        this.upper = output(1);
+        this.lower = output(2);
     }
 
     /** {@return the highest high} */
@@ -47,8 +47,8 @@ this.lower = output(2);
 
     @Override
     void update() {
-upper.set(highs.add(bars.high(0)) ? highs.highest() : Double.NaN);
-lower.set(lows.add(bars.low(0)) ? lows.lowest() : Double.NaN);
-main.set((upper.get() + lower.get()) / 2);
+        upper.set(highs.add(bars.high(0)) ? highs.highest() : Double.NaN);
+        lower.set(lows.add(bars.low(0)) ? lows.lowest() : Double.NaN);
+        main.set((upper.get() + lower.get()) / 2);
     }
 }

@@ -17,7 +17,7 @@ public final class Ema extends Indicator {
      * @param length the number of bars
      */
     public Ema(Bars bars, int length) {
-this(bars, Param.of(length));
+        this(bars, Param.of(length));
     }
 
     /**
@@ -27,7 +27,7 @@ this(bars, Param.of(length));
      * @param length the number of bars
      */
     public Ema(Bars bars, Param length) {
-this(bars, length, bars::close, "");
+        this(bars, length, bars::close, "");
     }
 
     /**
@@ -38,18 +38,18 @@ this(bars, length, bars::close, "");
      * @param input read once for each bar; bars where it is NaN are skipped
      */
     public Ema(Bars bars, Param length, DoubleSupplier input) {
-this(bars, length, input, " of input");
+        this(bars, length, input, " of input");
     }
 
     private Ema(Bars bars, Param length, DoubleSupplier input, String suffix) {
-super(bars, "ema" + suffix, 1, Smoothing.SIZE, max(length, 1), length);
-this.length = length;
-average = new Smoothing(state, data);
-this.input = input;
-}
+        super(bars, "ema" + suffix, 1, Smoothing.SIZE, max(length, 1), length);
+        this.length = length;
+        average = new Smoothing(state, data);
+        this.input = input;
+    }
 
     @Override
     void update() {
-main.set(average.ema(input.getAsDouble(), length.getInt()));
+        main.set(average.ema(input.getAsDouble(), length.getInt()));
     }
 }

@@ -63,8 +63,8 @@ public abstract class Indicator implements Line {
     /** The largest value of a length, after checking its range. */
     static int max(Param length, int least) {
         if (!(length.min() >= least && length.max() <= MAX_LENGTH)) {
-            throw new IllegalArgumentException("the length of this indicator must be from " + least + " to " + MAX_LENGTH
-                    + ", but can be " + (long) (length.min() < least ? length.min() : length.max()));
+            throw new IllegalArgumentException("the length of this indicator must be from " + least + " to "
+                    + MAX_LENGTH + ", but can be " + (long) (length.min() < least ? length.min() : length.max()));
         }
         return (int) length.max();
     }

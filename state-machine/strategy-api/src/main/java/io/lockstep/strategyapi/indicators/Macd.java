@@ -23,7 +23,7 @@ public final class Macd extends Indicator {
      * @param signalLength the length of the signal line, usually 9
      */
     public Macd(Bars bars, int fast, int slow, int signalLength) {
-this(bars, Param.of(fast), Param.of(slow), Param.of(signalLength));
+        this(bars, Param.of(fast), Param.of(slow), Param.of(signalLength));
     }
 
     /**
@@ -35,15 +35,23 @@ this(bars, Param.of(fast), Param.of(slow), Param.of(signalLength));
      * @param signalLength the length of the signal line, usually 9
      */
     public Macd(Bars bars, Param fast, Param slow, Param signalLength) {
-super(bars, "macd", 3, 1 + 3 * Smoothing.SIZE, Math.max(max(fast, 2), max(slow, 2)) + max(signalLength, 1), fast, slow, signalLength);
-this.fast = fast;
-this.slow = slow;
-this.signalLength = signalLength;
-shortAverage = new Smoothing(state, data + 1);
-longAverage = new Smoothing(state, data + 1 + Smoothing.SIZE);
-signalAverage = new Smoothing(state, data + 1 + 2 * Smoothing.SIZE);
-this.signal = output(1);
-this.histogram = output(2);
+        super(
+                bars,
+                "macd",
+                3,
+                1 + 3 * Smoothing.SIZE,
+                Math.max(max(fast, 2), max(slow, 2)) + max(signalLength, 1),
+                fast,
+                slow,
+                signalLength);
+        this.fast = fast;
+        this.slow = slow;
+        this.signalLength = signalLength;
+        shortAverage = new Smoothing(state, data + 1);
+        longAverage = new Smoothing(state, data + 1 + Smoothing.SIZE);
+        signalAverage = new Smoothing(state, data + 1 + 2 * Smoothing.SIZE);
+        this.signal = output(1);
+        this.histogram = output(2);
     }
 
     /** {@return the EMA of the MACD line} */
@@ -58,14 +66,14 @@ this.histogram = output(2);
 
     @Override
     void update() {
-final int shorter = Math.min(fast.getInt(), slow.getInt());
-final int longer = Math.max(fast.getInt(), slow.getInt());
-state.set(data, Math.min(longer, state.get(data) + 1));
-// As in TA-Lib, the shorter average starts late, so that both have their first value at the same bar.
-final double shortInput = state.get(data) > longer - shorter ? bars.close() : Double.NaN;
-final double difference = shortAverage.ema(shortInput, shorter) - longAverage.ema(bars.close(), longer);
-signal.set(signalAverage.ema(difference, signalLength.getInt()));
-main.set(signal.isReady() ? difference : Double.NaN);
-histogram.set(difference - signal.get());
+        final int shorter = Math.min(fast.getInt(), slow.getInt());
+        final int longer = Math.max(fast.getInt(), slow.getInt());
+        state.set(data, Math.min(longer, state.get(data) + 1));
+        // As in TA-Lib, the shorter average starts late, so that both have their first value at the same bar.
+        final double shortInput = state.get(data) > longer - shorter ? bars.close() : Double.NaN;
+        final double difference = shortAverage.ema(shortInput, shorter) - longAverage.ema(bars.close(), longer);
+        signal.set(signalAverage.ema(difference, signalLength.getInt()));
+        main.set(signal.isReady() ? difference : Double.NaN);
+        histogram.set(difference - signal.get());
     }
 }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** The least-squares line {@code y = intercept + slope * x} over the latest bars: {@link #get} is the fitted value at the latest bar.
  * The slope is 0 if x is constant. */
 public final class Regression extends Indicator {
-/** Residuals below this fraction of the explained variance are rounding errors. */
-private static final double PERFECT_FIT = 1e-12;
+    /** Residuals below this fraction of the explained variance are rounding errors. */
+    private static final double PERFECT_FIT = 1e-12;
 
     private final @Nullable DoubleSupplier x;
     private final DoubleSupplier y;
@@ -26,7 +26,7 @@ private static final double PERFECT_FIT = 1e-12;
      * @param length the number of bars
      */
     public Regression(Bars bars, int length) {
-this(bars, Param.of(length));
+        this(bars, Param.of(length));
     }
 
     /**
@@ -36,7 +36,7 @@ this(bars, Param.of(length));
      * @param length the number of bars
      */
     public Regression(Bars bars, Param length) {
-this(bars, "trend", length, null, bars::close);
+        this(bars, "trend", length, null, bars::close);
     }
 
     /**
@@ -48,19 +48,19 @@ this(bars, "trend", length, null, bars::close);
      * @param y read once for each bar
      */
     public Regression(Bars bars, Param length, DoubleSupplier x, DoubleSupplier y) {
-this(bars, "regression", length, x, y);
+        this(bars, "regression", length, x, y);
     }
 
-private Regression(Bars bars, String name, Param length, @Nullable DoubleSupplier x, DoubleSupplier y) {
-super(bars, name, 4, 2 * Window.size(length, 2) + 1, max(length, 2), length);
-this.x = x;
-this.y = y;
-xs = new Window(state, data, length);
-ys = new Window(state, xs.end(), length);
-this.slope = output(1);
-this.intercept = output(2);
-this.zScore = output(3);
-}
+    private Regression(Bars bars, String name, Param length, @Nullable DoubleSupplier x, DoubleSupplier y) {
+        super(bars, name, 4, 2 * Window.size(length, 2) + 1, max(length, 2), length);
+        this.x = x;
+        this.y = y;
+        xs = new Window(state, data, length);
+        ys = new Window(state, xs.end(), length);
+        this.slope = output(1);
+        this.intercept = output(2);
+        this.zScore = output(3);
+    }
 
     /** {@return the slope, which is the hedge ratio of a pair} */
     public Line slope() {
@@ -79,21 +79,24 @@ this.zScore = output(3);
 
     @Override
     void update() {
-final double latestX = x == null ? countBar() : x.getAsDouble();
-final double latestY = y.getAsDouble();
-final double variance = xs.addWith(latestX, ys, latestY) ? xs.covariance(xs) : Double.NaN;
-final double covariance = xs.covariance(ys);
-final double beta = variance <= 0 ? 0 : covariance / variance;
-final double fitted = ys.mean() + beta * (latestX - xs.mean());
-final double residualVariance = ys.covariance(ys) - beta * covariance;
-main.set(fitted);
-slope.set(beta);
-intercept.set(fitted - beta * (x == null ? xs.length().getInt() - 1 : latestX));
-zScore.set(residualVariance <= PERFECT_FIT * beta * covariance ? 0 : (latestY - fitted) / StrictMath.sqrt(residualVariance));
+        final double latestX = x == null ? countBar() : x.getAsDouble();
+        final double latestY = y.getAsDouble();
+        final double variance = xs.addWith(latestX, ys, latestY) ? xs.covariance(xs) : Double.NaN;
+        final double covariance = xs.covariance(ys);
+        final double beta = variance <= 0 ? 0 : covariance / variance;
+        final double fitted = ys.mean() + beta * (latestX - xs.mean());
+        final double residualVariance = ys.covariance(ys) - beta * covariance;
+        main.set(fitted);
+        slope.set(beta);
+        intercept.set(fitted - beta * (x == null ? xs.length().getInt() - 1 : latestX));
+        zScore.set(
+                residualVariance <= PERFECT_FIT * beta * covariance
+                        ? 0
+                        : (latestY - fitted) / StrictMath.sqrt(residualVariance));
     }
 
-private double countBar() {
-state.set(ys.end(), state.get(ys.end()) + 1);
-return state.get(ys.end());
-}
+    private double countBar() {
+        state.set(ys.end(), state.get(ys.end()) + 1);
+        return state.get(ys.end());
+    }
 }

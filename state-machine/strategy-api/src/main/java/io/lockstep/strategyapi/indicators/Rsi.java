@@ -18,7 +18,7 @@ public final class Rsi extends Indicator {
      * @param length the number of bars
      */
     public Rsi(Bars bars, int length) {
-this(bars, Param.of(length));
+        this(bars, Param.of(length));
     }
 
     /**
@@ -28,7 +28,7 @@ this(bars, Param.of(length));
      * @param length the number of bars
      */
     public Rsi(Bars bars, Param length) {
-this(bars, length, bars::close, "");
+        this(bars, length, bars::close, "");
     }
 
     /**
@@ -39,27 +39,27 @@ this(bars, length, bars::close, "");
      * @param input read once for each bar; bars where it is NaN are skipped
      */
     public Rsi(Bars bars, Param length, DoubleSupplier input) {
-this(bars, length, input, " of input");
+        this(bars, length, input, " of input");
     }
 
     private Rsi(Bars bars, Param length, DoubleSupplier input, String suffix) {
-super(bars, "rsi" + suffix, 1, 2 + 2 * Smoothing.SIZE, max(length, 2) + 1, length);
-this.length = length;
-gains = new Smoothing(state, data + 2);
-losses = new Smoothing(state, data + 2 + Smoothing.SIZE);
-this.input = input;
-}
+        super(bars, "rsi" + suffix, 1, 2 + 2 * Smoothing.SIZE, max(length, 2) + 1, length);
+        this.length = length;
+        gains = new Smoothing(state, data + 2);
+        losses = new Smoothing(state, data + 2 + Smoothing.SIZE);
+        this.input = input;
+    }
 
     @Override
     void update() {
-final double value = input.getAsDouble();
-final double change = state.get(data) == 0 ? Double.NaN : value - state.get(data + 1);
-if (Double.isFinite(value)) {
-state.set(data, 1);
-state.set(data + 1, value);
-}
-final double gain = gains.wilder(Math.max(change, 0), length.getInt());
-final double total = gain + losses.wilder(Math.max(-change, 0), length.getInt());
-main.set(total == 0 ? 0 : 100 * gain / total);
+        final double value = input.getAsDouble();
+        final double change = state.get(data) == 0 ? Double.NaN : value - state.get(data + 1);
+        if (Double.isFinite(value)) {
+            state.set(data, 1);
+            state.set(data + 1, value);
+        }
+        final double gain = gains.wilder(Math.max(change, 0), length.getInt());
+        final double total = gain + losses.wilder(Math.max(-change, 0), length.getInt());
+        main.set(total == 0 ? 0 : 100 * gain / total);
     }
 }

@@ -16,7 +16,7 @@ public final class Sma extends Indicator {
      * @param length the number of bars
      */
     public Sma(Bars bars, int length) {
-this(bars, Param.of(length));
+        this(bars, Param.of(length));
     }
 
     /**
@@ -26,7 +26,7 @@ this(bars, Param.of(length));
      * @param length the number of bars
      */
     public Sma(Bars bars, Param length) {
-this(bars, length, bars::close, "");
+        this(bars, length, bars::close, "");
     }
 
     /**
@@ -37,17 +37,17 @@ this(bars, length, bars::close, "");
      * @param input read once for each bar; bars where it is NaN are skipped
      */
     public Sma(Bars bars, Param length, DoubleSupplier input) {
-this(bars, length, input, " of input");
+        this(bars, length, input, " of input");
     }
 
     private Sma(Bars bars, Param length, DoubleSupplier input, String suffix) {
-super(bars, "sma" + suffix, 1, Window.size(length, 1), max(length, 1), length);
-values = new Window(state, data, length);
-this.input = input;
-}
+        super(bars, "sma" + suffix, 1, Window.size(length, 1), max(length, 1), length);
+        values = new Window(state, data, length);
+        this.input = input;
+    }
 
     @Override
     void update() {
-main.set(values.add(input.getAsDouble()) ? values.mean() : Double.NaN);
+        main.set(values.add(input.getAsDouble()) ? values.mean() : Double.NaN);
     }
 }

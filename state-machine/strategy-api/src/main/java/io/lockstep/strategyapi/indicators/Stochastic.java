@@ -20,7 +20,7 @@ public final class Stochastic extends Indicator {
      * @param smoothD the length of the average of %K that gives %D, usually 3
      */
     public Stochastic(Bars bars, int length, int smoothK, int smoothD) {
-this(bars, Param.of(length), Param.of(smoothK), Param.of(smoothD));
+        this(bars, Param.of(length), Param.of(smoothK), Param.of(smoothD));
     }
 
     /**
@@ -32,12 +32,20 @@ this(bars, Param.of(length), Param.of(smoothK), Param.of(smoothD));
      * @param smoothD the length of the average of %K that gives %D, usually 3
      */
     public Stochastic(Bars bars, Param length, Param smoothK, Param smoothD) {
-super(bars, "stochastic", 2, 2 * Window.size(length, 1) + Window.size(smoothK, 1) + Window.size(smoothD, 1), max(length, 1) + max(smoothK, 1) + max(smoothD, 1), length, smoothK, smoothD);
-highs = new Window(state, data, length);
-lows = new Window(state, highs.end(), length);
-rawValues = new Window(state, lows.end(), smoothK);
-kValues = new Window(state, rawValues.end(), smoothD);
-this.signal = output(1);
+        super(
+                bars,
+                "stochastic",
+                2,
+                2 * Window.size(length, 1) + Window.size(smoothK, 1) + Window.size(smoothD, 1),
+                max(length, 1) + max(smoothK, 1) + max(smoothD, 1),
+                length,
+                smoothK,
+                smoothD);
+        highs = new Window(state, data, length);
+        lows = new Window(state, highs.end(), length);
+        rawValues = new Window(state, lows.end(), smoothK);
+        kValues = new Window(state, rawValues.end(), smoothD);
+        this.signal = output(1);
     }
 
     /** {@return %D, the average of %K} */
@@ -47,11 +55,11 @@ this.signal = output(1);
 
     @Override
     void update() {
-final double highest = highs.add(bars.high(0)) ? highs.highest() : Double.NaN;
-final double lowest = lows.add(bars.low(0)) ? lows.lowest() : Double.NaN;
-final double raw = highest == lowest ? 0 : 100 * (bars.close() - lowest) / (highest - lowest);
-final boolean isReady = rawValues.add(raw) && kValues.add(rawValues.mean());
-main.set(isReady ? rawValues.mean() : Double.NaN);
-signal.set(isReady ? kValues.mean() : Double.NaN);
+        final double highest = highs.add(bars.high(0)) ? highs.highest() : Double.NaN;
+        final double lowest = lows.add(bars.low(0)) ? lows.lowest() : Double.NaN;
+        final double raw = highest == lowest ? 0 : 100 * (bars.close() - lowest) / (highest - lowest);
+        final boolean isReady = rawValues.add(raw) && kValues.add(rawValues.mean());
+        main.set(isReady ? rawValues.mean() : Double.NaN);
+        signal.set(isReady ? kValues.mean() : Double.NaN);
     }
 }

@@ -15,7 +15,7 @@ public final class Vwap extends Indicator {
      * @param length the number of bars
      */
     public Vwap(Bars bars, int length) {
-this(bars, Param.of(length));
+        this(bars, Param.of(length));
     }
 
     /**
@@ -25,16 +25,16 @@ this(bars, Param.of(length));
      * @param length the number of bars
      */
     public Vwap(Bars bars, Param length) {
-super(bars, "vwap", 1, 2 * Window.size(length, 1), max(length, 1), length);
-amounts = new Window(state, data, length);
-volumes = new Window(state, amounts.end(), length);
+        super(bars, "vwap", 1, 2 * Window.size(length, 1), max(length, 1), length);
+        amounts = new Window(state, data, length);
+        volumes = new Window(state, amounts.end(), length);
     }
 
     @Override
     void update() {
-amounts.add(bars.volume(0) * (bars.high(0) + bars.low(0) + bars.close()) / 3);
-// The running sum of volumes that are all 0 may be a rounding error instead.
-final boolean hasVolume = volumes.add(bars.volume(0)) && (bars.volume(0) > 0 || volumes.highest() > 0);
-main.set(hasVolume ? amounts.mean() / volumes.mean() : Double.NaN);
+        amounts.add(bars.volume(0) * (bars.high(0) + bars.low(0) + bars.close()) / 3);
+        // The running sum of volumes that are all 0 may be a rounding error instead.
+        final boolean hasVolume = volumes.add(bars.volume(0)) && (bars.volume(0) > 0 || volumes.highest() > 0);
+        main.set(hasVolume ? amounts.mean() / volumes.mean() : Double.NaN);
     }
 }

@@ -16,7 +16,7 @@ public final class Wma extends Indicator {
      * @param length the number of bars
      */
     public Wma(Bars bars, int length) {
-this(bars, Param.of(length));
+        this(bars, Param.of(length));
     }
 
     /**
@@ -26,7 +26,7 @@ this(bars, Param.of(length));
      * @param length the number of bars
      */
     public Wma(Bars bars, Param length) {
-this(bars, length, bars::close, "");
+        this(bars, length, bars::close, "");
     }
 
     /**
@@ -37,26 +37,26 @@ this(bars, length, bars::close, "");
      * @param input read once for each bar; bars where it is NaN are skipped
      */
     public Wma(Bars bars, Param length, DoubleSupplier input) {
-this(bars, length, input, " of input");
+        this(bars, length, input, " of input");
     }
 
     private Wma(Bars bars, Param length, DoubleSupplier input, String suffix) {
-super(bars, "wma" + suffix, 1, Window.size(length, 1), max(length, 1), length);
-values = new Window(state, data, length);
-this.input = input;
-}
+        super(bars, "wma" + suffix, 1, Window.size(length, 1), max(length, 1), length);
+        values = new Window(state, data, length);
+        this.input = input;
+    }
 
     @Override
     void update() {
-if (!values.add(input.getAsDouble())) {
-main.set(Double.NaN);
-return;
-}
-final int n = values.length().getInt();
-double sum = 0;
-for (int i = 0; i < n; i++) {
-sum += (i + 1) * values.get(i, n);
-}
-main.set(sum / (n * (n + 1.0) / 2));
+        if (!values.add(input.getAsDouble())) {
+            main.set(Double.NaN);
+            return;
+        }
+        final int n = values.length().getInt();
+        double sum = 0;
+        for (int i = 0; i < n; i++) {
+            sum += (i + 1) * values.get(i, n);
+        }
+        main.set(sum / (n * (n + 1.0) / 2));
     }
 }

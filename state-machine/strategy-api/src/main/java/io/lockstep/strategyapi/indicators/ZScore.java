@@ -16,7 +16,7 @@ public final class ZScore extends Indicator {
      * @param length the number of bars
      */
     public ZScore(Bars bars, int length) {
-this(bars, Param.of(length));
+        this(bars, Param.of(length));
     }
 
     /**
@@ -26,7 +26,7 @@ this(bars, Param.of(length));
      * @param length the number of bars
      */
     public ZScore(Bars bars, Param length) {
-this(bars, length, bars::close, "");
+        this(bars, length, bars::close, "");
     }
 
     /**
@@ -37,19 +37,19 @@ this(bars, length, bars::close, "");
      * @param input read once for each bar; bars where it is NaN are skipped
      */
     public ZScore(Bars bars, Param length, DoubleSupplier input) {
-this(bars, length, input, " of input");
+        this(bars, length, input, " of input");
     }
 
     private ZScore(Bars bars, Param length, DoubleSupplier input, String suffix) {
-super(bars, "z-score" + suffix, 1, Window.size(length, 2), max(length, 2), length);
-values = new Window(state, data, length);
-this.input = input;
-}
+        super(bars, "z-score" + suffix, 1, Window.size(length, 2), max(length, 2), length);
+        values = new Window(state, data, length);
+        this.input = input;
+    }
 
     @Override
     void update() {
-final double value = input.getAsDouble();
-final double deviation = values.add(value) ? values.deviation() : Double.NaN;
-main.set(deviation == 0 ? 0 : (value - values.mean()) / deviation);
+        final double value = input.getAsDouble();
+        final double deviation = values.add(value) ? values.deviation() : Double.NaN;
+        main.set(deviation == 0 ? 0 : (value - values.mean()) / deviation);
     }
 }

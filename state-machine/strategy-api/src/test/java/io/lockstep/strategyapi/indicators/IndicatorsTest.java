@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -26,10 +27,18 @@ final class IndicatorsTest {
 
     private static Map<String, double[]> read() {
         try (InputStream in = IndicatorsTest.class.getResourceAsStream("expected.csv")) {
-            final List<String[]> rows = new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().map(line -> line.split(",")).toList();
+            final List<String[]> rows = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .map(line -> line.split(","))
+                    .toList();
             final Map<String, double[]> columns = new LinkedHashMap<>();
-            IntStream.range(0, rows.getFirst().length).forEach(i -> columns.put(
-                    rows.getFirst()[i], rows.stream().skip(1).mapToDouble(row -> Double.parseDouble(row[i])).toArray()));
+            IntStream.range(0, rows.getFirst().length)
+                    .forEach(i -> columns.put(
+                            rows.getFirst()[i],
+                            rows.stream()
+                                    .skip(1)
+                                    .mapToDouble(row -> Double.parseDouble(row[i]))
+                                    .toArray()));
             return columns;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -47,9 +56,18 @@ final class IndicatorsTest {
         final Stochastic stochastic = new Stochastic(bars, 9, 3, 4);
         final DoubleSupplier other = () -> bars.value("other", 0);
         final Param twenty = Param.of(20);
-        lines.putAll(Map.of("sma", new Sma(bars, 10), "ema", new Ema(bars, 10), "wma", new Wma(bars, 10), "atr", new Atr(bars, 14)));
+        lines.putAll(Map.of(
+                "sma",
+                new Sma(bars, 10),
+                "ema",
+                new Ema(bars, 10),
+                "wma",
+                new Wma(bars, 10),
+                "atr",
+                new Atr(bars, 14)));
         lines.putAll(Map.of("rsi", rsi, "smaOfRsi", new Sma(bars, Param.of(5), rsi), "zScore", new ZScore(bars, 20)));
-        lines.putAll(Map.of("donchian", donchian, "donchianUpper", donchian.upper(), "donchianLower", donchian.lower()));
+        lines.putAll(
+                Map.of("donchian", donchian, "donchianUpper", donchian.upper(), "donchianLower", donchian.lower()));
         lines.putAll(Map.of("adx", adx, "plusDi", adx.plusDi(), "minusDi", adx.minusDi()));
         lines.putAll(Map.of("trend", trend, "trendSlope", trend.slope(), "trendIntercept", trend.intercept()));
         lines.putAll(Map.of("macd", macd, "macdSignal", macd.signal(), "macdHistogram", macd.histogram()));
@@ -57,25 +75,40 @@ final class IndicatorsTest {
         lines.putAll(Map.of("stochastic", stochastic, "stochasticSignal", stochastic.signal()));
         lines.putAll(Map.of("vwap", new Vwap(bars, 10), "dailyVwap", new DailyVwap(bars)));
         lines.put("correlation", new Correlation(bars, twenty, bars::close, other));
-        lines.put("beta", new Regression(bars, twenty, () -> other.getAsDouble() / bars.value("other", 1) - 1, () -> bars.close() / bars.close(1) - 1).slope());
-        lines.put("residualZScore", new Regression(bars, twenty, () -> Math.log(other.getAsDouble()), () -> Math.log(bars.close())).zScore());
+        lines.put(
+                "beta",
+                new Regression(
+                                bars,
+                                twenty,
+                                () -> other.getAsDouble() / bars.value("other", 1) - 1,
+                                () -> bars.close() / bars.close(1) - 1)
+                        .slope());
+        lines.put(
+                "residualZScore",
+                new Regression(bars, twenty, () -> Math.log(other.getAsDouble()), () -> Math.log(bars.close()))
+                        .zScore());
         return lines;
     }
 
     private static boolean matches(double actual, double expected) {
-        return Double.isNaN(expected) ? Double.isNaN(actual) : Math.abs(actual - expected) <= TOLERANCE * Math.max(1, Math.abs(expected));
+        return Double.isNaN(expected)
+                ? Double.isNaN(actual)
+                : Math.abs(actual - expected) <= TOLERANCE * Math.max(1, Math.abs(expected));
     }
 
     @Test
     void shouldMatchTaLibAtEveryBar() {
         final Map<String, Line> lines = all(bars);
-        assertThat(lines.keySet()).containsExactlyInAnyOrderElementsOf(table.keySet().stream().skip(5).toList());
+        assertThat(lines.keySet())
+                .containsExactlyInAnyOrderElementsOf(
+                        table.keySet().stream().skip(5).toList());
         final List<String> differences = new ArrayList<>();
         for (int row = 0; row < BARS; row++) {
             bars.advance();
             lines.forEach((name, line) -> {
                 if (!matches(line.get(), bars.value(name, 0)) || !matches(line.previous(), bars.value(name, 1))) {
-                    differences.add(name + " at bar " + bars.row + ": " + line.get() + " instead of " + bars.value(name, 0));
+                    differences.add(
+                            name + " at bar " + bars.row + ": " + line.get() + " instead of " + bars.value(name, 0));
                 }
             });
         }
@@ -95,14 +128,18 @@ final class IndicatorsTest {
             }
             bars.advance();
             restored.advance();
-            original.forEach((name, line) -> assertThat((Double) copy.get(name).get()).as(name).isEqualTo((Double) line.get()));
+            original.forEach((name, line) -> assertThat(
+                            (Double) Objects.requireNonNull(copy.get(name)).get())
+                    .as(name)
+                    .isEqualTo((Double) line.get()));
         }
     }
 
     @Test
     void shouldAllocateNothingAndNotDrift() {
         final Map<String, Line> lines = all(bars);
-        final com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) java.lang.management.ManagementFactory.getThreadMXBean();
+        final com.sun.management.ThreadMXBean threads =
+                (com.sun.management.ThreadMXBean) java.lang.management.ManagementFactory.getThreadMXBean();
         long leastBytes = Long.MAX_VALUE;
         for (int round = 0; round < 500; round++) { // class loading and compilation allocate in some rounds
             final long before = threads.getCurrentThreadAllocatedBytes();
@@ -112,8 +149,11 @@ final class IndicatorsTest {
             leastBytes = Math.min(leastBytes, threads.getCurrentThreadAllocatedBytes() - before);
         }
         assertThat(leastBytes).isZero();
-        for (final String name : List.of("sma", "wma", "vwap", "zScore", "bollingerUpper", "correlation", "trendSlope", "trendIntercept")) {
-            assertThat(matches(lines.get(name).get(), bars.value(name, 0))).as(name).isTrue();
+        for (final String name : List.of(
+                "sma", "wma", "vwap", "zScore", "bollingerUpper", "correlation", "trendSlope", "trendIntercept")) {
+            assertThat(matches(Objects.requireNonNull(lines.get(name)).get(), bars.value(name, 0)))
+                    .as(name)
+                    .isTrue();
         }
     }
 
@@ -135,7 +175,8 @@ final class IndicatorsTest {
     void shouldNameItsConstantsAndRejectInvalidLengths() {
         final List<Line> lines = List.of(new Ema(bars, 50), new Ema(bars, 60), new Ema(bars, Param.of(50), () -> 1));
         assertThat(bars.names).hasSameSizeAs(lines).doesNotHaveDuplicates();
-        assertThatThrownBy(() -> new Rsi(bars, 1)).hasMessage("the length of this indicator must be from 2 to 100000, but can be 1");
+        assertThatThrownBy(() -> new Rsi(bars, 1))
+                .hasMessage("the length of this indicator must be from 2 to 100000, but can be 1");
         assertThatThrownBy(() -> new Sma(bars, 100_001)).hasMessageEndingWith("but can be 100001");
     }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Hourly bars from the columns of a table, which run their indicators as the engine does. */
 final class TableBars implements Bars, Timeframe {
@@ -55,7 +56,7 @@ final class TableBars implements Bars, Timeframe {
     }
 
     double value(String column, int ago) {
-        final double[] values = columns.get(column);
+        final double[] values = Objects.requireNonNull(columns.get(column));
         return ago > row ? Double.NaN : values[(row - ago) % values.length];
     }
 

@@ -1,0 +1,46 @@
+package io.lockstep.history;
+
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.history.cache.Interval;
+import io.lockstep.history.cache.Series;
+import io.lockstep.history.download.HistorySettings;
+import io.lockstep.history.download.HistorySource;
+import io.lockstep.history.download.Http;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Downloads the history of one venue. The provider of the exchange {@code acme} is the class {@code acme.AcmeHistoryProvider}. */
+public interface HistoryProvider {
+    /** The venue's name in options and in the cache. */
+    String venue();
+
+    /** The candle intervals that the venue publishes, shortest first. */
+    List<Interval> intervals();
+
+    /** Starts a download session. Its sources share their rate limits. */
+    Session open(HistorySettings settings, Http http);
+
+    /** The sources of one venue during one download. */
+    @FunctionalInterface
+    interface Session {
+        /** The sources of a series, in order of preference. Each is asked for the gaps that the earlier ones left. */
+        List<HistorySource> sources(Series series);
+    }
+
+    static List<HistoryProvider> all() {
+        return VenueRegistry.EXCHANGES.stream()
+                .flatMap(exchange -> exchange.find(HistoryProvider.class).stream())
+                .toList();
+    }
+
+    /** @throws IllegalArgumentException that lists the supported venues */
+    static HistoryProvider of(String venue) {
+        return all().stream()
+                .filter(provider -> provider.venue().equalsIgnoreCase(venue.strip()))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException("history cannot be downloaded from '" + venue + "': use "
+                                + all().stream().map(HistoryProvider::venue).collect(Collectors.joining(" or "))
+                                + ", or add your own files with ./lockstep data import"));
+    }
+}

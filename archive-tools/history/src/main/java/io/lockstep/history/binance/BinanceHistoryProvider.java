@@ -1,0 +1,52 @@
+package io.lockstep.history.binance;
+
+import io.lockstep.history.HistoryProvider;
+import io.lockstep.history.cache.Interval;
+import io.lockstep.history.cache.TimeRange;
+import io.lockstep.history.download.HistorySettings;
+import io.lockstep.history.download.HistorySource;
+import io.lockstep.history.download.Http;
+import io.lockstep.history.download.RestSource;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Prefers the archive, which has checksums and no rate limit. The REST API supplies recent data and days that the archive lacks. */
+public final class BinanceHistoryProvider implements HistoryProvider {
+    /** A monthly file appears in the first days of the next month. */
+    private static final long UNPUBLISHED_MS = 45 * TimeRange.DAY_MS;
+
+    @Override
+    public String venue() {
+        return "binance";
+    }
+
+    @Override
+    public List<Interval> intervals() {
+        return Stream.of("1m", "3m", "5m", "15m", "30m", "1h", "2h", "4h", "6h", "8h", "12h", "1d")
+                .map(Interval::parse)
+                .toList();
+    }
+
+    @Override
+    public Session open(HistorySettings settings, Http http) {
+        final String archive = settings.url("binance-archive");
+        final HistorySource monthly = new BinanceArchive(http, archive, BinanceArchive.Period.MONTHLY);
+        final HistorySource daily = new BinanceArchive(http, archive, BinanceArchive.Period.DAILY);
+        final HistorySource spot = new RestSource(BinanceApi.spot(http, settings.url("live.binance.spot-rest")));
+        final HistorySource usdm = new RestSource(BinanceApi.usdm(http, settings.url("live.binance.usdm-rest")));
+        // For regions that the REST API refuses.
+        final HistorySource recentDays = (writer, gap, listener) -> daily.fill(
+                writer,
+                gap.intersection(new TimeRange(
+                        TimeRange.day(http.clock().nowMs() - UNPUBLISHED_MS).fromMs(), Long.MAX_VALUE)),
+                listener);
+        return series -> {
+            final HistorySource api = series.isSpot() ? spot : usdm;
+            return switch (series.kind()) {
+                case CANDLES -> List.of(monthly, api, recentDays);
+                case TRADES -> List.of(daily, api); // a month of trades can be several gigabytes
+                case FUNDING -> List.of(monthly, api);
+            };
+        };
+    }
+}

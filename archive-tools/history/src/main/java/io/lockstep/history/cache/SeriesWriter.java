@@ -1,0 +1,150 @@
+package io.lockstep.history.cache;
+
+import io.lockstep.marketfiles.MarketFiles;
+import io.lockstep.marketfiles.events.EventSource;
+import io.lockstep.marketfiles.packed.PackedFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Adds periods to a series, and holds its lock. Rows reach the disk before the coverage names them, so an interrupted write is simply
+ * repeated.
+ */
+public final class SeriesWriter implements Closeable {
+    private final HistoryCache cache;
+    private final Series series;
+    private final FileChannel lock;
+    private Coverage coverage;
+    private long rowsAdded;
+
+    private SeriesWriter(HistoryCache cache, Series series, FileChannel lock) throws IOException {
+        this.cache = cache;
+        this.series = series;
+        this.lock = lock;
+        this.coverage = cache.coverage(series);
+    }
+
+    static SeriesWriter open(HistoryCache cache, Series series) throws IOException {
+        final Path folder = Files.createDirectories(cache.folder(series));
+        final FileChannel lock =
+                FileChannel.open(folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            if (!tryLock(lock)) {
+                throw new IOException("another command is writing " + series + ": try again when it has finished");
+            }
+            return new SeriesWriter(cache, series, lock);
+        } catch (IOException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static boolean tryLock(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false;
+        }
+    }
+
+    public Series series() {
+        return series;
+    }
+
+    public Coverage coverage() {
+        return coverage;
+    }
+
+    public long rowsAdded() {
+        return rowsAdded;
+    }
+
+    /** A folder for unfinished files, on the cache's file system. It survives an interruption. */
+    public Path workFolder() throws IOException {
+        return Files.createDirectories(cache.folder(series).resolve(".work"));
+    }
+
+    /**
+     * Stores the rows of a period, and records all of it as complete. Periods that are already covered keep their rows.
+     *
+     * @param rows in time order
+     */
+    public void addComplete(TimeRange period, List<Row> rows) throws IOException {
+        add(period, new SeriesEvents(new RowEvents(series, rows), 0, series), true);
+    }
+
+    /**
+     * Stores a file's rows in a period, and records only the days that have rows as complete, because published files sometimes lack
+     * whole days.
+     *
+     * @param instrument its index in the source
+     */
+    public void addDays(TimeRange period, EventSource source, int instrument) throws IOException {
+        add(period, new SeriesEvents(source, instrument, series), false);
+    }
+
+    private void add(TimeRange period, SeriesEvents events, boolean isComplete) throws IOException {
+        for (final TimeRange gap : coverage.gaps(period)) {
+            for (final TimeRange partition : gap.periods(series::partition)) {
+                final TimeRange part = gap.intersection(partition);
+                final List<TimeRange> days = new ArrayList<>();
+                final Path added = workFolder().resolve("added");
+                rowsAdded += PackedFile.write(events.during(part), added, event -> {
+                    final long timeMs = Series.timeMs(event);
+                    if (days.isEmpty() || !days.getLast().contains(timeMs)) {
+                        days.add(TimeRange.day(timeMs).intersection(part));
+                    }
+                });
+                merge(added, part, cache.file(series, partition));
+                cover(isComplete ? List.of(part) : days);
+            }
+        }
+    }
+
+    /** Rows that an interrupted write left in the part are replaced. */
+    private void merge(Path added, TimeRange part, Path target) throws IOException {
+        if (!Files.exists(target)) {
+            publish(added, target);
+            return;
+        }
+        final Path kept = workFolder().resolve("kept");
+        final Path merged = workFolder().resolve("merged");
+        try (EventSource old = MarketFiles.merge(List.of(PackedFile.find(target)))) {
+            PackedFile.write(new SeriesEvents(old, 0, series).except(part), kept, _ -> {});
+        }
+        try (EventSource both = MarketFiles.merge(List.of(PackedFile.find(kept), PackedFile.find(added)))) {
+            PackedFile.write(both, merged, _ -> {});
+        }
+        publish(merged, target);
+        Files.delete(kept);
+        Files.delete(added);
+    }
+
+    private void cover(List<TimeRange> periods) throws IOException {
+        final Coverage extended = coverage.with(periods);
+        final Path draft = workFolder().resolve(HistoryCache.COVERAGE);
+        Files.write(draft, extended.ranges().stream().map(HistoryCache::line).toList());
+        publish(draft, cache.folder(series).resolve(HistoryCache.COVERAGE));
+        coverage = extended;
+    }
+
+    private static void publish(Path draft, Path target) throws IOException {
+        try (FileChannel file = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+            file.force(false);
+        }
+        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

@@ -1,0 +1,202 @@
+package io.lockstep.history.command;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lockstep.codecs.Release;
+import io.lockstep.history.HistoryProvider;
+import io.lockstep.history.cache.Coverage;
+import io.lockstep.history.cache.DataKind;
+import io.lockstep.history.cache.Interval;
+import io.lockstep.history.cache.Series;
+import io.lockstep.history.cache.Symbol;
+import io.lockstep.history.cache.TimeRange;
+import io.lockstep.history.download.Clock;
+import io.lockstep.history.download.Downloader;
+import io.lockstep.history.download.HistorySettings;
+import io.lockstep.marketfiles.command.ReadArguments;
+import io.lockstep.marketfiles.events.Market;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code ./lockstep data download}. */
+@Command(
+        name = "download",
+        mixinStandardHelpOptions = true,
+        version = Release.NAME,
+        header = "Downloads candles, trades or funding rates into the history cache.",
+        description =
+                "Only periods that the cache lacks are requested, so the same command resumes or updates a download.",
+        footer = {
+            "",
+            "Examples and limits: ops/docs/history.md. Settings: ops/config/history.conf.",
+            "",
+            "Exit codes: 0 complete, 1 a period is missing, 2 invalid options or the cache cannot be written."
+        })
+final class DownloadCommand extends CacheCommand {
+    /** The values of {@code --venue}. */
+    static final class Venues implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return HistoryProvider.all().stream().map(HistoryProvider::venue).iterator();
+        }
+    }
+
+    @Option(
+            names = "--venue",
+            required = true,
+            paramLabel = "NAME",
+            completionCandidates = Venues.class,
+            description = "One of: ${COMPLETION-CANDIDATES}.")
+    private String venue = "";
+
+    @Option(
+            names = {"--symbols", "--symbol"},
+            required = true,
+            split = ",",
+            paramLabel = "SYMBOL",
+            description = "Instruments: BTCUSDT or BTC/USDT is spot, and BTCUSDT.usdm the perpetual.")
+    private List<String> symbols = new ArrayList<>();
+
+    @Option(
+            names = "--market",
+            paramLabel = "MARKET",
+            converter = ReadArguments.MarketConverter.class,
+            description = "Market of symbols that name none: spot or linear (default: spot; linear for funding rates).")
+    private @Nullable Market market;
+
+    @Option(
+            names = "--kind",
+            split = ",",
+            paramLabel = "KIND",
+            description = "candles, trades or funding (default: candles, and the funding rates of perpetuals).")
+    private List<String> kinds = new ArrayList<>();
+
+    @Option(
+            names = "--interval",
+            split = ",",
+            paramLabel = "TIME",
+            description = "Candle intervals, from 1m to 1d (default: 1h).")
+    private List<String> intervals = new ArrayList<>();
+
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "TIME",
+            description =
+                    "Start: 2024-01-01, 2024-01-01T07:35 (UTC unless a zone is given), or a number of days ago such as 30d.")
+    private String from = "";
+
+    @Option(names = "--to", paramLabel = "TIME", description = "End, exclusive (default: now).")
+    private @Nullable String to;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "A file with the settings that differ from the defaults.")
+    private @Nullable Path config;
+
+    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Changes one setting; may be repeated.")
+    private List<String> settings = new ArrayList<>();
+
+    private final Clock clock;
+
+    DownloadCommand(Clock clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    int run(PrintWriter out, PrintWriter err) throws IOException {
+        final HistoryProvider provider = HistoryProvider.of(venue);
+        final TimeRange period = period();
+        final List<Series> all = series(provider);
+        final List<String> overrides = new ArrayList<>(settings);
+        if (cacheOption.folder() != null) {
+            overrides.add("cache=" + cacheOption.folder());
+        }
+        final ProgressPrinter progress = new ProgressPrinter(err, clock);
+        final Downloader downloader =
+                new Downloader(HistorySettings.load(config, overrides), provider, clock, progress);
+        int exitCode = 0;
+        for (int i = 0; i < all.size(); i++) {
+            progress.begin("[" + (i + 1) + "/" + all.size() + "] " + all.get(i), downloader::progress);
+            final Downloader.Result result;
+            try {
+                result = downloader.download(all.get(i), period);
+            } finally {
+                progress.clear();
+            }
+            out.println(isJson ? json(result) : text(result));
+            out.flush();
+            exitCode = result.isComplete() ? exitCode : 1;
+        }
+        return exitCode;
+    }
+
+    private TimeRange period() {
+        final long nowMs = clock.nowMs();
+        final TimeRange period = new TimeRange(timeMs(from), to == null ? nowMs : timeMs(to));
+        if (period.endingBy(nowMs).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--from " + from + " must be " + (period.fromMs() >= nowMs ? "in the past" : "before --to " + to));
+        }
+        return period;
+    }
+
+    private long timeMs(String text) {
+        return text.matches("\\d{1,5}d")
+                ? TimeRange.day(clock.nowMs()).fromMs() - Long.parseLong(text.replace("d", "")) * TimeRange.DAY_MS
+                : TimeUnit.NANOSECONDS.toMillis(TimeRange.parseNs(text));
+    }
+
+    private List<Series> series(HistoryProvider provider) {
+        final List<DataKind> wanted = kinds.stream().map(DataKind::parse).toList();
+        if (!intervals.isEmpty() && !wanted.isEmpty() && !wanted.contains(DataKind.CANDLES)) {
+            throw new IllegalArgumentException(
+                    "--interval applies only to candles: remove it, or add candles to --kind");
+        }
+        final Set<Series> all = new LinkedHashSet<>();
+        for (final String text : symbols) {
+            final Symbol symbol = Symbol.parse(text)
+                    .orIn(market)
+                    .orIn(wanted.contains(DataKind.FUNDING) ? Market.LINEAR : Market.SPOT);
+            final List<DataKind> usual = symbol.market() == Market.SPOT
+                    ? List.of(DataKind.CANDLES)
+                    : List.of(DataKind.CANDLES, DataKind.FUNDING);
+            for (final DataKind kind : wanted.isEmpty() ? usual : wanted) {
+                if (kind != DataKind.CANDLES) {
+                    all.add(new Series(provider.venue(), symbol, kind, null));
+                    continue;
+                }
+                for (final String interval : intervals.isEmpty() ? List.of("1h") : intervals) {
+                    all.add(Series.candles(provider.venue(), symbol, Interval.parse(interval)));
+                }
+            }
+        }
+        return List.copyOf(all);
+    }
+
+    private static String text(Downloader.Result result) {
+        final StringBuilder text = new StringBuilder(added(result.series(), result.period(), result.rowsAdded()));
+        if (!result.missing().isEmpty()) {
+            text.append("\n  missing: ").append(Coverage.text(result.missing()));
+        }
+        result.errors().forEach(error -> text.append("\n  error: ").append(error));
+        return text.toString();
+    }
+
+    private static String json(Downloader.Result result) {
+        final ObjectNode json = json(result.series(), result.period()).put("rowsAdded", result.rowsAdded());
+        put(json, "missing", result.missing());
+        result.errors().forEach(json.putArray("errors")::add);
+        return json.toString();
+    }
+}

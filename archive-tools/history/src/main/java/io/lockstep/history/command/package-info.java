@@ -1,0 +1,5 @@
+/** {@code ./lockstep data download}, {@code list} and {@code import}. */
+@NullMarked
+package io.lockstep.history.command;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+package io.lockstep.history.download;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.history.cache.TimeRange;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+
+/** Strict access to the values of a venue's response. A missing or malformed value is an error, never a zero. */
+public final class Json {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,22}(\\.\\d{1,40})?([eE]-?\\d{1,2})?");
+    private static final int MAX_EXCERPT = 120;
+
+    private Json() {}
+
+    public static JsonNode parse(Http.Response response) throws IOException {
+        try {
+            return MAPPER.readTree(response.body());
+        } catch (com.fasterxml.jackson.core.JacksonException e) {
+            throw new IOException(response.describe(), e);
+        }
+    }
+
+    public static JsonNode array(JsonNode value) throws IOException {
+        if (!value.isArray()) {
+            throw unexpected("an array", value);
+        }
+        return value;
+    }
+
+    /** Venues send prices and quantities as strings. */
+    public static BigDecimal decimal(JsonNode value) throws IOException {
+        if (!DECIMAL.matcher(value.asText()).matches()) {
+            throw unexpected("a decimal number", value);
+        }
+        return new BigDecimal(value.asText());
+    }
+
+    public static long integer(JsonNode value) throws IOException {
+        if (!value.asText().matches("\\d{1,18}")) {
+            throw unexpected("a whole number", value);
+        }
+        return Long.parseLong(value.asText());
+    }
+
+    public static long timeMs(JsonNode value) throws IOException {
+        if (!TimeRange.ALL.contains(integer(value))) {
+            throw unexpected("a time in milliseconds", value);
+        }
+        return integer(value);
+    }
+
+    public static IOException unexpected(String expected, JsonNode value) {
+        final String text = value.isMissingNode() ? "nothing" : value.toString();
+        return new IOException("unexpected response from the venue: expected " + expected + ", but found "
+                + text.substring(0, Math.min(text.length(), MAX_EXCERPT)));
+    }
+}

@@ -1,0 +1,86 @@
+package io.lockstep.history.download;
+
+import io.lockstep.history.cache.DataKind;
+import io.lockstep.history.cache.Row;
+import io.lockstep.history.cache.Series;
+import io.lockstep.history.cache.SeriesWriter;
+import io.lockstep.history.cache.TimeRange;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fills a gap from a REST API, and stores it chunk by chunk, so that an interrupted download resumes at the chunk. The API is
+ * authoritative: a period without rows is recorded as complete, unless it is so recent that rows may still appear.
+ */
+public final class RestSource implements HistorySource {
+    private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
+
+    /** The requests of one venue. */
+    public interface Api {
+        /** The venue's clock, which decides whether a candle has closed. */
+        long serverTimeMs() throws IOException;
+
+        /** How long the venue keeps a kind of data; null if it keeps all. */
+        @Nullable
+        Duration retention(DataKind kind);
+
+        /**
+         * All rows of a period, in any order; rows outside it are ignored.
+         *
+         * @param period at most a month, or an hour for trades
+         * @param progress receives the time that paging has reached
+         */
+        List<Row> fetch(Series series, TimeRange period, LongConsumer progress) throws IOException;
+    }
+
+    private final Api api;
+
+    public RestSource(Api api) {
+        this.api = api;
+    }
+
+    @Override
+    public void fill(SeriesWriter writer, TimeRange gap, DownloadListener listener) throws IOException {
+        final Series series = writer.series();
+        final long nowMs = api.serverTimeMs();
+        final Duration retention = api.retention(series.kind());
+        final long oldestMs = retention == null ? 0 : nowMs - retention.toMillis();
+        if (retention != null && gap.fromMs() < oldestMs) {
+            listener.onWarning("the API of " + series.venue() + " has " + series.kind() + " of the last "
+                    + retention.toDays() + " days only");
+        }
+        final TimeRange available = series.aligned(gap.intersection(new TimeRange(oldestMs, nowMs)));
+        final LongFunction<TimeRange> chunks =
+                series.kind() == DataKind.TRADES ? atMs -> TimeRange.step(atMs, HOUR_MS) : series::partition;
+        for (final TimeRange whole : available.periods(chunks)) {
+            final TimeRange chunk = whole.intersection(available);
+            final List<Row> rows =
+                    api.fetch(series, chunk, atMs -> listener.onStep("API, " + TimeRange.text(atMs))).stream()
+                            .filter(row -> chunk.contains(row.timeMs()))
+                            .distinct()
+                            .sorted(Comparator.comparingLong(Row::timeMs)
+                                    .thenComparingLong(row -> row instanceof Row.Trade trade ? trade.id() : 0))
+                            .toList();
+            writer.addComplete(chunk.endingBy(settledUntilMs(series, rows, nowMs)), rows);
+        }
+    }
+
+    /** The latest millisecond with trades may get more of them. */
+    private static long settledUntilMs(Series series, List<Row> rows, long nowMs) {
+        final long settledMs = TimeRange.step(nowMs - HOUR_MS, series.stepMs()).fromMs();
+        if (rows.isEmpty()) {
+            return settledMs;
+        }
+        final long lastMs = rows.getLast().timeMs();
+        if (series.kind() == DataKind.TRADES && lastMs < nowMs - TimeUnit.MINUTES.toMillis(1)) {
+            return Math.max(settledMs, nowMs - TimeUnit.MINUTES.toMillis(1));
+        }
+        return Math.max(settledMs, series.kind() == DataKind.TRADES ? lastMs : lastMs + series.stepMs());
+    }
+}

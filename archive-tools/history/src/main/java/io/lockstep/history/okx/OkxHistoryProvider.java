@@ -1,0 +1,31 @@
+package io.lockstep.history.okx;
+
+import io.lockstep.history.HistoryProvider;
+import io.lockstep.history.cache.Interval;
+import io.lockstep.history.download.HistorySettings;
+import io.lockstep.history.download.HistorySource;
+import io.lockstep.history.download.Http;
+import io.lockstep.history.download.RestSource;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Spot and linear perpetual swaps of OKX. */
+public final class OkxHistoryProvider implements HistoryProvider {
+    @Override
+    public String venue() {
+        return "okx";
+    }
+
+    @Override
+    public List<Interval> intervals() {
+        return Stream.of("1m", "3m", "5m", "15m", "30m", "1h", "2h", "4h", "6h", "12h", "1d")
+                .map(Interval::parse)
+                .toList();
+    }
+
+    @Override
+    public Session open(HistorySettings settings, Http http) {
+        final HistorySource api = new RestSource(new OkxApi(http, settings.url("live.okx.rest")));
+        return _ -> List.of(api);
+    }
+}

@@ -1,0 +1,77 @@
+package io.lockstep.backtest;
+
+import io.lockstep.backtest.data.PastMarket;
+import io.lockstep.backtest.data.Sources;
+import io.lockstep.backtest.run.Backtest;
+import io.lockstep.history.cache.DataKind;
+import io.lockstep.history.cache.Selection;
+import io.lockstep.history.cache.Symbol;
+import io.lockstep.history.cache.TimeRange;
+import io.lockstep.history.command.CacheOption;
+import io.lockstep.marketfiles.text.TableKind;
+import io.lockstep.marketfiles.text.TextOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Opens a backtest's market data: the files of {@code --source}, or else the history cache. */
+final class CacheArguments {
+    @Option(
+            names = "--venue",
+            paramLabel = "NAME",
+            description =
+                    "Without --source: the venue whose data to use, if the history cache has a symbol from several.")
+    private @Nullable String venue;
+
+    @Mixin
+    private final CacheOption cache = new CacheOption();
+
+    PastMarket open(Arguments arguments, Backtest.Span span, TextOptions reading, Consumer<String> warnings)
+            throws IOException {
+        if (!arguments.sources.isEmpty()) {
+            if (venue != null || cache.folder() != null) {
+                throw new IllegalArgumentException(
+                        "--venue and --cache select from the history cache: remove them, or --source");
+            }
+            return Sources.open(arguments.sources, arguments.symbols, span.dataFromNs(), span.toNs(), reading);
+        }
+        if (arguments.symbols.isEmpty()) {
+            throw new IllegalArgumentException("no market data is selected: use --symbol for the history cache (see"
+                    + " ./lockstep data list), or --source for files");
+        }
+        final List<Symbol> symbols = arguments.symbols.stream()
+                .map(text -> Symbol.parse(text).orIn(reading.market()))
+                .toList();
+        final TimeRange period = TimeRange.ALL.intersection(new TimeRange(
+                TimeUnit.NANOSECONDS.toMillis(span.dataFromNs()), TimeUnit.NANOSECONDS.toMillis(span.toNs())));
+        final List<String> files = selection(reading).files(symbols, period, warnings).stream()
+                .map(Path::toString)
+                .toList();
+        return Sources.open(files, List.of(), span.dataFromNs(), span.toNs());
+    }
+
+    private Selection selection(TextOptions reading) {
+        final Duration interval = reading.interval();
+        final TableKind kind = reading.kind();
+        final TextOptions selecting =
+                new TextOptions(null, reading.market(), kind, Map.of(), ZoneOffset.UTC, null, interval, null, false);
+        if (!reading.equals(selecting)) {
+            throw new IllegalArgumentException(
+                    "--columns, --zone, --dates, --decimal and --sort apply to files: remove them, or add --source");
+        }
+        return new Selection(
+                cache.cache(),
+                venue,
+                kind == null ? null : DataKind.parse(kind.name().toLowerCase(Locale.ROOT)),
+                interval == null ? null : interval.toMillis());
+    }
+}
