@@ -27,9 +27,11 @@
     <module>gateway-egress/venue-simulator</module>
     <module>gateway-egress</module>
     <module>gateway-egress/edge</module>
+    <module>gateway-egress/connect</module>
     <module>ops/backtest</module>
     <module>ops/cell</module>
     <module>chaos-tests</module>
+    <module>chaos-tests/services</module>
     <module>chaos-tests/simulation</module>
     <module>chaos-tests/benchmarks</module>
     <module>ops/compatibility</module>
@@ -49,17 +51,21 @@
     <config.version>1.4.9</config.version>
     <curator.version>5.9.0</curator.version>
     <dropwizard.version>4.1.12.1</dropwizard.version>
+    <flyway.version>13.13.0</flyway.version>
     <hardwood.version>1.1.0.Beta3</hardwood.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
     <jackson-annotations.version>2.22</jackson-annotations.version>
+    <jedis.version>8.0.2</jedis.version>
     <jline.version>4.5.0</jline.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jte.version>3.2.5</jte.version>
+    <kafka.version>4.4.0</kafka.version>
     <logback.version>1.6.6</logback.version>
     <netty.version>4.2.20.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <simpleclient.version>0.16.0</simpleclient.version>
     <snappy.version>1.1.10.5</snappy.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -123,6 +129,8 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>chaos-tests</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>connect</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-annotations</artifactId><version>${aeron.version}</version></dependency>
@@ -145,6 +153,19 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId><version>${simpleclient.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_common</artifactId><version>${simpleclient.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_hotspot</artifactId><version>${simpleclient.version}</version></dependency>
+      <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version>
+        <!-- Annotations only, in another version than Guava's. -->
+        <exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>${flyway.version}</version></dependency>
+      <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version></dependency>
+      <dependency>
+        <groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version>
+        <!-- Annotations only, in another version than Guava's. -->
+        <exclusions><exclusion><groupId>com.google.errorprone</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency>
         <groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><version>${curator.version}</version>
         <exclusions>

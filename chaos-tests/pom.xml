@@ -24,6 +24,11 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-ingress</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>connect</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
     <dependency><groupId>org.opensearch.test</groupId><artifactId>framework</artifactId><scope>test</scope></dependency>

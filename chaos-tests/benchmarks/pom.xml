@@ -21,6 +21,11 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>cell</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>backtest</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>chaos-tests</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>connect</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>

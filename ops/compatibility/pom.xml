@@ -12,5 +12,6 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>cell</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>benchmarks</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>connect</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

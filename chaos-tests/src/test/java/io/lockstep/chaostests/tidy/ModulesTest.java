@@ -42,14 +42,17 @@ final class ModulesTest {
         gateway-egress/venue-simulator: codecs gateway-ingress process
         gateway-egress: archive-tools codecs events gateway-ingress process state-machine
         gateway-egress/edge: archive-tools codecs commands gateway-egress history process state-machine strategies
+        gateway-egress/connect: archive-tools codecs commands events gateway-egress process state-machine strategies
         ops/backtest: archive-tools codecs events gateway-egress gateway-ingress history market-files process state-machine\
          strategies venue-simulator
         ops/cell: archive-tools backtest cluster-node codecs edge events gateway-egress gateway-ingress history market-files\
          process state-machine strategies venue-simulator
-        chaos-tests: archive-tools cell cluster-node codecs gateway-egress gateway-ingress process state-machine venue-simulator
+        chaos-tests: archive-tools cell cluster-node codecs connect events gateway-egress gateway-ingress process services\
+         state-machine venue-simulator
+        chaos-tests/services:
         chaos-tests/simulation: cell codecs gateway-egress gateway-ingress process state-machine venue-simulator
-        chaos-tests/benchmarks: archive-tools backtest cell chaos-tests cluster-node codecs gateway-egress gateway-ingress market-files\
-         process state-machine venue-simulator
+        chaos-tests/benchmarks: archive-tools backtest cell chaos-tests cluster-node codecs connect events gateway-egress\
+         gateway-ingress market-files process services state-machine venue-simulator
         ops/compatibility:
         """;
 

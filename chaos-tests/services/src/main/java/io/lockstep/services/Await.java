@@ -1,0 +1,23 @@
+package io.lockstep.services;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+
+/** Polls for a condition that a server or another thread brings about. */
+public final class Await {
+    private static final long TIMEOUT_SECONDS = 90;
+
+    private Await() {}
+
+    public static void until(String description, Callable<Boolean> condition) throws Exception {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        while (!condition.call()) {
+            if (System.nanoTime() > deadlineNs || Thread.currentThread().isInterrupted()) {
+                throw new TimeoutException("timed out after " + TIMEOUT_SECONDS + " s waiting for " + description);
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+    }
+}

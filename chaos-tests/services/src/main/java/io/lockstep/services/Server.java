@@ -1,0 +1,130 @@
+package io.lockstep.services;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** A server process with a temporary directory. It can be killed, and restarted with the same data and port. */
+public abstract class Server implements AutoCloseable {
+    protected static final String LOOPBACK = "127.0.0.1";
+
+    /** Above the ports of cells and below the ephemeral range, so that no client socket takes the port of a killed server. */
+    private static final int FIRST_PORT = 30_000;
+
+    private static final int LAST_PORT = 32_700;
+    private static final int PORT_ATTEMPTS = 100;
+    private static final long START_TIMEOUT_SECONDS = 150;
+
+    private final String name;
+    private final String readyText;
+    private final TempDirectory directory;
+    private final int port = freePort();
+    private @Nullable Thread shutdownHook;
+    private volatile @Nullable Process process;
+
+    /** @param readyText what the server logs when it accepts clients */
+    protected Server(String name, String readyText) throws IOException {
+        this.name = name;
+        this.readyText = readyText;
+        directory = new TempDirectory(name);
+    }
+
+    /** Returns a loopback port that is free now. */
+    public static int freePort() throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            final int candidate = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT);
+            try (ServerSocket _ = new ServerSocket(candidate, 1, InetAddress.getLoopbackAddress())) {
+                return candidate;
+            } catch (IOException e) {
+                if (attempt == PORT_ATTEMPTS) {
+                    throw new IOException("no free port between " + FIRST_PORT + " and " + LAST_PORT, e);
+                }
+            }
+        }
+    }
+
+    protected abstract List<String> command();
+
+    public final int port() {
+        return port;
+    }
+
+    public final Path directory() {
+        return directory.path();
+    }
+
+    /** Starts the server and waits until it accepts clients. */
+    public final void start() throws IOException {
+        if (shutdownHook == null) {
+            shutdownHook = new Thread(this::discard);
+            Runtime.getRuntime().addShutdownHook(shutdownHook);
+        }
+        final Path log = directory.resolve("server.log");
+        final Process started = new ProcessBuilder(command())
+                .directory(directory().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        process = started;
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_SECONDS);
+        while (!Files.readString(log, StandardCharsets.ISO_8859_1).contains(readyText)) {
+            if (!started.isAlive() || System.nanoTime() > deadlineNs) {
+                kill();
+                final String output = Files.readString(log, StandardCharsets.ISO_8859_1);
+                throw new IOException(
+                        name + " did not start: " + output.substring(Math.max(0, output.length() - 3_000)));
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+        }
+    }
+
+    /** Sends SIGKILL to the server and its child processes, and waits for the server's exit. */
+    public final void kill() {
+        final Process running = process;
+        if (running != null && running.isAlive()) {
+            final List<ProcessHandle> children = running.descendants().toList();
+            running.destroyForcibly();
+            children.forEach(ProcessHandle::destroyForcibly);
+            Programs.awaitExit(running, START_TIMEOUT_SECONDS);
+        }
+    }
+
+    /** Ends the server for good. Its data is about to be deleted. */
+    protected void stop() {
+        kill();
+    }
+
+    protected final boolean terminate(long timeoutSeconds) {
+        final Process running = process;
+        if (running == null) {
+            return true;
+        }
+        running.destroy();
+        return Programs.awaitExit(running, timeoutSeconds);
+    }
+
+    private void discard() {
+        stop();
+        directory.close();
+    }
+
+    @Override
+    public final void close() {
+        discard();
+        try {
+            if (shutdownHook != null) {
+                Runtime.getRuntime().removeShutdownHook(shutdownHook);
+            }
+        } catch (IllegalStateException _) {
+            // the JVM is already shutting down
+        }
+    }
+}

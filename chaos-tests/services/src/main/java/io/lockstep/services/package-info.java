@@ -1,0 +1,5 @@
+/** Real servers as child processes on loopback, for tests, chaos runs and benchmarks. */
+@NullMarked
+package io.lockstep.services;
+
+import org.jspecify.annotations.NullMarked;
