@@ -1,20 +1,21 @@
 package io.lockstep.edge;
 
 import io.lockstep.edge.api.Api;
+import io.lockstep.edge.api.ChartRoutes;
 import io.lockstep.edge.api.DemoRoutes;
 import io.lockstep.edge.api.HistoryRoutes;
 import io.lockstep.edge.api.LedgerRoutes;
 import io.lockstep.edge.api.OrderRoutes;
 import io.lockstep.edge.api.PeopleRoutes;
-import io.lockstep.edge.api.Reads;
 import io.lockstep.edge.api.Route;
 import io.lockstep.edge.api.SignInRoutes;
+import io.lockstep.edge.api.StateRoutes;
 import io.lockstep.edge.api.WhyRoutes;
 import io.lockstep.edge.api.Writes;
 import io.lockstep.edge.desk.Desk;
-import io.lockstep.edge.http.Answer;
+import io.lockstep.edge.http.Endpoint;
 import io.lockstep.edge.http.Request;
-import io.lockstep.edge.http.Site;
+import io.lockstep.edge.http.Response;
 import io.lockstep.edge.http.WebServer;
 import io.lockstep.edge.people.Audit;
 import io.lockstep.edge.people.People;
@@ -46,12 +47,12 @@ public final class Edge implements AutoCloseable {
     private final WebServer server;
 
     /**
-     * Listens.
+     * Starts listening.
      *
-     * @param history of the cell, told by the observer behind the replica
-     * @param desk where commands go; closed with the edge
-     * @param demo null for a cell whose processes nobody may kill
-     * @throws IOException where the address is taken, or the certificate cannot be used
+     * @param history is fed by the observer behind the replica
+     * @param desk submits commands; it is closed with the edge
+     * @param demo null unless the cell is a demo
+     * @throws IOException if the address is taken, or the certificate cannot be used
      */
     public Edge(
             EdgeConfig config,
@@ -66,13 +67,14 @@ public final class Edge implements AutoCloseable {
         signIn = new SignIn(people);
         members = new Members(config.cluster());
         final SslContext tls = tls(config);
-        final Sections sections = new Sections(replica, history, members, config.mode());
+        final Sections sections = new Sections(history, members, config.mode());
         final Audit audit = new Audit(
                 config.people() == null
                         ? null
                         : config.people().resolveSibling(config.people().getFileName() + "-audit.jsonl"));
         final List<Route> routes = new ArrayList<>(new SignInRoutes(signIn, people, audit, tls != null).routes());
-        routes.addAll(new Reads(replica, history, sections, config.dataDir()).routes());
+        routes.addAll(new StateRoutes(replica, sections, config.dataDir()).routes());
+        routes.addAll(new ChartRoutes(replica, history).routes());
         routes.addAll(new HistoryRoutes(replica, history).routes());
         routes.addAll(new OrderRoutes(replica, history, desk).routes());
         routes.addAll(new LedgerRoutes(replica, history, desk).routes());
@@ -82,10 +84,10 @@ public final class Edge implements AutoCloseable {
         }
         routes.addAll(new WhyRoutes(config.dataDir()).routes());
         routes.addAll(new PeopleRoutes(people, signIn, audit, desk.principals(), this::announce).routes());
-        api = new Api(signIn, audit, routes);
-        final Behind behind = new Behind(api);
-        server = new WebServer(config.host(), config.port(), tls, behind);
-        behind.hub = new StreamHub(replica, history, sections, loop());
+        api = new Api(signIn, audit, sections, routes);
+        final ApiEndpoint endpoint = new ApiEndpoint(api);
+        server = new WebServer(config.host(), config.port(), tls, endpoint);
+        endpoint.hub = new StreamHub(replica, history, sections, loop());
     }
 
     private static @Nullable SslContext tls(EdgeConfig config) throws IOException {
@@ -105,56 +107,55 @@ public final class Edge implements AutoCloseable {
         }
     }
 
-    private static final class Behind implements Site {
+    private static final class ApiEndpoint implements Endpoint {
         private final Api api;
         private volatile @Nullable StreamHub hub;
 
-        private Behind(Api api) {
+        private ApiEndpoint(Api api) {
             this.api = api;
         }
 
         @Override
-        public Answer answer(Request request) {
+        public Response answer(Request request) {
             return api.answer(request);
         }
 
         @Override
-        public ChannelHandler stream(Request request, boolean takesPacked) {
+        public ChannelHandler stream(Request request, boolean isCompressed) {
             final StreamHub present = hub;
             Api.check(request, api.session(request), Scope.READ);
             if (present == null) {
-                throw new IllegalStateException("asked before it was ready");
+                throw new IllegalStateException("the stream was requested before the edge had started");
             }
-            return present.connection(() -> api.session(request), takesPacked);
+            return present.connection(() -> api.session(request), isCompressed);
         }
     }
 
-    /** All that can be asked for. */
     Api api() {
         return api;
     }
 
-    /** Of all its connections. */
+    /** The event loop of all client connections. */
     EventExecutor loop() {
         return server.group().next();
     }
 
-    /** Where browsers find it. */
+    /** The dashboard's URL. */
     public String address() {
         return (config.certificate() == null ? "http://" : "https://") + config.host() + ":" + server.port() + "/";
     }
 
-    /** An address that lets a person in, once. */
+    /** A one-time sign-in link. */
     public String linkFor(String person) {
         return address() + WELCOME + signIn.invite(person);
     }
 
-    /** Tells whoever runs the edge, and nobody else, a link that lets a person in: who invites others must not come in as them. */
+    /** Prints a sign-in link for the edge's operator only, so that an administrator cannot sign in as the user they invite. */
     void announce(String person) {
-        System.out.println("lets " + person + " in, once: " + linkFor(person));
+        System.out.println("one-time sign-in link for " + person + ": " + linkFor(person));
     }
 
-    /** Whether a link still lets somebody in. */
+    /** Whether a sign-in link is still valid. */
     public boolean isOpen(String link) {
         return signIn.isOpen(link.substring(link.indexOf('=') + 1));
     }

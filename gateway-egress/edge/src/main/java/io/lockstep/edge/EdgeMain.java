@@ -67,21 +67,21 @@ public final class EdgeMain implements Callable<Integer> {
 
     /** An edge with an observer of its own. */
     private static final class Running implements WorkLoop.Worker {
-        private final LogEye eye;
+        private final LogFollower follower;
         private final Edge edge;
 
         private Running(EdgeConfig config, @Nullable String linkFor) throws IOException {
             final CellHistory history = new CellHistory(config.sourceId());
-            eye = new LogEye(config, history);
+            follower = new LogFollower(config, history);
             try {
                 final Path file = Objects.requireNonNull(config.people());
                 final People people = People.in(file, FIRST);
                 if (linkFor != null && people.find(linkFor) == null) {
                     throw new IOException("there is no user " + linkFor + " in " + file);
                 }
-                final Replica replica = eye.observer()::ask;
-                final ClusterDesk desk =
-                        new ClusterDesk(config.cluster(), eye.aeronDirectory(), history, replica, config.principals());
+                final Replica replica = follower.observer()::ask;
+                final ClusterDesk desk = new ClusterDesk(
+                        config.cluster(), follower.aeronDirectory(), history, replica, config.principals());
                 edge = new Edge(config, replica, history, people, desk, null);
                 System.out.println("dashboard: " + edge.address());
                 final boolean isClosed = people.isClosedToAll(); // as at the first start
@@ -91,7 +91,7 @@ public final class EdgeMain implements Callable<Integer> {
                     }
                 }
             } catch (IOException | RuntimeException e) {
-                CloseHelper.quietClose(eye);
+                CloseHelper.quietClose(follower);
                 throw e;
             }
         }
@@ -108,7 +108,7 @@ public final class EdgeMain implements Callable<Integer> {
 
         @Override
         public void close() {
-            CloseHelper.quietCloseAll(edge, eye);
+            CloseHelper.quietCloseAll(edge, follower);
         }
     }
 }

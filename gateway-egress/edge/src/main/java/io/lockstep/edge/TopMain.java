@@ -2,21 +2,16 @@ package io.lockstep.edge;
 
 import io.lockstep.codecs.Release;
 import io.lockstep.edge.view.CellHistory;
-import io.lockstep.edge.view.Channel;
-import io.lockstep.edge.view.EventLog.Event;
 import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import picocli.CommandLine;
@@ -40,7 +35,7 @@ import picocli.CommandLine.Option;
             "Settings: members and egress-host of ops/config/edge.conf"
         })
 public final class TopMain implements Callable<Integer> {
-    private static final Pattern TEXT = Pattern.compile("\"text\":\"((?:[^\"\\\\]|\\\\.)*)\"");
+
     private static final String HOME_AND_CLEAR = "\u001b[H\u001b[J";
     private static final int EVENTS = 8;
     private static final int GAVE_UP = 3;
@@ -73,7 +68,7 @@ public final class TopMain implements Callable<Integer> {
 
         private final LogEnd end = new LogEnd(ProcessClock.epochNs());
         private final CellHistory history;
-        private final LogEye eye;
+        private final LogFollower follower;
         private final TopText text;
         private final boolean isOnce;
         private final EdgeConfig config;
@@ -87,12 +82,12 @@ public final class TopMain implements Callable<Integer> {
             this.isOnce = isOnce;
             history = new CellHistory(config.sourceId());
             text = new TopText(history.earnings());
-            eye = new LogEye(config, history);
+            follower = new LogFollower(config, history);
         }
 
         @Override
         public int poll() {
-            final Observer observer = eye.observer();
+            final Observer observer = follower.observer();
             final long position = observer.position();
             final long timeNs = observer.ask(host -> host.state().clock().nowNs());
             final boolean isRead = end.isReached(position, timeNs);
@@ -105,10 +100,7 @@ public final class TopMain implements Callable<Integer> {
             final List<String> lines =
                     new ArrayList<>(observer.ask((EngineHost host) -> text.lines(host, history.leader())));
             lines.add("");
-            for (final Event event : history.channel(Channel.EVENTS).latest(EVENTS)) {
-                final Matcher said = TEXT.matcher(new String(event.data(), StandardCharsets.UTF_8));
-                lines.add(said.find() ? said.group(1) : "");
-            }
+            history.events().latest(EVENTS).forEach(event -> lines.add(event.text()));
             System.out.println((isOnce ? "" : HOME_AND_CLEAR) + String.join(System.lineSeparator(), lines));
             isFinished = isOnce;
             return 0;
@@ -137,7 +129,7 @@ public final class TopMain implements Callable<Integer> {
 
         @Override
         public void close() {
-            eye.close();
+            follower.close();
         }
     }
 }

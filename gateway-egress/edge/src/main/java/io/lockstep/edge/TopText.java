@@ -1,9 +1,9 @@
 package io.lockstep.edge;
 
-import io.lockstep.edge.view.Amounts;
+import io.lockstep.edge.model.Decimal;
+import io.lockstep.edge.model.Json;
 import io.lockstep.edge.view.Earnings;
 import io.lockstep.edge.view.Earnings.Profit;
-import io.lockstep.edge.view.Json;
 import io.lockstep.edge.view.Section;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.EngineState;
@@ -53,9 +53,9 @@ final class TopText {
                     "%-20s %-13s %12s %12s %14s",
                     names.shard(shard.shardId()),
                     shard.book().feedState(),
-                    Amounts.price(instrument, shard.book().bidTicks()),
-                    Amounts.price(instrument, shard.book().askTicks()),
-                    Amounts.quantity(instrument, shard.position().lots())));
+                    Decimal.price(instrument, shard.book().bidTicks()),
+                    Decimal.price(instrument, shard.book().askTicks()),
+                    Decimal.quantity(instrument, shard.position().lots())));
         }
         lines.add("");
         lines.add("open orders " + state.orders().openCount() + "   strategies " + strategies(state));
@@ -71,7 +71,7 @@ final class TopText {
 
     /** To the hundredth. */
     private static String cents(long units) {
-        return Amounts.money(units / CENTS * CENTS);
+        return Decimal.money(units / CENTS * CENTS).text();
     }
 
     private static String gateways(EngineState state) {

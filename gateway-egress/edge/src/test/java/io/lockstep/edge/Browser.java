@@ -1,8 +1,6 @@
 package io.lockstep.edge;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.edge.model.Json;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.CookiePolicy;
@@ -14,9 +12,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Somebody who uses the API and keeps the cookies. */
+/** An API client with cookies. It validates every response against openapi.json. */
 final class Browser implements AutoCloseable {
-    private static final JsonFactory FACTORY = new JsonFactory();
 
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -46,7 +43,9 @@ final class Browser implements AutoCloseable {
         if (headers.length > 0) {
             request.headers(headers);
         }
-        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        final HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        ApiSchemas.validate(response);
+        return response;
     }
 
     HttpResponse<String> get(String path) throws IOException, InterruptedException {
@@ -64,15 +63,7 @@ final class Browser implements AutoCloseable {
     /** The plain fields of an object. */
     static Map<String, String> fields(String json) throws IOException {
         final Map<String, String> fields = new HashMap<>();
-        try (JsonParser parser = FACTORY.createParser(json)) {
-            parser.nextToken();
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                final String name = parser.currentName();
-                parser.nextToken();
-                fields.put(name, parser.getText());
-                parser.skipChildren();
-            }
-        }
+        Json.MAPPER.readTree(json).forEachEntry((name, value) -> fields.put(name, value.asText()));
         return fields;
     }
 

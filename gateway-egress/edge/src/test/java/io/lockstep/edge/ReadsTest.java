@@ -3,8 +3,9 @@ package io.lockstep.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.edge.api.Api;
-import io.lockstep.edge.api.Reads;
+import io.lockstep.edge.api.HistoryRoutes;
 import io.lockstep.edge.http.Request;
+import io.lockstep.edge.model.Json;
 import io.lockstep.edge.people.Audit;
 import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Person;
@@ -55,8 +56,8 @@ final class ReadsTest {
         members = new Members(new ClusterAddress(List.of("127.0.0.1:1"), "127.0.0.1"));
         final SignIn signIn = new SignIn(new People(List.of(new Person("guest", Set.of(Role.VIEWER), null, null))));
         session = String.valueOf(signIn.accept(signIn.invite("guest")));
-        final Sections sections = new Sections(busy, cell.history(), members, "PAPER");
-        api = new Api(signIn, new Audit(null), new Reads(busy, cell.history(), sections, null).routes());
+        final Sections sections = new Sections(cell.history(), members, "PAPER");
+        api = new Api(signIn, new Audit(null), sections, new HistoryRoutes(busy, cell.history()).routes());
     }
 
     @AfterEach
@@ -78,8 +79,8 @@ final class ReadsTest {
         for (int i = 0; i < 100; i++) {
             final String orders = get("/v1/orders?limit=1000");
             assertThat(orders)
-                    .endsWith(cell.history().orders().list(Long.MAX_VALUE, null, order -> true, 1_000).values().stream()
-                            .map(order -> new String(order, StandardCharsets.UTF_8))
+                    .endsWith(cell.history().orders().list(Long.MAX_VALUE, null, order -> true, 1_000).stream()
+                            .map(order -> new String(Json.bytes(order), StandardCharsets.UTF_8))
                             .collect(Collectors.joining(",", "\"data\":[", "]}")));
             final String latest = get("/v1/journal?limit=1");
             assertThat(latest)

@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,8 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every route: who may use it, and that its description is what it does. */
 final class RoutesTest {
-    private static final Path DESCRIPTION =
-            Path.of(System.getProperty("lockstep.root", "../.."), "ops", "docs", "openapi.json");
+
     private static final String PASSWORD = "correct horse battery";
 
     private Edge edge;
@@ -145,10 +143,8 @@ final class RoutesTest {
     @Test
     void shouldDescribeItself() throws IOException, InterruptedException {
         final String now = admin.get("/v1").body() + "\n";
-        if (Boolean.getBoolean("rewrite")) {
-            Files.writeString(DESCRIPTION, now);
-        }
-        assertThat(now).isEqualTo(Files.readString(DESCRIPTION));
+
+        assertThat(now).isEqualTo(Files.readString(ApiSchemas.FILE));
     }
 
     @Test

@@ -2,16 +2,16 @@ package io.lockstep.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.edge.model.Json;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Channel;
 import io.lockstep.edge.view.Cursor;
-import io.lockstep.edge.view.Json;
-import io.lockstep.edge.view.Profits;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.Names;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** An edge that comes when the beginning of the log is gone. */
@@ -23,14 +23,13 @@ final class SnapshotTest {
     }
 
     private static String totals(CellHistory history, EngineHost host) {
-        final Profits profits = new Profits(history.earnings());
-        return new String(
-                Json.bytes(json -> profits.totals(json, host.state(), new Names(host.state()))),
-                StandardCharsets.UTF_8);
+        return new String(Json.bytes(history.profits().totals(host.state())), StandardCharsets.UTF_8);
     }
 
     private static Set<Long> openOrders(CellHistory history) {
-        return history.orders().list(Long.MAX_VALUE, true, order -> true, 1_000).keySet();
+        return history.orders().list(Long.MAX_VALUE, true, order -> true, 1_000).stream()
+                .map(order -> order.details().id())
+                .collect(Collectors.toSet());
     }
 
     @Test

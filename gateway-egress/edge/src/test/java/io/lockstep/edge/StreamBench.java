@@ -1,6 +1,6 @@
 package io.lockstep.edge;
 
-import io.lockstep.edge.http.Packing;
+import io.lockstep.edge.http.PerMessageDeflate;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
@@ -83,8 +83,9 @@ public final class StreamBench {
 
         private void measure(TextWebSocketFrame frame) {
             final long nowNs = System.nanoTime();
-            final byte[] text =
-                    frame.rsv() == 0 ? ByteBufUtil.getBytes(frame.content()) : Packing.unpack(frame.content(), LONGEST);
+            final byte[] text = frame.rsv() == 0
+                    ? ByteBufUtil.getBytes(frame.content())
+                    : PerMessageDeflate.decompress(frame.content(), LONGEST);
             final Matcher at = AT.matcher(new String(text, StandardCharsets.UTF_8));
             while (at.find()) {
                 final Map.Entry<Long, Long> written = WRITTEN.ceilingEntry(Long.parseLong(at.group(1)));

@@ -2,7 +2,7 @@ package io.lockstep.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.edge.http.Packing;
+import io.lockstep.edge.http.PerMessageDeflate;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.edge.people.Session;
@@ -52,8 +52,7 @@ final class StreamHubTest {
             }
         };
         members = new Members(new ClusterAddress(List.of("127.0.0.1:1"), "127.0.0.1"));
-        hub = new StreamHub(
-                replica, cell.history(), new Sections(replica, cell.history(), members, "PAPER"), clock.eventLoop());
+        hub = new StreamHub(replica, cell.history(), new Sections(cell.history(), members, "PAPER"), clock.eventLoop());
     }
 
     @AfterEach
@@ -65,9 +64,9 @@ final class StreamHubTest {
         return reader(false);
     }
 
-    private EmbeddedChannel reader(boolean takesPacked) {
+    private EmbeddedChannel reader(boolean isCompressed) {
         final EmbeddedChannel reader =
-                new EmbeddedChannel(hub.connection(() -> new Session(GUEST, GUEST.scopes()), takesPacked));
+                new EmbeddedChannel(hub.connection(() -> new Session(GUEST, GUEST.scopes()), isCompressed));
         reader.writeInbound(new TextWebSocketFrame("{\"subscribe\": \"quotes\"}"));
         reader.releaseOutbound();
         return reader;
@@ -129,11 +128,12 @@ final class StreamHubTest {
     @Test
     void shouldPackForWhomeverTakesIt() {
         final EmbeddedChannel reader = reader(true);
-        final byte[] wish = new Packing().pack("{\"subscribe\": \"summary\"}".getBytes(StandardCharsets.UTF_8));
-        reader.writeInbound(new TextWebSocketFrame(true, Packing.PACKED, Unpooled.wrappedBuffer(wish)));
+        final byte[] wish =
+                new PerMessageDeflate().compress("{\"subscribe\": \"summary\"}".getBytes(StandardCharsets.UTF_8));
+        reader.writeInbound(new TextWebSocketFrame(true, PerMessageDeflate.COMPRESSED, Unpooled.wrappedBuffer(wish)));
         final TextWebSocketFrame told = reader.readOutbound();
-        assertThat(told.rsv()).isEqualTo(Packing.PACKED);
-        assertThat(new String(Packing.unpack(told.content(), 100_000), StandardCharsets.UTF_8))
+        assertThat(told.rsv()).isEqualTo(PerMessageDeflate.COMPRESSED);
+        assertThat(new String(PerMessageDeflate.decompress(told.content(), 100_000), StandardCharsets.UTF_8))
                 .startsWith("{\"channel\":\"summary\",\"position\":")
                 .endsWith("}");
         told.release();

@@ -2,6 +2,7 @@ package io.lockstep.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.edge.view.Channel;
 import java.io.IOException;
 import java.net.http.WebSocket;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ final class StreamTest {
             while (true) {
                 final String message = messages.poll(20, TimeUnit.SECONDS);
                 assertThat(message).as("a message of " + channel).isNotNull();
+                ApiSchemas.validateStreamMessage(message);
                 if (message.startsWith("{\"channel\":\"" + channel + '"')) {
                     return message;
                 }
@@ -78,6 +80,38 @@ final class StreamTest {
     }
 
     @Test
+    void shouldSendMessagesThatMatchTheirSchemasOnEveryChannel() throws IOException, InterruptedException {
+        final PlayCell cell = new PlayCell(START_NS, 4);
+        try (Edge edge = PlayMain.edge(cell, 0);
+                Browser browser = new Browser(edge.linkFor("operator"))) {
+            browser.send("POST", "/v1/orders", "{\"shard\": 0, \"side\": \"BUY\", \"quantity\": 3}");
+            for (int i = 0; i < 100; i++) {
+                cell.tick(cell.nowNs() + 50_000_000);
+            }
+            final Reader reader = new Reader();
+            final WebSocket socket = browser.client()
+                    .newWebSocketBuilder()
+                    .buildAsync(browser.stream(), reader)
+                    .join();
+            final List<String> channels = new ArrayList<>(ApiSchemas.channels());
+            assertThat(channels.remove("heartbeat")).isTrue();
+            assertThat(channels).contains("summary", "report", "journal");
+            channels.addAll(List.of("book/1", "book/99"));
+            for (final String channel : channels) {
+                socket.sendText("{\"subscribe\": \"" + channel + "\"}", true).join();
+                assertThat(reader.next(channel)).contains("\"position\"");
+                if (Channel.find(channel) != null) {
+                    socket.sendText("{\"subscribe\": \"" + channel + "\", \"after\": \"0.0\"}", true)
+                            .join();
+                    assertThat(reader.next(channel)).contains("\"events\":[{");
+                }
+                socket.sendText("{\"unsubscribe\": \"" + channel + "\"}", true).join();
+            }
+            socket.abort();
+        }
+    }
+
+    @Test
     void shouldFollowFiguresAndSayWhatIsWrong() throws IOException, InterruptedException {
         final PlayCell cell = new PlayCell(START_NS, 4);
         try (Edge edge = PlayMain.edge(cell, 0);
@@ -101,6 +135,7 @@ final class StreamTest {
                     message = reader.messages.poll(20, TimeUnit.SECONDS);
                 }
                 assertThat(message).contains("/problems/");
+                ApiSchemas.validateStreamMessage(message);
             }
             socket.abort();
         }

@@ -1,80 +1,89 @@
 package io.lockstep.edge.api;
 
-import io.lockstep.edge.http.Answer;
 import io.lockstep.edge.http.Problem;
+import io.lockstep.edge.http.ProblemType;
 import io.lockstep.edge.http.Request;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.http.RequestBody;
+import io.lockstep.edge.http.Response;
 import io.lockstep.edge.people.Audit;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.people.Session;
 import io.lockstep.edge.people.SignIn;
+import io.lockstep.edge.view.Sections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the route of a request, and lets pass who may use it. */
+/** Routes a request, checks the caller's rights, and records changes in the audit log. */
 public final class Api {
     static final String SIGN_IN = "POST /v1/session";
 
-    /** Asked at every key that somebody presses in the ticket; and what {@link SignInRoutes} writes down itself. */
-    private static final Set<String> NOT_TO_AUDIT = Set.of("POST /v1/order-checks", SIGN_IN);
+    /** Order previews are sent on every keystroke, and {@link SignInRoutes} records sign-ins itself. */
+    private static final Set<String> NOT_AUDITED = Set.of("POST /v1/order-checks", SIGN_IN);
 
-    /** What waits for a second person, or may be carried out or not. */
+    /** The command is pending approval, or its outcome is unknown. */
     private static final int ACCEPTED = 202;
 
     private final List<Route> routes = new ArrayList<>();
     private final SignIn signIn;
     private final Audit audit;
+    private final Sections sections;
+    private byte @Nullable [] description;
 
-    public Api(SignIn signIn, Audit audit, List<Route> routes) {
+    public Api(SignIn signIn, Audit audit, Sections sections, List<Route> routes) {
+        this.sections = sections;
         this.signIn = signIn;
         this.audit = audit;
-        this.routes.add(Route.get("/v1", null, "Get the OpenAPI description", call -> Answer.json(description())));
+        this.routes.add(Route.get("/v1", "Get the OpenAPI description")
+                .build(
+                        new Route.Success(List.of(200), Response.JSON, Object.class),
+                        call -> new Response(200, Response.JSON, description(), Map.of())));
         this.routes.addAll(routes);
     }
 
-    /** All that can be asked for. */
     public List<Route> routes() {
         return routes;
     }
 
-    /** All routes, in the form of OpenAPI. */
-    byte[] description() {
-        return OpenApi.of(routes);
+    /** Generated on the first request, because that takes about a second. */
+    private synchronized byte[] description() {
+        if (description == null) {
+            description = OpenApi.of(routes, sections.byName().values());
+        }
+        return description;
     }
 
-    /** @throws Problem where there is no such route, or it is not open to whoever asks */
-    public Answer answer(Request request) {
-        final List<String> parts = Route.parts(request.path());
+    /** @throws Problem if the route does not exist, or the caller may not use it */
+    public Response answer(Request request) {
+        final List<String> parts = Route.segments(request.path());
         final TreeSet<String> methods = new TreeSet<>();
         for (final Route route : routes) {
-            final Map<String, String> places = route.match(parts);
-            if (places != null && route.method().equals(request.method())) {
-                return answer(route, request, places);
-            } else if (places != null) {
+            final Map<String, String> pathParameters = route.match(parts);
+            if (pathParameters != null && route.method().equals(request.method())) {
+                return answer(route, request, pathParameters);
+            } else if (pathParameters != null) {
                 methods.add(route.method());
             }
         }
         if (methods.isEmpty()) {
-            throw new Problem(Trouble.NOT_FOUND, "the route " + request.path() + " does not exist");
+            throw new Problem(ProblemType.NOT_FOUND, "the route " + request.path() + " does not exist");
         }
-        return new Problem(Trouble.WRONG_METHOD, request.path() + " supports only " + String.join(", ", methods))
+        return new Problem(ProblemType.WRONG_METHOD, request.path() + " supports only " + String.join(", ", methods))
                 .answer(request.path())
                 .with("Allow", String.join(", ", methods));
     }
 
-    private Answer answer(Route route, Request request, Map<String, String> places) {
+    private Response answer(Route route, Request request, Map<String, String> pathParameters) {
         final Session session = session(request);
         final String who = session == null ? Audit.NOBODY : session.person().name();
         final String what = request.method() + " " + request.path();
-        final boolean isDeed = !request.method().equals("GET") && !NOT_TO_AUDIT.contains(what);
+        final boolean isAudited = !request.method().equals("GET") && !NOT_AUDITED.contains(what);
         try {
-            final Answer answer = answer(route, request, places, session);
-            if (isDeed) {
+            final Response answer = answer(route, request, pathParameters, session);
+            if (isAudited) {
                 audit.add(
                         who,
                         request.from(),
@@ -85,9 +94,9 @@ public final class Api {
             return answer;
         } catch (Problem e) {
             final String why = String.valueOf(e.getMessage());
-            if (isDeed && session == null) {
+            if (isAudited && session == null) {
                 audit.addStranger(request.from(), what, why);
-            } else if (isDeed || e.trouble() == Trouble.NOT_ALLOWED) {
+            } else if (isAudited || e.type() == ProblemType.NOT_ALLOWED) {
                 audit.add(who, request.from(), what, why);
             }
             throw e;
@@ -96,30 +105,32 @@ public final class Api {
 
     /** The API key and the fields of a command that was accepted, so that it has no unknown fields. */
     private static String details(Route route, Request request) {
-        final boolean hasFields = !route.fields().isEmpty();
-        final String fields = hasFields ? Fields.parse(request.body()).summary() : "";
+        final String fields =
+                route.body() == null ? "" : RequestBody.parse(request.body()).summary();
         return (request.keyName().isEmpty() ? fields : fields + " (API key " + request.keyName() + ")").strip();
     }
 
-    private static Answer answer(Route route, Request request, Map<String, String> places, @Nullable Session session) {
+    private static Response answer(
+            Route route, Request request, Map<String, String> pathParameters, @Nullable Session session) {
         if (route.scope() != null) {
             check(request, session, route.scope());
         }
+        final List<String> known =
+                route.query().stream().map(QueryParameter::name).sorted().toList();
         for (final String name : request.query().keySet()) {
-            if (!route.parameters().contains(name)) {
+            if (!known.contains(name)) {
                 throw Problem.of(
-                        Trouble.UNKNOWN_FIELD,
+                        ProblemType.UNKNOWN_FIELD,
                         name,
-                        route.parameters().isEmpty()
+                        known.isEmpty()
                                 ? "this route has no query parameters"
-                                : "unknown query parameter; the known ones are "
-                                        + route.parameters().stream().sorted().collect(Collectors.joining(", ")));
+                                : "unknown query parameter; the known ones are " + String.join(", ", known));
             }
         }
-        return route.handler().answer(new Call(request, places, session));
+        return route.handler().apply(new Call(route, request, pathParameters, session));
     }
 
-    /** Whoever asks; null where nobody is known by what was sent. */
+    /** The authenticated caller; null without valid credentials. */
     public @Nullable Session session(Request request) {
         if (request.key() != null) {
             return signIn.ofKey(request.key());
@@ -130,14 +141,14 @@ public final class Api {
     /** @throws Problem if the caller is not authenticated or lacks the right */
     public static void check(Request request, @Nullable Session session, Scope scope) {
         if (session == null && request.key() != null) {
-            throw new Problem(Trouble.NOT_SIGNED_IN, "the API key is unknown or revoked")
+            throw new Problem(ProblemType.NOT_SIGNED_IN, "the API key is unknown or revoked")
                     .withRemedy("Check the key, or create a new one on the API keys page.");
         } else if (session == null) {
-            throw new Problem(Trouble.NOT_SIGNED_IN, "this request needs a session or an API key");
+            throw new Problem(ProblemType.NOT_SIGNED_IN, "this request needs a session or an API key");
         } else if (!session.may(scope)) {
             final String holder = request.key() == null ? session.person().name() : "the API key " + request.keyName();
             final Problem problem = new Problem(
-                    Trouble.NOT_ALLOWED,
+                    ProblemType.NOT_ALLOWED,
                     "this needs the right \"" + scope.text() + "\", but " + holder + " has only "
                             + session.scopes().stream()
                                     .map(Scope::text)

@@ -1,63 +1,81 @@
 package io.lockstep.edge.api;
 
 import io.lockstep.edge.http.Problem;
+import io.lockstep.edge.http.ProblemType;
 import io.lockstep.edge.http.Request;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.http.RequestBody;
 import io.lockstep.edge.people.Session;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that found its route.
+ * A request with the route that it matched.
  *
- * @param places what stands in the path where the route has a name in braces
- * @param session null where the route is open to all and nobody is signed in
+ * @param session null if the route needs no authentication and the caller has none
  */
 record Call(
+        Route route,
         Request request,
-        Map<String, String> places,
+        Map<String, String> pathParameters,
         @Nullable Session session) {
-    /** Of a route that asks for rights. */
+    /** The authenticated caller of a route that requires a right. */
     Session caller() {
-        if (session == null) {
-            throw new IllegalStateException("this route is open to all");
-        }
-        return session;
+        return Objects.requireNonNull(session, "the route requires no right");
     }
 
-    String place(String name) {
-        return places.getOrDefault(name, "");
+    /** A path parameter. */
+    String path(String name) {
+        return pathParameters.getOrDefault(name, "");
     }
 
-    /** A number in the path. */
+    /** A path parameter that is a numeric ID. */
     long number(String name) {
-        final String text = place(name);
+        final String text = path(name);
         if (!text.matches("[0-9]{1,18}")) {
-            throw new Problem(Trouble.NOT_FOUND, name + " must be a number, but is \"" + text + "\"")
+            throw new Problem(ProblemType.NOT_FOUND, name + " must be a number, but is \"" + text + "\"")
                     .withRemedy("Use the numeric ID from the list of " + name + "s.");
         }
         return Long.parseLong(text);
     }
 
-    /** A parameter behind the path; null where it is not given. */
+    /** A query parameter; null if it is absent. */
     @Nullable
     String parameter(String name) {
         return request.query().get(name);
     }
 
-    /** How many rows are wanted. */
-    int limit(int usual, int most) {
+    /** The query parameter {@code limit}. */
+    int limit(int standard, int max) {
         final String text = parameter("limit");
         if (text == null) {
-            return usual;
+            return standard;
         }
-        if (!text.matches("[1-9][0-9]{0,5}") || Integer.parseInt(text) > most) {
+        if (!text.matches("[1-9][0-9]{0,5}") || Integer.parseInt(text) > max) {
             throw Problem.invalid(
                     "limit",
-                    "must be from 1 to " + most + ", but is \"" + text + "\"",
+                    "must be from 1 to " + max + ", but is \"" + text + "\"",
                     "Request fewer rows, and follow the link in next for more.");
         }
         return Integer.parseInt(text);
+    }
+
+    /** The body as the record that the route declares. */
+    <T extends Record> T body(Class<T> type) {
+        if (type != route.body()) {
+            throw new IllegalStateException(route.path() + " does not declare the body " + type.getSimpleName());
+        }
+        return RequestBody.parse(request.body()).as(type);
+    }
+
+    void requireEmptyBody() {
+        RequestBody.parse(request.body()).requireOnly(Set.of());
+    }
+
+    /** Whether a body field is an explicit null, which the record does not distinguish from an absent one. */
+    boolean isNull(String field) {
+        return RequestBody.parse(request.body()).isNull(field);
     }
 
     Fields body() {

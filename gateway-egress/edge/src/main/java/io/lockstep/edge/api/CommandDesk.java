@@ -2,9 +2,9 @@ package io.lockstep.edge.api;
 
 import io.lockstep.edge.desk.Command;
 import io.lockstep.edge.desk.Desk;
-import io.lockstep.edge.http.Answer;
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.http.ProblemType;
+import io.lockstep.edge.model.CommandResult;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.Outcomes;
@@ -35,18 +35,16 @@ final class CommandDesk {
     }
 
     Route outcome() {
-        return Route.get(
-                "/v1/outcomes/{key}",
-                Scope.READ,
-                "Get the outcome of your command with this Idempotency-Key",
-                this::lookUp);
+        return Route.get("/v1/outcomes/{key}", "Get the outcome of your command with this Idempotency-Key")
+                .requires(Scope.READ)
+                .command(this::lookUp);
     }
 
-    Answer carryOut(Call call, Command command) {
+    Reply<CommandResult> carryOut(Call call, Command command) {
         return carryOut(call, command, Receipt.EMPTY);
     }
 
-    Answer carryOut(Call call, Command command, Receipt receipt) {
+    Reply<CommandResult> carryOut(Call call, Command command, Receipt receipt) {
         final Person person = call.caller().person();
         final String principal = principal(person);
         final String key = key(call);
@@ -59,7 +57,7 @@ final class CommandDesk {
         final Long known = writerOf(CommandKeys.client(call), key);
         if (known != null && known != writerId) {
             throw new Problem(
-                    Trouble.KEY_REUSED, "the Idempotency-Key \"" + key + "\" was used for a different request");
+                    ProblemType.KEY_REUSED, "the Idempotency-Key \"" + key + "\" was used for a different request");
         }
         final Future<Outcome> outcome = outcomes.of(writerId);
         if (outcome.isDone()) {
@@ -89,11 +87,11 @@ final class CommandDesk {
     private String principal(Person person) {
         final String principal = person.principal();
         if (principal == null) {
-            throw new Problem(Trouble.NOT_ALLOWED, person.name() + " has no principal to send commands as")
+            throw new Problem(ProblemType.NOT_ALLOWED, person.name() + " has no principal to send commands as")
                     .withRemedy("Ask an administrator to assign a principal on the Users page.");
         } else if (!desk.principals().contains(principal)) {
             throw new Problem(
-                            Trouble.NOT_ALLOWED,
+                            ProblemType.NOT_ALLOWED,
                             person.name() + " sends commands as \"" + principal
                                     + "\", but the principals file had no such operator when the edge started")
                     .withRemedy("Add the operator to the principals file and restart the edge.");
@@ -101,13 +99,13 @@ final class CommandDesk {
         return principal;
     }
 
-    private Answer lookUp(Call call) {
-        final String key = call.place("key");
+    private Reply<CommandResult> lookUp(Call call) {
+        final String key = call.path("key");
         final Long own = writerOf(CommandKeys.client(call), key);
         final Long writerId = own == null ? writerOf(call.caller().person().name(), key) : own;
         if (writerId == null) {
             throw new Problem(
-                            Trouble.NOT_FOUND,
+                            ProblemType.NOT_FOUND,
                             "the edge has no record of a command with the Idempotency-Key \"" + key + '"')
                     .withRemedy(
                             "Use the API key that sent the command, or repeat the command with the same Idempotency-Key.");
@@ -119,7 +117,7 @@ final class CommandDesk {
                 own == null ? Receipt.EMPTY.withWarning(SHARED_KEY_WARNING) : Receipt.EMPTY);
     }
 
-    private static Answer replay(Future<Outcome> outcome, String key, Receipt receipt) {
+    private static Reply<CommandResult> replay(Future<Outcome> outcome, String key, Receipt receipt) {
         try {
             return await(outcome, key, 0, receipt).with(REPLAYED, "true");
         } catch (Problem rejection) {
@@ -127,45 +125,46 @@ final class CommandDesk {
         }
     }
 
-    private static Answer await(Future<Outcome> outcome, String key, int seconds, Receipt receipt) {
+    private static Reply<CommandResult> await(Future<Outcome> outcome, String key, int seconds, Receipt receipt) {
         try {
             return answer(outcome.get(seconds, TimeUnit.SECONDS), receipt);
         } catch (TimeoutException e) {
-            return Answer.json(202, json -> {
-                json.writeStringField("outcome", "unknown");
-                json.writeStringField(
-                        "why",
-                        "The cell has not responded yet, so the command may or may not be executed. Repeat it with the"
-                                + " same Idempotency-Key: it is executed at most once.");
-                json.writeStringField("ask", "/v1/outcomes/" + Route.part(key));
-            });
+            return Reply.of(
+                    202,
+                    new CommandResult(
+                            CommandResult.Outcome.UNKNOWN,
+                            null,
+                            "The cell has not responded yet, so the command may or may not be executed. Repeat it with the"
+                                    + " same Idempotency-Key: it is executed at most once.",
+                            null,
+                            null,
+                            null,
+                            null,
+                            "/v1/outcomes/" + Route.part(key)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Problem(Trouble.NOT_READY, "the edge is shutting down")
+            throw new Problem(ProblemType.NOT_READY, "the edge is shutting down")
                     .withRemedy("Repeat the command with the same Idempotency-Key after the edge has restarted.");
         } catch (ExecutionException e) {
             throw new IllegalStateException("an outcome never completes exceptionally", e);
         }
     }
 
-    private static Answer answer(Outcome outcome, Receipt receipt) {
+    private static Reply<CommandResult> answer(Outcome outcome, Receipt receipt) {
         final boolean waits = outcome.reason() == RejectReason.SECOND_PERSON;
         if (outcome.reason() != RejectReason.NONE && !waits) {
             throw Problem.refused(outcome.reason(), receipt.rejectionDetails().apply(outcome.reason()));
         }
-        return Answer.json(waits ? 202 : 200, json -> {
-            json.writeStringField("outcome", waits ? "waits" : "done");
-            if (outcome.position() != 0) {
-                json.writeStringField("position", Long.toString(outcome.position()));
-            }
-            if (waits) {
-                json.writeStringField("why", outcome.reason().meaning());
-                json.writeNumberField("change", outcome.changeId());
-            }
-            if (outcome.orderId() != 0) {
-                json.writeNumberField("order", outcome.orderId());
-            }
-            receipt.write(json);
-        });
+        return Reply.of(
+                waits ? 202 : 200,
+                new CommandResult(
+                        waits ? CommandResult.Outcome.WAITS : CommandResult.Outcome.DONE,
+                        outcome.position() == 0 ? null : Long.toString(outcome.position()),
+                        waits ? outcome.reason().meaning() : null,
+                        waits ? outcome.changeId() : null,
+                        outcome.orderId() == 0 ? null : outcome.orderId(),
+                        receipt.value().isEmpty() ? null : receipt.value(),
+                        receipt.warning().isEmpty() ? null : receipt.warning(),
+                        null));
     }
 }

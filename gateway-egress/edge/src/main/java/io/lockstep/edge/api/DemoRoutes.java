@@ -1,26 +1,44 @@
 package io.lockstep.edge.api;
 
-import io.lockstep.edge.http.Answer;
-import io.lockstep.edge.http.Problem;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.lockstep.edge.model.CommandResult;
+import io.lockstep.edge.model.Doc;
 import io.lockstep.edge.people.Scope;
 import java.util.List;
 
-/** What only a demo offers: to kill its own processes, and to be a second person as well. */
+/** Routes that only a demo has: killing its processes, and signing in as a second user. */
 public final class DemoRoutes {
-    /** A cell whose processes may be killed for show. Asked by the edge's threads; does it soon, and not at once. */
+    /** A cell whose processes may be killed. The edge's threads call these methods, which must not block. */
     public interface Demo {
-        /** They are started again a moment later. */
+        /** The member restarts a moment later. */
         void killLeader();
 
-        /** Another one takes over. */
+        /** The standby gateway takes over. */
         void killGateway();
 
-        /** Lets another browser in as another person, once. */
+        /** A one-time sign-in link for another user. */
         String linkForSecondPerson();
 
-        /** Where its prices come from, as a label. */
+        /** A label for the source of its prices. */
         String market();
     }
+
+    record DemoInfo(
+            boolean isDemo,
+            @Doc("Where the prices come from") String market) {}
+
+    record KillProcess(Target process) {
+        enum Target {
+            @JsonProperty("leader")
+            LEADER,
+            @JsonProperty("gateway")
+            GATEWAY
+        }
+    }
+
+    record KillResult(CommandResult.Outcome outcome) {}
+
+    record SignInLink(String link) {}
 
     private final Demo demo;
 
@@ -30,42 +48,26 @@ public final class DemoRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.get(
-                        "/v1/demo",
-                        Scope.READ,
-                        "Check whether this cell is a demo",
-                        call -> Answer.json(200, json -> {
-                            json.writeBooleanField("isDemo", true);
-                            json.writeStringField("market", demo.market());
-                        })),
-                Route.of(
-                        "POST",
-                        "/v1/demo/kills",
-                        Scope.CLUSTER,
-                        "Kill a process of the demo",
-                        this::kill,
-                        Field.text("process", "leader or gateway")),
-                Route.of(
-                        "POST",
-                        "/v1/demo/second-person",
-                        Scope.RISK,
-                        "Create a sign-in link for a second user",
-                        call -> Answer.json(201, json -> json.writeStringField("link", demo.linkForSecondPerson()))));
+                Route.get("/v1/demo", "Check whether this cell is a demo")
+                        .requires(Scope.READ)
+                        .returns(DemoInfo.class, call -> new DemoInfo(true, demo.market())),
+                Route.post("/v1/demo/kills", "Kill a process of the demo")
+                        .requires(Scope.CLUSTER)
+                        .body(KillProcess.class)
+                        .replies(KillResult.class, this::kill, 202),
+                Route.post("/v1/demo/second-person", "Create a sign-in link for a second user")
+                        .requires(Scope.RISK)
+                        .replies(
+                                SignInLink.class,
+                                call -> Reply.of(201, new SignInLink(demo.linkForSecondPerson())),
+                                201));
     }
 
-    private Answer kill(Call call) {
-        final Fields fields = call.body();
-        final String process = fields.text("process");
-        fields.end();
-        switch (process) {
-            case "leader" -> demo.killLeader();
-            case "gateway" -> demo.killGateway();
-            default ->
-                throw Problem.invalid(
-                        "process",
-                        "must be leader or gateway, but is \"" + process + '"',
-                        "Use one of these two values.");
+    private Reply<KillResult> kill(Call call) {
+        switch (call.body(KillProcess.class).process()) {
+            case LEADER -> demo.killLeader();
+            case GATEWAY -> demo.killGateway();
         }
-        return Answer.json(202, json -> json.writeStringField("outcome", "done"));
+        return Reply.of(202, new KillResult(CommandResult.Outcome.DONE));
     }
 }

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.Unit;
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.http.ProblemType;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,7 +49,7 @@ public final class Fields {
         }
         try (JsonParser parser = FACTORY.createParser(body)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw new Problem(Trouble.MALFORMED_JSON, "the body must be a JSON object");
+                throw new Problem(ProblemType.MALFORMED_JSON, "the body must be a JSON object");
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 final String name = parser.currentName();
@@ -63,10 +63,10 @@ public final class Fields {
                 fields.values.put(name, new Value(type, parser.getText()));
             }
             if (parser.nextToken() != null) {
-                throw new Problem(Trouble.MALFORMED_JSON, "the body has content after the JSON object");
+                throw new Problem(ProblemType.MALFORMED_JSON, "the body has content after the JSON object");
             }
         } catch (IOException e) {
-            throw new Problem(Trouble.MALFORMED_JSON, syntaxError(e));
+            throw new Problem(ProblemType.MALFORMED_JSON, syntaxError(e));
         }
         return fields;
     }
@@ -147,7 +147,7 @@ public final class Fields {
 
     private static <T> T given(String name, @Nullable T value) {
         if (value == null) {
-            throw Problem.of(Trouble.MISSING_FIELD, name, "this field is required");
+            throw Problem.of(ProblemType.MISSING_FIELD, name, "this field is required");
         }
         return value;
     }
@@ -240,7 +240,7 @@ public final class Fields {
         for (final String name : values.keySet()) {
             if (!asked.contains(name)) {
                 throw Problem.of(
-                        Trouble.UNKNOWN_FIELD,
+                        ProblemType.UNKNOWN_FIELD,
                         name,
                         "unknown field; the known fields are "
                                 + String.join(", ", asked.stream().sorted().toList()));

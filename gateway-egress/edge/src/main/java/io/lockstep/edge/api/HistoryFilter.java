@@ -1,74 +1,71 @@
 package io.lockstep.edge.api;
 
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.view.Json;
+import io.lockstep.edge.model.Fill;
+import io.lockstep.edge.model.Order;
+import io.lockstep.edge.view.Replica;
+import io.lockstep.edge.view.Section;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.wire.Names;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Selects orders or fills by the query parameters of a request. */
-final class HistoryFilter implements Predicate<byte[]> {
-    private static final List<String> PARAMETERS = List.of("shard", "strategy", "side", "from", "to");
+/** Selects orders or fills by the query parameters of a request. A null component matches everything. */
+record HistoryFilter(
+        @Nullable String shard,
+        @Nullable String strategy,
+        @Nullable String side,
+        Instant from,
+        Instant to) {
+    static QueryParameter[] parameters() {
+        return new QueryParameter[] {
+            new QueryParameter("shard", String.class, "A shard's name or number"),
+            new QueryParameter("strategy", String.class, "A strategy's name, or \"by hand\""),
+            new QueryParameter("side", Side.class, "Only this side"),
+            new QueryParameter("from", Instant.class, "Start time, inclusive"),
+            new QueryParameter("to", Instant.class, "End time, exclusive")
+        };
+    }
 
-    private final List<Predicate<Map<String, String>>> conditions = new ArrayList<>();
-    private final String query;
-
-    /** @param timeField the field that from and to apply to */
-    HistoryFilter(Call call, Targets targets, String timeField) {
+    static HistoryFilter of(Call call, Replica replica) {
         final String shard = call.parameter("shard");
-        if (shard != null) {
-            require("shard", targets.shardName(shard));
-        }
-        final String strategy = call.parameter("strategy");
-        if (strategy != null) {
-            require("strategy", strategy);
-        }
         final String side = call.parameter("side");
-        if (side != null) {
-            if (!List.of("BUY", "SELL").contains(side.toUpperCase(Locale.ROOT))) {
-                throw Problem.invalid(
-                        "side", "must be BUY or SELL, but is \"" + side + '"', "Omit it to get both sides.");
-            }
-            require("side", side);
+        if (side != null && !List.of("BUY", "SELL").contains(side.toUpperCase(Locale.ROOT))) {
+            throw Problem.invalid("side", "must be BUY or SELL, but is \"" + side + '"', "Omit it to get both sides.");
         }
-        final String from = call.parameter("from");
-        if (from != null) {
-            final Instant start = time("from", from);
-            conditions.add(
-                    row -> !Instant.parse(row.getOrDefault(timeField, "")).isBefore(start));
-        }
-        final String to = call.parameter("to");
-        if (to != null) {
-            final Instant end = time("to", to);
-            conditions.add(row -> Instant.parse(row.getOrDefault(timeField, "")).isBefore(end));
-        }
-        query = call.request().query().entrySet().stream()
-                .filter(each -> !each.getKey().equals("before"))
-                .sorted(Map.Entry.comparingByKey())
-                .map(each -> "&" + each.getKey() + "=" + Route.part(each.getValue()))
-                .collect(Collectors.joining());
+        return new HistoryFilter(
+                shard == null ? null : replica.ask(host -> shardName(host.state(), shard)),
+                call.parameter("strategy"),
+                side,
+                time(call, "from", Instant.MIN),
+                time(call, "to", Instant.MAX));
     }
 
-    /** The filter's query parameters, followed by a route's own. */
-    static String[] parametersAnd(String... more) {
-        return Stream.concat(PARAMETERS.stream(), Stream.of(more)).toArray(String[]::new);
+    private static String shardName(EngineState state, String nameOrNumber) {
+        final Names names = new Names(state);
+        final Shard shard = Section.shard(state, names, nameOrNumber);
+        if (shard == null) {
+            final List<String> known = Section.all(state.shards()).stream()
+                    .map(each -> names.shard(each.shardId()))
+                    .toList();
+            throw Problem.invalid("shard", "\"" + nameOrNumber + "\" does not exist", "Use one of " + known + ".");
+        }
+        return names.shard(shard.shardId());
     }
 
-    private void require(String field, String value) {
-        conditions.add(row -> value.equalsIgnoreCase(row.get(field)));
-    }
-
-    private static Instant time(String name, String text) {
+    private static Instant time(Call call, String name, Instant absent) {
+        final String text = call.parameter(name);
         try {
-            return OffsetDateTime.parse(text.replace(' ', '+'))
-                    .toInstant(); // a URL decodes the plus of +01:00 as a space
+            // A URL decodes the plus of +01:00 as a space.
+            return text == null
+                    ? absent
+                    : OffsetDateTime.parse(text.replace(' ', '+')).toInstant();
         } catch (DateTimeParseException e) {
             throw Problem.invalid(
                     name,
@@ -77,17 +74,20 @@ final class HistoryFilter implements Predicate<byte[]> {
         }
     }
 
-    /** The URL of the next page, with the same filter. */
-    String next(String path, Object before) {
-        return path + "?before=" + before + query;
+    boolean matches(Order order) {
+        final Order.Details row = order.details();
+        return matches(row.shard(), row.strategy(), row.side(), row.opened());
     }
 
-    @Override
-    public boolean test(byte[] json) {
-        if (conditions.isEmpty()) {
-            return true;
-        }
-        final Map<String, String> row = Json.scalars(json);
-        return conditions.stream().allMatch(condition -> condition.test(row));
+    boolean matches(Fill fill) {
+        return matches(fill.shard(), fill.strategy(), fill.side(), fill.time());
+    }
+
+    private boolean matches(String rowShard, String rowStrategy, Side rowSide, Instant time) {
+        return (shard == null || shard.equals(rowShard))
+                && (strategy == null || strategy.equalsIgnoreCase(rowStrategy))
+                && (side == null || side.equalsIgnoreCase(rowSide.name()))
+                && !time.isBefore(from)
+                && time.isBefore(to);
     }
 }

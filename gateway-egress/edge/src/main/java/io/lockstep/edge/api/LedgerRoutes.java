@@ -5,9 +5,9 @@ import io.lockstep.codecs.ReasonText;
 import io.lockstep.codecs.log.CorrectionRequestedEncoder;
 import io.lockstep.codecs.log.ToleranceSetEncoder;
 import io.lockstep.edge.desk.Desk;
-import io.lockstep.edge.http.Answer;
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.http.ProblemType;
+import io.lockstep.edge.model.CommandResult;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
@@ -36,33 +36,19 @@ public final class LedgerRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                        "POST",
-                        "/v1/corrections",
-                        Scope.RISK,
-                        "Requests a correction of a wallet or a position, for four-eyes approval",
-                        this::correct,
-                        Field.text("account", "the wallet's account").orNone(),
-                        Field.text("asset", "the wallet's asset").orNone(),
-                        Field.text("shard", "instead of a wallet: the position's shard, which must be halted")
-                                .orNone(),
-                        Field.decimal("price", "a position is corrected as if by a fill at this price")
-                                .orNone(),
-                        Field.text("amount", "a signed decimal: venue less ledger"),
-                        Field.text("reason", "recorded in the log; at most 160 bytes")),
-                Route.of(
-                        "PUT",
-                        "/v1/tolerances",
-                        Scope.RISK,
-                        "Sets how much one wallet may differ from the venue; raising it needs four-eyes approval",
-                        this::setTolerance,
-                        Field.text("account", "the wallet's account"),
-                        Field.text("asset", "the wallet's asset"),
-                        Field.decimal("amount", "in the asset; 0 permits only rounding"),
-                        Field.text("reason", "required for raising it").orNone()));
+                Route.post("/v1/corrections", "Requests a correction of a wallet or a position, for four-eyes approval")
+                        .requires(Scope.RISK)
+                        .body(CommandBodies.CorrectLedger.class)
+                        .command(this::correct),
+                Route.put(
+                                "/v1/tolerances",
+                                "Sets how much one wallet may differ from the venue; raising it needs four-eyes approval")
+                        .requires(Scope.RISK)
+                        .body(CommandBodies.SetTolerance.class)
+                        .command(this::setTolerance));
     }
 
-    private Answer correct(Call call) {
+    private Reply<CommandResult> correct(Call call) {
         requireLevel();
         final Fields fields = call.body();
         final String reason = reason(fields.text("reason"));
@@ -96,7 +82,7 @@ public final class LedgerRoutes {
                         .reason(reason));
     }
 
-    private Answer setTolerance(Call call) {
+    private Reply<CommandResult> setTolerance(Call call) {
         requireLevel();
         final Fields fields = call.body();
         final Wallet wallet = wallet(fields);
@@ -117,7 +103,7 @@ public final class LedgerRoutes {
         final int level = replica.ask(host -> host.state().levels().current());
         if (level < SINCE_LEVEL) {
             throw new Problem(
-                    Trouble.INVALID_VALUE,
+                    ProblemType.INVALID_VALUE,
                     "this route needs behaviour level " + SINCE_LEVEL + ", but the cell is at level " + level
                             + ". Run: ./lockstep command upgrade");
         }
@@ -133,7 +119,7 @@ public final class LedgerRoutes {
                 .filter(wallet -> wallet.asset.equalsIgnoreCase(asset))
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        Trouble.NOT_FOUND,
+                        ProblemType.NOT_FOUND,
                         "account " + account + " has no reconciled wallet of " + asset
                                 + ". GET /v1/balances lists the wallets"));
     }
@@ -154,7 +140,7 @@ public final class LedgerRoutes {
         final long amount = Decimals.parse(text, exponent);
         if (amount == 0 || amount == Decimals.INVALID) {
             throw Problem.of(
-                    Trouble.INVALID_VALUE,
+                    ProblemType.INVALID_VALUE,
                     "amount",
                     "must be a decimal other than 0, in steps of " + Decimals.plain(1, exponent) + ", but is \"" + text
                             + '"');
@@ -166,7 +152,7 @@ public final class LedgerRoutes {
         try {
             return ReasonText.checked(text);
         } catch (IllegalArgumentException e) {
-            throw Problem.of(Trouble.INVALID_VALUE, "reason", String.valueOf(e.getMessage()));
+            throw Problem.of(ProblemType.INVALID_VALUE, "reason", String.valueOf(e.getMessage()));
         }
     }
 }

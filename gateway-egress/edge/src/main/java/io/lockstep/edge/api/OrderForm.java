@@ -2,7 +2,7 @@ package io.lockstep.edge.api;
 
 import io.lockstep.codecs.Unit;
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.http.ProblemType;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Algorithm;
@@ -20,40 +20,6 @@ import java.util.stream.Stream;
 
 /** Reads an order from a request body. Every field that is given takes effect, or the request is rejected. */
 final class OrderForm {
-    static final Field[] FIELDS = {
-        Field.text("shard", "The shard's name or number"),
-        Field.text("side", "BUY or SELL"),
-        Field.text(
-                        "type",
-                        "The expected order type: MARKET, LIMIT, STOP_MARKET, STOP_LIMIT, TAKE_PROFIT_MARKET, TAKE_PROFIT_LIMIT or"
-                                + " TRAILING_STOP. The request is rejected if the other fields describe another type")
-                .orNone(),
-        Field.decimal("quantity", "In the base asset, or in contracts"),
-        Field.decimal("price", "Limit price in the quote asset. Without it the order executes at market")
-                .orNone(),
-        Field.decimal("stop", "Trigger price of a stop order").orNone(),
-        Field.decimal("takeProfit", "Trigger price of a take-profit order").orNone(),
-        Field.text("trailingDistance", "Distance of a trailing stop, such as 0.5%")
-                .orNone(),
-        Field.text("triggerBy", "The price that triggers the order: LAST (default), MARK or QUOTE")
-                .orNone(),
-        Field.text("timeInForce", "GTC, IOC or FOK").orNone(),
-        Field.text("expiresAfter", "Cancel the order after this time, such as 5min")
-                .orNone(),
-        Field.flag("postOnly", "Reject the order if it would take liquidity"),
-        Field.flag("reduceOnly", "Only reduce the position"),
-        Field.decimal("displayQuantity", "Iceberg: the quantity that is shown at a time")
-                .orNone(),
-        Field.text("twapDuration", "TWAP: spread the order over this time, such as 10min")
-                .orNone(),
-        Field.decimal("twapSlices", "TWAP: the number of slices (default 10)").orNone(),
-        Field.decimal("bracketTakeProfit", "Bracket: limit price of the exit that takes the profit")
-                .orNone(),
-        Field.decimal("bracketStop", "Bracket: trigger price of the stop-loss exit")
-                .orNone(),
-        Field.decimal("ocoStop", "One-cancels-other: trigger price of a stop order paired with this limit order")
-                .orNone()
-    };
 
     private static final EnumSet<TimeInForce> TIMES = EnumSet.of(TimeInForce.GTC, TimeInForce.IOC, TimeInForce.FOK);
     private static final long MAX_DURATION_NS = TimeUnit.DAYS.toNanos(3_650);
@@ -110,7 +76,7 @@ final class OrderForm {
 
     private void require(String name, String requiredBy) {
         if (!fields.has(name)) {
-            throw Problem.of(Trouble.MISSING_FIELD, name, "this field is required for " + requiredBy)
+            throw Problem.of(ProblemType.MISSING_FIELD, name, "this field is required for " + requiredBy)
                     .withRemedy("Add " + name + " with a positive value.");
         }
     }

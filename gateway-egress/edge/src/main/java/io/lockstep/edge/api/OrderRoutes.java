@@ -1,20 +1,24 @@
 package io.lockstep.edge.api;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.lockstep.codecs.log.AmendOrderEncoder;
 import io.lockstep.codecs.log.CancelOrderEncoder;
 import io.lockstep.edge.desk.Desk;
-import io.lockstep.edge.http.Answer;
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.http.ProblemType;
+import io.lockstep.edge.model.ClosingOrder;
+import io.lockstep.edge.model.CommandResult;
+import io.lockstep.edge.model.Decimal;
+import io.lockstep.edge.model.Envelope;
+import io.lockstep.edge.model.OrderCheck;
 import io.lockstep.edge.people.Scope;
-import io.lockstep.edge.view.Amounts;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
-import io.lockstep.edge.view.Sections;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.wire.Names;
@@ -39,39 +43,35 @@ public final class OrderRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.of("POST", "/v1/orders", Scope.TRADE, "Place an order", this::submit, OrderForm.FIELDS),
-                Route.of(
-                        "POST",
-                        "/v1/order-checks",
-                        Scope.READ,
-                        "Run the risk checks on an order and estimate its value and fee, without placing it",
-                        call -> preview.of(read(call)),
-                        OrderForm.FIELDS),
-                Route.of(
-                        "PATCH",
-                        "/v1/orders/{order}",
-                        Scope.TRADE,
-                        "Amend an open order",
-                        this::amend,
-                        Field.decimal("price", "New limit price in the quote asset")
-                                .orNone(),
-                        Field.decimal("quantity", "New quantity, including the filled part")
-                                .orNone(),
-                        Field.decimal("trigger", "New trigger price of a stop or take-profit order")
-                                .orNone()),
-                Route.of("DELETE", "/v1/orders/{order}", Scope.TRADE, "Cancel an order", this::cancel),
+                Route.post("/v1/orders", "Place an order")
+                        .requires(Scope.TRADE)
+                        .body(CommandBodies.PlaceOrder.class)
+                        .command(this::submit),
+                Route.post(
+                                "/v1/order-checks",
+                                "Run the risk checks on an order and estimate its value and fee, without placing it")
+                        .requires(Scope.READ)
+                        .body(CommandBodies.PlaceOrder.class)
+                        .returns(OrderCheck.class, call -> preview.of(read(call))),
+                Route.patch("/v1/orders/{order}", "Amend an open order")
+                        .requires(Scope.TRADE)
+                        .body(CommandBodies.AmendOrder.class)
+                        .command(this::amend),
+                Route.delete("/v1/orders/{order}", "Cancel an order")
+                        .requires(Scope.TRADE)
+                        .command(this::cancel),
                 Route.get(
-                        "/v1/closing-orders/{shard}",
-                        Scope.READ,
-                        "List the reduce-only market orders that would close a position",
-                        this::closingOrders));
+                                "/v1/closing-orders/{shard}",
+                                "List the reduce-only market orders that would close a position")
+                        .requires(Scope.READ)
+                        .returns(new TypeReference<Envelope<List<ClosingOrder>>>() {}, this::closingOrders));
     }
 
     private OrderRequest read(Call call) {
         return OrderForm.read(call.body(), targets, ProcessClock.epochNs());
     }
 
-    private Answer submit(Call call) {
+    private Reply<CommandResult> submit(Call call) {
         final OrderRequest order = read(call);
         return desk.carryOut(
                 call, order.submit(), new Receipt("", order.warning(), reason -> preview.failedCheck(order, reason)));
@@ -80,12 +80,12 @@ public final class OrderRoutes {
     /** A copy, because the engine reuses its order objects. */
     private record OpenOrder(Shard shard, OrderType type) {}
 
-    private Answer amend(Call call) {
+    private Reply<CommandResult> amend(Call call) {
         final long orderId = call.number("order");
         final OpenOrder order = replica.ask(host -> {
             final SyntheticOrder open = host.state().orders().findOpen(orderId);
             if (open == null) {
-                throw new Problem(Trouble.NOT_FOUND, "order " + orderId + " does not exist or has ended")
+                throw new Problem(ProblemType.NOT_FOUND, "order " + orderId + " does not exist or has ended")
                         .withRemedy("GET /v1/orders?state=open lists the open orders.");
             }
             return new OpenOrder(open.shard(), open.terms().type());
@@ -97,7 +97,7 @@ public final class OrderRoutes {
         final long trigger = fields.positiveOrAbsent("trigger", instrument.priceExponent());
         fields.end();
         if (price == 0 && quantity == 0 && trigger == 0) {
-            throw new Problem(Trouble.MISSING_FIELD, "the request changes nothing")
+            throw new Problem(ProblemType.MISSING_FIELD, "the request changes nothing")
                     .withRemedy("Send price, quantity or trigger.");
         } else if (price > 0 && order.type().isAtMarket()) {
             throw Problem.invalid(
@@ -120,29 +120,25 @@ public final class OrderRoutes {
                         .target(Targets.digest(order.shard())));
     }
 
-    private Answer cancel(Call call) {
+    private Reply<CommandResult> cancel(Call call) {
         final long orderId = call.number("order");
-        call.body().end();
+        call.requireEmptyBody();
         return desk.carryOut(
                 call, writer -> writer.begin(new CancelOrderEncoder()).orderId(orderId));
     }
 
-    private Answer closingOrders(Call call) {
-        final Shard shard = targets.shard(call.place("shard"));
-        return replica.ask(host -> Answer.json(200, json -> {
-            Sections.place(json, host);
-            json.writeArrayFieldStart("data");
-            for (final long lots : closingLots(shard)) {
-                json.writeStartObject();
-                json.writeStringField("shard", new Names(host.state()).shard(shard.shardId()));
-                json.writeStringField("side", shard.position().lots() > 0 ? "SELL" : "BUY");
-                json.writeStringField("type", "MARKET");
-                json.writeStringField("quantity", Amounts.quantity(shard.instrument(), lots));
-                json.writeBooleanField("reduceOnly", true);
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        }));
+    private Envelope<List<ClosingOrder>> closingOrders(Call call) {
+        final Shard shard = targets.shard(call.path("shard"));
+        return replica.ask(host -> Envelope.of(
+                host,
+                LongStream.of(closingLots(shard))
+                        .mapToObj(lots -> new ClosingOrder(
+                                new Names(host.state()).shard(shard.shardId()),
+                                shard.position().lots() > 0 ? Side.SELL : Side.BUY,
+                                OrderType.MARKET,
+                                Decimal.quantity(shard.instrument(), lots),
+                                true))
+                        .toList()));
     }
 
     /** Splits a position into equal parts within the order size limit, so that no small remainder is left for last. */

@@ -1,15 +1,17 @@
 package io.lockstep.edge.api;
 
-import io.lockstep.edge.http.Answer;
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.http.ProblemType;
+import io.lockstep.edge.model.AuditEntry;
+import io.lockstep.edge.model.Doc;
+import io.lockstep.edge.model.Result;
 import io.lockstep.edge.people.Audit;
 import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.people.SignIn;
-import io.lockstep.edge.view.Json;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -18,10 +20,29 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Who may use the edge, and what they did. */
+/** Routes that manage users and list the audit log. */
 public final class PeopleRoutes {
-    private static final int MOST = 1_000;
+    private static final int MAX_AUDIT_ENTRIES = 1_000;
+
+    record User(
+            String name,
+            @Doc("Comma-separated") String roles,
+            @Nullable String principal,
+            boolean hasPassword) {}
+
+    record InviteUser(
+            @Doc("Lowercase letters, digits and hyphens") String name,
+
+            @Doc("Comma-separated roles, such as trader,risk")
+            String roles,
+
+            @Doc("The name in the principals file under which commands are logged (default: the user name)") @Nullable
+            String principal) {}
+
+    record Invitation(
+            String person, @Doc("How the user signs in") String next) {}
 
     private final People people;
     private final SignIn signIn;
@@ -30,10 +51,8 @@ public final class PeopleRoutes {
     private final Consumer<String> announce;
 
     /**
-     * With nobody new.
-     *
-     * @param operators the names under which commands can go into the log
-     * @param announce tells whoever runs the edge a link that lets a person in
+     * @param operators the principals under which commands can be logged
+     * @param announce prints a user's sign-in link for the edge's operator
      */
     public PeopleRoutes(
             People people, SignIn signIn, Audit audit, Collection<String> operators, Consumer<String> announce) {
@@ -46,47 +65,40 @@ public final class PeopleRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/people", Scope.PEOPLE, "List the users", call -> list()),
-                Route.of(
-                        "POST",
-                        "/v1/people",
-                        Scope.PEOPLE,
-                        "Invite a user or change their roles. The edge prints a sign-in link for a user without a password",
-                        this::invite,
-                        Field.text("name", "Lowercase letters, digits and hyphens"),
-                        Field.text("roles", "Comma-separated roles, such as trader,risk"),
-                        Field.text(
-                                        "principal",
-                                        "The name in the principals file under which commands are logged (default: the user name)")
-                                .orNone()),
-                Route.of("DELETE", "/v1/people/{person}", Scope.PEOPLE, "Remove a user", this::remove),
-                Route.get("/v1/audit", Scope.AUDIT, "List the audit log, newest first", this::audited, "limit"));
+                Route.get("/v1/people", "List the users")
+                        .requires(Scope.PEOPLE)
+                        .returns(new TypeReference<Result<List<User>>>() {}, call -> list()),
+                Route.post(
+                                "/v1/people",
+                                "Invite a user or change their roles. The edge prints a sign-in link for a user without a password")
+                        .requires(Scope.PEOPLE)
+                        .body(InviteUser.class)
+                        .replies(Invitation.class, this::invite, 201),
+                Route.delete("/v1/people/{person}", "Remove a user")
+                        .requires(Scope.PEOPLE)
+                        .returnsNothing(this::remove),
+                Route.get("/v1/audit", "List the audit log, newest first")
+                        .requires(Scope.AUDIT)
+                        .query(QueryParameter.LIMIT)
+                        .returns(
+                                new TypeReference<Result<List<AuditEntry>>>() {},
+                                call -> new Result<>(audit.entries(call.limit(MAX_AUDIT_ENTRIES, MAX_AUDIT_ENTRIES)))));
     }
 
-    private Answer list() {
-        return Answer.json(200, json -> {
-            json.writeArrayFieldStart("data");
-            for (final Person person : people.all()) {
-                json.writeStartObject();
-                json.writeStringField("name", person.name());
-                json.writeStringField(
-                        "roles",
-                        person.roles().stream()
-                                .map(role -> role.name().toLowerCase(Locale.ROOT))
-                                .sorted()
-                                .collect(Collectors.joining(",")));
-                if (person.principal() != null) {
-                    json.writeStringField("principal", person.principal());
-                }
-                json.writeBooleanField("hasPassword", person.passwordHash() != null);
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        });
+    private Result<List<User>> list() {
+        return new Result<>(people.all().stream().map(PeopleRoutes::user).toList());
     }
 
-    static String name(Fields fields) {
-        final String name = fields.text("name");
+    private static User user(Person person) {
+        final String roles = person.roles().stream()
+                .map(role -> role.name().toLowerCase(Locale.ROOT))
+                .sorted()
+                .collect(Collectors.joining(","));
+        return new User(person.name(), roles, person.principal(), person.passwordHash() != null);
+    }
+
+    /** Validates the name of a user or an API key. */
+    static String name(String name) {
         if (!name.matches("[a-z0-9][a-z0-9-]{0,30}")) {
             throw Problem.invalid(
                     "name",
@@ -96,12 +108,11 @@ public final class PeopleRoutes {
         return name;
     }
 
-    private Answer invite(Call call) {
-        final Fields fields = call.body();
-        final String name = name(fields);
-        final Set<Role> roles = roles(fields.text("roles"));
-        final String principal = fields.optional("principal");
-        fields.end();
+    private Reply<Invitation> invite(Call call) {
+        final InviteUser body = call.body(InviteUser.class);
+        final String name = name(body.name());
+        final Set<Role> roles = roles(body.roles());
+        final String principal = body.principal();
         if (name.equals(call.caller().person().name())) {
             throw Problem.invalid(
                     "name", "is your own: users cannot change their own roles", "Ask another administrator.");
@@ -126,15 +137,14 @@ public final class PeopleRoutes {
         if (hash == null) {
             announce.accept(name);
         }
-        return Answer.json(201, json -> {
-            json.writeStringField("person", name);
-            json.writeStringField(
-                    "next",
-                    hash == null
-                            ? "the edge has printed a one-time sign-in link for " + name
-                                    + "; ask its operator to pass it on"
-                            : name + " signs in with the same password as before");
-        });
+        return Reply.of(
+                201,
+                new Invitation(
+                        name,
+                        hash == null
+                                ? "the edge has printed a one-time sign-in link for " + name
+                                        + "; ask its operator to pass it on"
+                                : name + " signs in with the same password as before"));
     }
 
     private static Set<Role> roles(String text) {
@@ -150,24 +160,13 @@ public final class PeopleRoutes {
                 .collect(Collectors.toSet());
     }
 
-    private Answer remove(Call call) {
-        final String name = call.place("person");
+    private Map<String, String> remove(Call call) {
+        final String name = call.path("person");
         if (people.find(name) == null || name.equals(call.caller().person().name())) {
-            throw new Problem(Trouble.NOT_FOUND, "there is no other user named \"" + name + '"')
+            throw new Problem(ProblemType.NOT_FOUND, "there is no other user named \"" + name + '"')
                     .withRemedy("GET /v1/people lists the users. You cannot remove yourself.");
         }
         signIn.remove(name);
-        return new Answer(204, "application/json", new byte[0], Map.of());
-    }
-
-    private Answer audited(Call call) {
-        final List<byte[]> latest = audit.latest(call.limit(MOST, MOST));
-        return Answer.json(200, json -> {
-            json.writeArrayFieldStart("data");
-            for (final byte[] each : latest) {
-                Json.raw(json, each);
-            }
-            json.writeEndArray();
-        });
+        return Map.of();
     }
 }

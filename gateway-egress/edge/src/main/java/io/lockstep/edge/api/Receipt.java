@@ -1,9 +1,7 @@
 package io.lockstep.edge.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.Unit;
 import io.lockstep.statemachine.engine.RejectReason;
-import java.io.IOException;
 import java.util.function.Function;
 
 /**
@@ -23,14 +21,5 @@ record Receipt(String value, String warning, Function<RejectReason, String> reje
 
     Receipt withWarning(String newWarning) {
         return new Receipt(value, newWarning, rejectionDetails);
-    }
-
-    void write(JsonGenerator json) throws IOException {
-        if (!value.isEmpty()) {
-            json.writeStringField("value", value);
-        }
-        if (!warning.isEmpty()) {
-            json.writeStringField("warning", warning);
-        }
     }
 }

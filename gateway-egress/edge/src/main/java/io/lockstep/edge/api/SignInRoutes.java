@@ -1,18 +1,20 @@
 package io.lockstep.edge.api;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.lockstep.codecs.Release;
-import io.lockstep.edge.http.Answer;
 import io.lockstep.edge.http.Problem;
+import io.lockstep.edge.http.ProblemType;
 import io.lockstep.edge.http.Request;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.model.Doc;
+import io.lockstep.edge.model.Result;
 import io.lockstep.edge.people.Audit;
-import io.lockstep.edge.people.Key;
 import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.people.Session;
 import io.lockstep.edge.people.SignIn;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,16 +22,48 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Coming in and going out, and what everybody does for themselves: a password, and keys for programs. */
+/** Routes for signing in and out, and for a user's own password and API keys. */
 public final class SignInRoutes {
-    private static final int SHORTEST = 10;
+    private static final int MIN_PASSWORD_LENGTH = 10;
+
+    @Doc("Either link, or person and password")
+    record Credentials(
+            @Doc("The token after welcome= in a sign-in link") @Nullable
+            String link,
+
+            @Doc("User name") @Nullable String person,
+            @Nullable String password) {}
+
+    record CurrentUser(
+            String person,
+
+            @Doc("The name under which the user's commands are logged") @Nullable
+            String principal,
+
+            boolean hasPassword,
+            List<Scope> rights,
+            @Doc("The edge's version") String version) {}
+
+    record SetPassword(
+            @Doc("At least " + MIN_PASSWORD_LENGTH + " characters")
+            String password) {}
+
+    record ApiKey(String name, @Doc("Comma-separated") String rights) {}
+
+    record CreateApiKey(
+            @Doc("Lowercase letters, digits and hyphens") String name,
+
+            @Doc("Comma-separated rights, such as read,trade")
+            String rights) {}
+
+    record ApiKeySecret(@Doc("Returned only once") String key) {}
 
     private final SignIn signIn;
     private final People people;
     private final Audit audit;
     private final boolean isSecure;
 
-    /** @param isSecure whether the session may be told over TLS only */
+    /** @param isSecure whether the session cookie is restricted to TLS */
     public SignInRoutes(SignIn signIn, People people, Audit audit, boolean isSecure) {
         this.signIn = signIn;
         this.people = people;
@@ -39,60 +73,45 @@ public final class SignInRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.get(
-                        "/v1/session", null, "Get the current user and their rights", call -> who(call.session(), 200)),
-                Route.of(
-                        "POST",
-                        "/v1/session",
-                        null,
-                        "Sign in with a one-time link, or with name and password",
-                        this::come,
-                        Field.text("link", "The token after welcome= in a sign-in link")
-                                .orNone(),
-                        Field.text("person", "User name").orNone(),
-                        Field.text("password", "Required with person").orNone()),
-                Route.of("DELETE", "/v1/session", null, "Sign out", this::go),
-                Route.of(
-                        "PUT",
-                        "/v1/password",
-                        Scope.READ,
-                        "Set your password",
-                        this::setPassword,
-                        Field.text("password", "at least " + SHORTEST + " characters")),
-                Route.get("/v1/keys", Scope.READ, "List your API keys", this::keys),
-                Route.of(
-                        "POST",
-                        "/v1/keys",
-                        Scope.READ,
-                        "Create an API key for the header Authorization: Bearer KEY",
-                        this::newKey,
-                        Field.text("name", "Lowercase letters, digits and hyphens"),
-                        Field.text("rights", "Comma-separated rights, such as read,trade")),
-                Route.of("DELETE", "/v1/keys/{key}", Scope.READ, "Revoke an API key", this::dropKey));
+                Route.get("/v1/session", "Get the current user and their rights")
+                        .returns(CurrentUser.class, call -> user(call.session())),
+                Route.post("/v1/session", "Sign in with a one-time link, or with name and password")
+                        .body(Credentials.class)
+                        .replies(CurrentUser.class, this::signIn, 201),
+                Route.delete("/v1/session", "Sign out").returnsNothing(this::signOut),
+                Route.put("/v1/password", "Set your password")
+                        .requires(Scope.READ)
+                        .body(SetPassword.class)
+                        .returnsNothing(this::setPassword),
+                Route.get("/v1/keys", "List your API keys")
+                        .requires(Scope.READ)
+                        .returns(new TypeReference<Result<List<ApiKey>>>() {}, this::keys),
+                Route.post("/v1/keys", "Create an API key for the header Authorization: Bearer KEY")
+                        .requires(Scope.READ)
+                        .body(CreateApiKey.class)
+                        .replies(ApiKeySecret.class, this::createKey, 201),
+                Route.delete("/v1/keys/{key}", "Revoke an API key")
+                        .requires(Scope.READ)
+                        .returnsNothing(this::revokeKey));
     }
 
-    private static Answer who(@Nullable Session session, int status) {
+    private static CurrentUser user(@Nullable Session session) {
         if (session == null) {
-            throw new Problem(Trouble.NOT_SIGNED_IN, "you are not signed in");
+            throw new Problem(ProblemType.NOT_SIGNED_IN, "you are not signed in");
         }
-        return Answer.json(status, json -> {
-            json.writeStringField("person", session.person().name());
-            if (session.person().principal() != null) {
-                json.writeStringField("principal", session.person().principal());
-            }
-            json.writeBooleanField("hasPassword", session.person().passwordHash() != null);
-            json.writeArrayFieldStart("rights");
-            for (final String scope :
-                    session.scopes().stream().map(Scope::text).sorted().toList()) {
-                json.writeString(scope);
-            }
-            json.writeEndArray();
-            json.writeStringField("version", Release.VERSION);
-        });
+        final Person person = session.person();
+        return new CurrentUser(
+                person.name(),
+                person.principal(),
+                person.passwordHash() != null,
+                session.scopes().stream()
+                        .sorted(Comparator.comparing(Scope::text))
+                        .toList(),
+                Release.VERSION);
     }
 
-    /** Who it was is known only now, so it is written down here. */
-    private Answer come(Call call) {
+    /** Writes its own audit entries, because the user is not known before it runs. */
+    private Reply<CurrentUser> signIn(Call call) {
         final String from = call.request().from();
         try {
             return accept(call);
@@ -102,12 +121,14 @@ public final class SignInRoutes {
         }
     }
 
-    private Answer accept(Call call) {
-        final Fields fields = call.body();
-        final String link = fields.optional("link");
-        final String person = link == null ? fields.text("person") : fields.optional("person");
-        final String password = link == null ? fields.text("password") : fields.optional("password");
-        fields.end();
+    private Reply<CurrentUser> accept(Call call) {
+        final Credentials body = call.body(Credentials.class);
+        final String link = body.link();
+        final String person = body.person();
+        final String password = body.password();
+        if (link == null && (person == null || password == null)) {
+            throw Problem.missing(person == null ? "person" : "password");
+        }
         final String token = link != null
                 ? signIn.accept(link)
                 : withPassword(
@@ -117,7 +138,7 @@ public final class SignInRoutes {
         final Session session = token == null ? null : signIn.find(token);
         if (token == null || session == null) {
             throw new Problem(
-                            Trouble.NOT_SIGNED_IN,
+                            ProblemType.NOT_SIGNED_IN,
                             link == null
                                     ? "wrong name or password for " + person
                                     : "the sign-in link was already used or has expired")
@@ -131,29 +152,26 @@ public final class SignInRoutes {
                 call.request().from(),
                 Api.SIGN_IN,
                 link == null ? "with a password" : "with a link");
-        return who(session, 201).with("Set-Cookie", cookie(call, token, ""));
+        return Reply.of(201, user(session)).with("Set-Cookie", cookie(call, token, ""));
     }
 
     private @Nullable String withPassword(String person, String password, String from) {
         final long seconds = signIn.secondsToWait(person, from);
         if (seconds > 0) {
             throw new Problem(
-                            Trouble.TOO_MANY, "sign-in is locked for " + seconds + " s after repeated wrong passwords")
+                            ProblemType.TOO_MANY,
+                            "sign-in is locked for " + seconds + " s after repeated wrong passwords")
                     .withHeader("Retry-After", Long.toString(seconds));
         }
         return signIn.accept(person, password, from);
     }
 
-    private Answer go(Call call) {
+    private Map<String, String> signOut(Call call) {
         final Request request = call.request();
         if (request.token() != null) {
             signIn.end(request.token());
         }
-        return nothing().with("Set-Cookie", cookie(call, "", "; Max-Age=0"));
-    }
-
-    private static Answer nothing() {
-        return new Answer(204, "application/json", new byte[0], Map.of());
+        return Map.of("Set-Cookie", cookie(call, "", "; Max-Age=0"));
     }
 
     private String cookie(Call call, String token, String more) {
@@ -161,51 +179,42 @@ public final class SignInRoutes {
                 + (isSecure ? "; Secure" : "") + more;
     }
 
-    /** Whoever asks, signed in. A program's key must not make more of itself. */
-    private static Session inPerson(Call call) {
+    /** The caller, who must have a session: an API key must not extend its own access. */
+    private static Session signedIn(Call call) {
         if (call.request().key() != null) {
-            throw new Problem(Trouble.NOT_ALLOWED, "an API key cannot change passwords or API keys")
+            throw new Problem(ProblemType.NOT_ALLOWED, "an API key cannot change passwords or API keys")
                     .withRemedy("Sign in as the user and try again.");
         }
         return call.caller();
     }
 
-    private Answer setPassword(Call call) {
-        final Person person = inPerson(call).person();
-        final Fields fields = call.body();
-        final String password = fields.text("password");
-        fields.end();
-        if (password.length() < SHORTEST) {
+    private Map<String, String> setPassword(Call call) {
+        final Person person = signedIn(call).person();
+        final String password = call.body(SetPassword.class).password();
+        if (password.length() < MIN_PASSWORD_LENGTH) {
             throw Problem.invalid(
-                    "password", "must have at least " + SHORTEST + " characters", "Choose a longer password.");
+                    "password",
+                    "must have at least " + MIN_PASSWORD_LENGTH + " characters",
+                    "Choose a longer password.");
         }
         signIn.setPassword(person.name(), password);
-        return nothing();
+        return Map.of();
     }
 
-    private Answer keys(Call call) {
-        return Answer.json(200, json -> {
-            json.writeArrayFieldStart("data");
-            for (final Key key : people.keys(call.caller().person().name())) {
-                json.writeStartObject();
-                json.writeStringField("name", key.name());
-                json.writeStringField(
-                        "rights",
-                        key.scopes().stream().map(Scope::text).sorted().collect(Collectors.joining(",")));
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        });
+    private Result<List<ApiKey>> keys(Call call) {
+        return new Result<>(people.keys(call.caller().person().name()).stream()
+                .map(key -> new ApiKey(
+                        key.name(),
+                        key.scopes().stream().map(Scope::text).sorted().collect(Collectors.joining(","))))
+                .toList());
     }
 
-    private Answer newKey(Call call) {
-        final Session owner = inPerson(call);
-        final Fields fields = call.body();
-        final String name = PeopleRoutes.name(fields);
-        final String rights = fields.text("rights");
-        fields.end();
+    private Reply<ApiKeySecret> createKey(Call call) {
+        final Session owner = signedIn(call);
+        final CreateApiKey body = call.body(CreateApiKey.class);
+        final String name = PeopleRoutes.name(body.name());
         final Set<Scope> own = owner.scopes();
-        final Set<Scope> scopes = Arrays.stream(rights.split(",", -1))
+        final Set<Scope> scopes = Arrays.stream(body.rights().split(",", -1))
                 .map(right -> own.stream()
                         .filter(scope -> scope.text().equals(right.strip().toLowerCase(Locale.ROOT)))
                         .findFirst()
@@ -222,14 +231,14 @@ public final class SignInRoutes {
                     "\"" + name + "\" is taken by another API key",
                     "Choose another name, or revoke that key first.");
         }
-        return Answer.json(201, json -> json.writeStringField("key", secret));
+        return Reply.of(201, new ApiKeySecret(secret));
     }
 
-    private Answer dropKey(Call call) {
-        if (!people.removeKey(inPerson(call).person().name(), call.place("key"))) {
-            throw new Problem(Trouble.NOT_FOUND, "you have no API key named \"" + call.place("key") + '"')
+    private Map<String, String> revokeKey(Call call) {
+        if (!people.removeKey(signedIn(call).person().name(), call.path("key"))) {
+            throw new Problem(ProblemType.NOT_FOUND, "you have no API key named \"" + call.path("key") + '"')
                     .withRemedy("GET /v1/keys lists your keys.");
         }
-        return nothing();
+        return Map.of();
     }
 }

@@ -5,7 +5,7 @@ import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.http.ProblemType;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Section;
 import io.lockstep.edge.view.Strategies;
@@ -52,11 +52,6 @@ final class Targets {
         });
     }
 
-    String shardName(String nameOrNumber) {
-        final int id = shard(nameOrNumber).shardId();
-        return replica.ask(host -> new Names(host.state()).shard(id));
-    }
-
     static long digest(Shard shard) {
         return TargetDigest.shard(
                 Venue.valueOf(shard.instrument().venue().name()).value(),
@@ -68,7 +63,7 @@ final class Targets {
     StrategySlot strategy(String nameOrNumber) {
         final StrategySlot slot = replica.ask(host -> Strategies.find(host.state(), nameOrNumber));
         if (slot == null) {
-            throw new Problem(Trouble.NOT_FOUND, "strategy \"" + nameOrNumber + "\" does not exist")
+            throw new Problem(ProblemType.NOT_FOUND, "strategy \"" + nameOrNumber + "\" does not exist")
                     .withRemedy("GET /v1/strategies lists the strategies.");
         }
         return slot;
@@ -80,7 +75,7 @@ final class Targets {
         final String account = fields.optionalScalar("account");
         final String strategy = fields.optionalScalar("strategy");
         if ((shard == null ? 0 : 1) + (account == null ? 0 : 1) + (strategy == null ? 0 : 1) > 1) {
-            throw new Problem(Trouble.INVALID_VALUE, "shard, account and strategy cannot be combined")
+            throw new Problem(ProblemType.INVALID_VALUE, "shard, account and strategy cannot be combined")
                     .withRemedy("Send one of them, or none for the whole cell.");
         }
         if (shard != null) {

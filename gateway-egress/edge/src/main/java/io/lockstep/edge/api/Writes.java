@@ -13,8 +13,8 @@ import io.lockstep.codecs.log.TradingState;
 import io.lockstep.codecs.log.TradingStateSetEncoder;
 import io.lockstep.edge.desk.Command;
 import io.lockstep.edge.desk.Desk;
-import io.lockstep.edge.http.Answer;
 import io.lockstep.edge.http.Problem;
+import io.lockstep.edge.model.CommandResult;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
@@ -31,18 +31,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /** Routes that control trading states, limits and strategies. Each responds when the log has recorded the outcome. */
 public final class Writes {
-    private static final Field[] SCOPE = {
-        Field.text(
-                        "shard",
-                        "Apply to this shard. Without shard, account and strategy the command applies to the whole cell")
-                .orNone(),
-        Field.text("account", "Apply to this account").orNone(),
-        Field.text("strategy", "Apply to this strategy").orNone()
-    };
 
     private final Replica replica;
     private final Targets targets;
@@ -59,58 +50,37 @@ public final class Writes {
     public List<Route> routes() {
         return List.of(
                 desk.outcome(),
-                Route.of("POST", "/v1/cancellations", Scope.TRADE, "Cancel all open orders", this::cancelAll, SCOPE),
-                Route.of("POST", "/v1/halts", Scope.HALT, "Halt trading", this::halt, SCOPE),
-                Route.of(
-                        "PUT",
-                        "/v1/trading-states",
-                        Scope.RISK,
-                        "Halt, restrict or resume trading",
-                        this::trading,
-                        with(Field.text("state", "ACTIVE, REDUCING or HALTED"))),
-                Route.of(
-                        "PUT",
-                        "/v1/limits",
-                        Scope.RISK,
-                        "Set or remove a risk limit",
-                        this::limit,
-                        with(
-                                Field.text("limit", "A name from GET /v1/limit-types"),
-                                Field.text(
-                                                "value",
-                                                "With a unit, such as 500ms or 0.1%, or a number in the unit that GET /v1/limits shows")
-                                        .orNone(),
-                                Field.flag("remove", "Remove the limit"))),
-                Route.of(
-                        "PUT",
-                        "/v1/changes/{change}",
-                        Scope.RISK,
-                        "Approve or reject a pending change",
-                        this::decide,
-                        Field.text("decision", "approve or drop")),
-                Route.of(
-                        "POST",
-                        "/v1/strategies/{strategy}/commands",
-                        Scope.STRATEGIES,
-                        "Start, pause or stop a strategy",
-                        this::tell,
-                        Field.text("action", "START, STOP, PAUSE, RESUME, GRACEFUL_EXIT or FORCE_EXIT")),
-                Route.of(
-                        "PUT",
-                        "/v1/strategies/{strategy}/parameters/{parameter}",
-                        Scope.STRATEGIES,
-                        "Set a strategy parameter",
-                        this::set,
-                        Field.text(
-                                "value",
-                                "With a unit, such as 500ms or 0.1%, or a number in the unit that GET /v1/strategies shows")));
+                Route.post("/v1/cancellations", "Cancel all open orders")
+                        .requires(Scope.TRADE)
+                        .body(CommandBodies.CancelAll.class)
+                        .command(this::cancelAll),
+                Route.post("/v1/halts", "Halt trading")
+                        .requires(Scope.HALT)
+                        .body(CommandBodies.HaltTrading.class)
+                        .command(this::halt),
+                Route.put("/v1/trading-states", "Halt, restrict or resume trading")
+                        .requires(Scope.RISK)
+                        .body(CommandBodies.SetTradingState.class)
+                        .command(this::trading),
+                Route.put("/v1/limits", "Set or remove a risk limit")
+                        .requires(Scope.RISK)
+                        .body(CommandBodies.SetLimit.class)
+                        .command(this::limit),
+                Route.put("/v1/changes/{change}", "Approve or reject a pending change")
+                        .requires(Scope.RISK)
+                        .body(CommandBodies.DecideChange.class)
+                        .command(this::decide),
+                Route.post("/v1/strategies/{strategy}/commands", "Start, pause or stop a strategy")
+                        .requires(Scope.STRATEGIES)
+                        .body(CommandBodies.ControlStrategy.class)
+                        .command(this::tell),
+                Route.put("/v1/strategies/{strategy}/parameters/{parameter}", "Set a strategy parameter")
+                        .requires(Scope.STRATEGIES)
+                        .body(CommandBodies.SetParameter.class)
+                        .command(this::set));
     }
 
-    private static Field[] with(Field... more) {
-        return Stream.concat(Stream.of(more), Stream.of(SCOPE)).toArray(Field[]::new);
-    }
-
-    private Answer cancelAll(Call call) {
+    private Reply<CommandResult> cancelAll(Call call) {
         final Fields fields = call.body();
         final Targets.Target target = targets.scope(fields);
         fields.end();
@@ -122,18 +92,18 @@ public final class Writes {
                         .target(target.digest())));
     }
 
-    private Answer trading(Call call) {
+    private Reply<CommandResult> trading(Call call) {
         final Set<TradingState> states = EnumSet.of(TradingState.ACTIVE, TradingState.REDUCING, TradingState.HALTED);
         final Fields fields = call.body();
         final TradingState state = fields.choiceOf("state", TradingState.class, states);
         return trading(call, fields, state);
     }
 
-    private Answer halt(Call call) {
+    private Reply<CommandResult> halt(Call call) {
         return trading(call, call.body(), TradingState.HALTED);
     }
 
-    private Answer trading(Call call, Fields fields, TradingState state) {
+    private Reply<CommandResult> trading(Call call, Fields fields, TradingState state) {
         final Targets.Target target = targets.scope(fields);
         fields.end();
         final Command command = writer -> writer.begin(new TradingStateSetEncoder())
@@ -144,7 +114,7 @@ public final class Writes {
         return desk.carryOut(call, state == TradingState.HALTED ? Command.urgent(command) : command);
     }
 
-    private Answer limit(Call call) {
+    private Reply<CommandResult> limit(Call call) {
         final Fields fields = call.body();
         final Targets.Target target = targets.scope(fields);
         final RiskLimit limit = fields.choiceOf("limit", RiskLimit.class, EnumSet.allOf(RiskLimit.class));
@@ -175,7 +145,8 @@ public final class Writes {
     }
 
     /** What a shard must have is set together: the others stay as they are. */
-    private Answer shardLimit(Call call, Targets.Target target, RiskLimit changed, long value, Receipt receipt) {
+    private Reply<CommandResult> shardLimit(
+            Call call, Targets.Target target, RiskLimit changed, long value, Receipt receipt) {
         final Map<RiskLimit, Long> all = replica.ask(host -> {
             final RiskScope shard = host.state().shards().get(target.id()).scope();
             final Map<RiskLimit, Long> values = new EnumMap<>(RiskLimit.class);
@@ -201,7 +172,7 @@ public final class Writes {
                 receipt);
     }
 
-    private Answer decide(Call call) {
+    private Reply<CommandResult> decide(Call call) {
         final long changeId = call.number("change");
         final Fields fields = call.body();
         final String decision = fields.text("decision");
@@ -219,8 +190,8 @@ public final class Writes {
                         .approved((short) (decision.equals("approve") ? 1 : 0)));
     }
 
-    private Answer tell(Call call) {
-        final StrategySlot strategy = targets.strategy(call.place("strategy"));
+    private Reply<CommandResult> tell(Call call) {
+        final StrategySlot strategy = targets.strategy(call.path("strategy"));
         final Set<StrategyAction> actions = EnumSet.range(StrategyAction.START, StrategyAction.FORCE_EXIT);
         final Fields fields = call.body();
         final StrategyAction action = fields.choiceOf("action", StrategyAction.class, actions);
@@ -233,9 +204,9 @@ public final class Writes {
                         .target(TargetDigest.strategy(strategy.name())));
     }
 
-    private Answer set(Call call) {
-        final StrategySlot strategy = targets.strategy(call.place("strategy"));
-        final Parameter parameter = parameter(strategy, call.place("parameter"));
+    private Reply<CommandResult> set(Call call) {
+        final StrategySlot strategy = targets.strategy(call.path("strategy"));
+        final Parameter parameter = parameter(strategy, call.path("parameter"));
         final Unit unit = Units.of(parameter, strategy.context().shard().instrument());
         final Fields fields = call.body();
         final long value = fields.value("value", parameter.name(), unit, Long.MIN_VALUE, Long.MAX_VALUE);

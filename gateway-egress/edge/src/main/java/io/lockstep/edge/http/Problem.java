@@ -1,6 +1,7 @@
 package io.lockstep.edge.http;
 
-import io.lockstep.edge.view.Json;
+import io.lockstep.edge.model.Json;
+import io.lockstep.edge.model.ProblemDetails;
 import io.lockstep.statemachine.engine.RejectReason;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,30 +11,34 @@ import org.jspecify.annotations.Nullable;
 public final class Problem extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    private final Trouble trouble;
+    private final ProblemType type;
     private final @Nullable RejectReason reason;
     private final @Nullable String field;
     private final transient Map<String, String> headers = new HashMap<>();
     private String remedy;
 
-    private Problem(Trouble trouble, String detail, @Nullable RejectReason reason, @Nullable String field) {
+    private Problem(ProblemType type, String detail, @Nullable RejectReason reason, @Nullable String field) {
         super(detail, null, false, false);
-        this.trouble = trouble;
+        this.type = type;
         this.reason = reason;
         this.field = field;
-        remedy = reason == null ? trouble.remedy() : Remedies.of(reason);
-        if (trouble == Trouble.NOT_SIGNED_IN) {
+        remedy = reason == null ? type.remedy() : Remedies.of(reason);
+        if (type == ProblemType.NOT_SIGNED_IN) {
             headers.put("WWW-Authenticate", "Bearer realm=\"lockstep\"");
         }
     }
 
-    public Problem(Trouble trouble, String detail) {
-        this(trouble, detail, null, null);
+    public Problem(ProblemType type, String detail) {
+        this(type, detail, null, null);
+    }
+
+    public static Problem missing(String field) {
+        return of(ProblemType.MISSING_FIELD, field, "this field is required");
     }
 
     /** An error in one body field or query parameter. */
-    public static Problem of(Trouble trouble, String field, String detail) {
-        return new Problem(trouble, field + ": " + detail, null, field);
+    public static Problem of(ProblemType type, String field, String detail) {
+        return new Problem(type, field + ": " + detail, null, field);
     }
 
     /**
@@ -42,12 +47,13 @@ public final class Problem extends RuntimeException {
      * @param rule continues the field's name, as in: must be positive, but is "-1"
      */
     public static Problem invalid(String field, String rule, String remedy) {
-        return new Problem(Trouble.INVALID_VALUE, field + " " + rule, null, field).withRemedy(remedy);
+        return new Problem(ProblemType.INVALID_VALUE, field + " " + rule, null, field).withRemedy(remedy);
     }
 
     /** A field whose value cannot be parsed; the exception's message names the value and the rule. */
     public static Problem invalid(String field, IllegalArgumentException cause, String remedy) {
-        return new Problem(Trouble.INVALID_VALUE, String.valueOf(cause.getMessage()), null, field).withRemedy(remedy);
+        return new Problem(ProblemType.INVALID_VALUE, String.valueOf(cause.getMessage()), null, field)
+                .withRemedy(remedy);
     }
 
     /**
@@ -57,7 +63,7 @@ public final class Problem extends RuntimeException {
      */
     public static Problem refused(RejectReason reason, String details) {
         return new Problem(
-                Trouble.REFUSED, reason.meaning() + (details.isEmpty() ? "" : " (" + details + ")"), reason, null);
+                ProblemType.REFUSED, reason.meaning() + (details.isEmpty() ? "" : " (" + details + ")"), reason, null);
     }
 
     /** Replaces the default remedy. */
@@ -72,27 +78,22 @@ public final class Problem extends RuntimeException {
         return this;
     }
 
-    public Trouble trouble() {
-        return trouble;
+    public ProblemType type() {
+        return type;
     }
 
     /** The response to a request for this path. */
-    public Answer answer(String path) {
-        final String slug = reason == null ? trouble.slug() : Trouble.slug(reason.name());
-        final byte[] body = Json.object(json -> {
-            json.writeStringField("type", "/problems/" + slug);
-            json.writeStringField("title", trouble.title());
-            json.writeNumberField("status", trouble.status());
-            json.writeStringField("detail", String.valueOf(getMessage()));
-            json.writeStringField("instance", path);
-            if (reason != null) {
-                json.writeStringField("reason", reason.name());
-            }
-            if (field != null) {
-                json.writeStringField("field", field);
-            }
-            json.writeStringField("remedy", remedy);
-        });
-        return new Answer(trouble.status(), "application/problem+json", body, headers);
+    public Response answer(String path) {
+        final String slug = reason == null ? type.slug() : ProblemType.slug(reason.name());
+        final byte[] body = Json.bytes(new ProblemDetails(
+                "/problems/" + slug,
+                type.title(),
+                type.status(),
+                String.valueOf(getMessage()),
+                path,
+                reason,
+                field,
+                remedy));
+        return new Response(type.status(), "application/problem+json", body, headers);
     }
 }

@@ -44,7 +44,7 @@ final class Remedies {
             case MARGIN_UNKNOWN ->
                 "Start the account's gateway, and try again when it has reported the margin settings.";
             case LIMIT_NOT_APPLICABLE, MIXED_ASSETS -> "Set the limit on another scope.";
-            default -> Trouble.REFUSED.remedy();
+            default -> ProblemType.REFUSED.remedy();
         };
     }
 }

@@ -35,21 +35,22 @@ final class StaticFiles {
     private final Map<String, Loaded> files = new ConcurrentHashMap<>();
 
     /** @param known the tag of what the client has already */
-    Answer answer(Request request, boolean takesGzip, String known) {
+    Response answer(Request request, boolean takesGzip, String known) {
         if (!request.method().equals("GET")) {
-            throw new Problem(Trouble.WRONG_METHOD, "files support only GET and HEAD").withHeader("Allow", "GET, HEAD");
+            throw new Problem(ProblemType.WRONG_METHOD, "files support only GET and HEAD")
+                    .withHeader("Allow", "GET, HEAD");
         }
         if (request.path().startsWith(PROBLEMS)) {
             return problem(request.path().substring(PROBLEMS.length()));
         }
         final Loaded file = find(request.path().equals("/") ? "/index.html" : request.path());
         if (file == null) {
-            throw new Problem(Trouble.NOT_FOUND, "the page does not exist");
+            throw new Problem(ProblemType.NOT_FOUND, "the page does not exist");
         }
         if (known.equals(file.tag())) {
-            return new Answer(304, file.type(), new byte[0], headers(file));
+            return new Response(304, file.type(), new byte[0], headers(file));
         }
-        final Answer answer = new Answer(200, file.type(), takesGzip ? file.packed() : file.plain(), headers(file));
+        final Response answer = new Response(200, file.type(), takesGzip ? file.packed() : file.plain(), headers(file));
         return takesGzip ? answer.with("Content-Encoding", "gzip") : answer;
     }
 
@@ -88,29 +89,29 @@ final class StaticFiles {
     }
 
     /** For people who follow the address in an answer. */
-    private static Answer problem(String slug) {
-        for (final Trouble trouble : Trouble.values()) {
-            if (trouble.slug().equals(slug)) {
-                return page(trouble.title(), trouble.remedy());
+    private static Response problem(String slug) {
+        for (final ProblemType type : ProblemType.values()) {
+            if (type.slug().equals(slug)) {
+                return page(type.title(), type.remedy());
             }
         }
         for (final RejectReason reason : RejectReason.values()) {
-            if (Trouble.slug(reason.name()).equals(slug)) {
+            if (ProblemType.slug(reason.name()).equals(slug)) {
                 return page(
                         "Command rejected: " + reason.meaning(),
                         "Reason " + reason.name() + ". " + Remedies.of(reason));
             }
         }
-        throw new Problem(Trouble.NOT_FOUND, "the problem type does not exist");
+        throw new Problem(ProblemType.NOT_FOUND, "the problem type does not exist");
     }
 
     /** Only texts of ours come here. */
-    private static Answer page(String title, String text) {
+    private static Response page(String title, String text) {
         final String html = "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\">"
                 + "<meta name=\"viewport\" content=\"width=device-width\"><title>" + title + "</title>"
                 + "<link rel=\"stylesheet\" href=\"/style.css\"><main class=\"page\"><h1>" + title + "</h1><p>"
                 + text.replace("&", "&amp;").replace("<", "&lt;")
                 + "</p><p><a href=\"/\">The dashboard</a></p></main></html>";
-        return new Answer(200, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8), Map.of());
+        return new Response(200, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8), Map.of());
     }
 }

@@ -50,7 +50,7 @@ public final class WebServer implements AutoCloseable {
      * @param tls null is plain HTTP, for clients on this machine only
      * @throws IOException where the address is taken
      */
-    public WebServer(String host, int port, @Nullable SslContext tls, Site site) throws IOException {
+    public WebServer(String host, int port, @Nullable SslContext tls, Endpoint endpoint) throws IOException {
         final StaticFiles files = new StaticFiles();
         final ChannelFuture bound = new ServerBootstrap()
                 .group(group)
@@ -61,7 +61,7 @@ public final class WebServer implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel socket) {
-                        serve(socket, tls, new HttpGate(site, files, workers, tls != null));
+                        serve(socket, tls, new HttpHandler(endpoint, files, workers, tls != null));
                     }
                 })
                 .bind(host, port)
@@ -75,7 +75,7 @@ public final class WebServer implements AutoCloseable {
         channel = bound.channel();
     }
 
-    private void serve(SocketChannel socket, @Nullable SslContext tls, HttpGate gate) {
+    private void serve(SocketChannel socket, @Nullable SslContext tls, HttpHandler handler) {
         connections.add(socket);
         if (connections.size() > CONNECTIONS) {
             socket.close();
@@ -84,18 +84,18 @@ public final class WebServer implements AutoCloseable {
         if (tls != null) {
             socket.pipeline().addLast(tls.newHandler(socket.alloc()));
         }
-        final Patience patience = new Patience();
-        gate.setPatience(patience);
+        final RequestTimeoutHandler timeouts = new RequestTimeoutHandler();
+        handler.setTimeouts(timeouts);
         socket.pipeline()
                 .addLast(new WriteTimeoutHandler(ANSWER_SECONDS))
-                .addLast(patience)
+                .addLast(timeouts)
                 .addLast(new HttpServerCodec(new HttpDecoderConfig()
                         .setMaxInitialLineLength(LINE_LENGTH)
                         .setMaxHeaderSize(HEAD_LENGTH)
                         .setMaxChunkSize(CHUNK_LENGTH)))
-                .addLast(new WholeRequests())
+                .addLast(new RequestAggregator())
                 .addLast(new FlowControlHandler())
-                .addLast(gate);
+                .addLast(handler);
     }
 
     public int port() {

@@ -1,6 +1,7 @@
 package io.lockstep.edge.people;
 
-import io.lockstep.edge.view.Json;
+import io.lockstep.edge.model.AuditEntry;
+import io.lockstep.edge.model.Json;
 import io.lockstep.process.ProcessClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,7 +56,10 @@ public final class Audit {
     /** A power cut may have left a part of a line: it is no entry, and the next one begins a line of its own. */
     private void read(Path from) throws IOException {
         final String text = new String(Files.readAllBytes(from), StandardCharsets.UTF_8);
-        text.lines().filter(Json::isObject).forEach(line -> remember(line.getBytes(StandardCharsets.UTF_8)));
+        text.lines()
+                .map(line -> line.getBytes(StandardCharsets.UTF_8))
+                .filter(line -> parse(line).isPresent())
+                .forEach(this::remember);
         if (!text.isEmpty() && !text.endsWith("\n")) {
             Files.writeString(from, "\n", StandardOpenOption.APPEND);
         }
@@ -79,16 +84,8 @@ public final class Audit {
 
     /** Records a request with its fields. */
     public synchronized void add(String who, String from, String what, String result, String details) {
-        final byte[] line = Json.object(json -> {
-            json.writeStringField("time", Json.time(ProcessClock.epochNs()));
-            json.writeStringField("who", who);
-            json.writeStringField("from", from);
-            json.writeStringField("what", what);
-            json.writeStringField("result", result);
-            if (!details.isEmpty()) {
-                json.writeStringField("details", details);
-            }
-        });
+        final byte[] line = Json.bytes(new AuditEntry(
+                Json.time(ProcessClock.epochNs()), who, from, what, result, details.isEmpty() ? null : details));
         remember(line);
         if (file != null) {
             try {
@@ -128,7 +125,20 @@ public final class Audit {
         }
     }
 
-    /** The newest first, each as JSON. */
+    private static Optional<AuditEntry> parse(byte[] line) {
+        try {
+            return Optional.ofNullable(Json.MAPPER.readValue(line, AuditEntry.class));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The latest entries, newest first. */
+    public List<AuditEntry> entries(int max) {
+        return latest(max).stream().flatMap(line -> parse(line).stream()).toList();
+    }
+
+    /** The latest lines as the file has them, newest first. */
     public synchronized List<byte[]> latest(int most) {
         return latest.stream().limit(most).toList();
     }

@@ -1,8 +1,11 @@
 package io.lockstep.edge.people;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** What somebody may do; every route of the API asks for one of them. */
+/** A right. Each route that needs authentication requires one. */
+@JsonTypeName("Right")
 public enum Scope {
     /** See everything but people and their doings. */
     READ,
@@ -21,7 +24,8 @@ public enum Scope {
     /** See what people did, and what was refused to them. */
     AUDIT;
 
-    /** As the API calls it. */
+    /** Its name in the API. */
+    @JsonValue
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -1,5 +1,7 @@
 package io.lockstep.edge.people;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -7,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Links that let somebody in once, which are forgotten when the process ends, and the sessions that follow, which go on. */
+/** Authenticates users: one-time links, which end with the process, and passwords, API keys and sessions, which persist. */
 public final class SignIn {
     private static final long LINK_NS = TimeUnit.HOURS.toNanos(24);
 
     /** A session that nobody used for so long is over. */
     private static final long IDLE_NS = TimeUnit.HOURS.toNanos(2);
 
-    private static final int MOST = 10_000;
+    private static final int MAX_SESSIONS = 10_000;
 
     private static final class Open {
         private final String person;
@@ -28,10 +30,18 @@ public final class SignIn {
     private final People people;
     private final Map<String, Open> links = new HashMap<>();
     private final Map<String, Open> sessions = new HashMap<>();
-    private final Tries tries = new Tries(System::nanoTime);
+    private final LoginThrottle throttle = new LoginThrottle(System::nanoTime);
+
+    private final int maxSessions;
 
     public SignIn(People people) {
+        this(people, MAX_SESSIONS);
+    }
+
+    /** @param maxSessions beyond it, a new session ends the least recently used one */
+    SignIn(People people, int maxSessions) {
         this.people = people;
+        this.maxSessions = maxSessions;
         people.sessions().forEach((secret, person) -> sessions.put(secret, new Open(person)));
     }
 
@@ -63,8 +73,8 @@ public final class SignIn {
 
     /** Seconds that somebody has to wait who guessed too often; 0 is none. */
     public long secondsToWait(String name, String address) {
-        final long ofAddress = isShared(address) ? 0 : tries.secondsToWait("address " + address);
-        return Math.max(tries.secondsToWait("person " + name), ofAddress);
+        final long ofAddress = isShared(address) ? 0 : throttle.secondsToWait("address " + address);
+        return Math.max(throttle.secondsToWait("person " + name), ofAddress);
     }
 
     /** All who come through a tunnel have this machine's own address: none of them makes the others wait. */
@@ -77,13 +87,13 @@ public final class SignIn {
         final Person person = people.find(name);
         final String hash = person == null || person.passwordHash() == null ? "" : person.passwordHash();
         if (!Passwords.matches(password, hash)) {
-            tries.failed("person " + name);
+            throttle.failed("person " + name);
             if (!isShared(address)) {
-                tries.failed("address " + address);
+                throttle.failed("address " + address);
             }
             return null;
         }
-        tries.succeeded("person " + name);
+        throttle.succeeded("person " + name);
         return open(name);
     }
 
@@ -131,8 +141,11 @@ public final class SignIn {
 
     private synchronized String open(String person) {
         sessions.values().removeIf(session -> isOver(session, IDLE_NS));
-        if (sessions.size() >= MOST) {
-            sessions.clear();
+        if (sessions.size() >= maxSessions) {
+            final long nowNs = System.nanoTime();
+            sessions.values()
+                    .remove(Collections.max(
+                            sessions.values(), Comparator.comparingLong(session -> nowNs - session.usedNs)));
         }
         final String token = Tokens.draw();
         sessions.put(Tokens.digest(token), new Open(person));

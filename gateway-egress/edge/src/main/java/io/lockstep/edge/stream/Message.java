@@ -1,30 +1,35 @@
 package io.lockstep.edge.stream;
 
-import io.lockstep.edge.http.Packing;
+import io.lockstep.edge.http.PerMessageDeflate;
+import io.lockstep.edge.model.Json;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import org.jspecify.annotations.Nullable;
 
-/** What readers are told: written once, and packed once for all of them who take it so. */
+/** A stream message, serialised once and compressed at most once for all clients. */
 final class Message {
-    /** Shorter ones become hardly shorter. */
-    private static final int WORTH_PACKING = 500;
+    /** Shorter messages gain little from compression. */
+    private static final int MIN_COMPRESSED_LENGTH = 500;
 
     private final byte[] plain;
-    private byte @Nullable [] packed;
+    private byte @Nullable [] compressed;
 
     Message(byte[] plain) {
         this.plain = plain;
     }
 
-    /** @param packing null for a reader who takes it only plain */
-    TextWebSocketFrame frame(@Nullable Packing packing) {
-        if (packing == null || plain.length < WORTH_PACKING) {
+    static Message of(Record message) {
+        return new Message(Json.bytes(message));
+    }
+
+    /** @param deflate null for a client without compression */
+    TextWebSocketFrame frame(@Nullable PerMessageDeflate deflate) {
+        if (deflate == null || plain.length < MIN_COMPRESSED_LENGTH) {
             return new TextWebSocketFrame(Unpooled.wrappedBuffer(plain));
         }
-        if (packed == null) {
-            packed = packing.pack(plain);
+        if (compressed == null) {
+            compressed = deflate.compress(plain);
         }
-        return new TextWebSocketFrame(true, Packing.PACKED, Unpooled.wrappedBuffer(packed));
+        return new TextWebSocketFrame(true, PerMessageDeflate.COMPRESSED, Unpooled.wrappedBuffer(compressed));
     }
 }

@@ -1,9 +1,10 @@
 package io.lockstep.edge.stream;
 
-import io.lockstep.edge.api.Fields;
-import io.lockstep.edge.http.Packing;
+import io.lockstep.codecs.Decimals;
+import io.lockstep.edge.http.PerMessageDeflate;
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.http.ProblemType;
+import io.lockstep.edge.http.RequestBody;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.people.Session;
 import io.lockstep.edge.view.Channel;
@@ -20,32 +21,32 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client of the stream. What it follows is kept as places in the channels and not as messages: a client that reads slowly
- * costs no memory, gets every event later, and only the latest figures.
+ * One client of the stream. It holds a cursor for each channel instead of a queue, so a slow client costs no memory: it receives
+ * every event later, and only the latest state.
  */
 public final class StreamConnection extends SimpleChannelInboundHandler<WebSocketFrame> {
-    private static final int MOST_FIGURES = 20;
+    private static final int MAX_STATE_CHANNELS = 20;
     private static final long HEARTBEAT_MS = 1_000;
-    private static final long USUAL_MS = 500;
+    private static final long DEFAULT_INTERVAL_MS = 500;
 
-    /** Of a message from a client. */
-    private static final int LONGEST = 16 * 1024;
+    private static final int MAX_REQUEST_LENGTH = 16 * 1024;
 
-    /** A client that takes nothing for so long is gone. */
+    /** A client that reads nothing for this many heartbeats is disconnected. */
     private static final int STALLED_BEATS = 30;
 
     private static final int SESSION_OVER = 4001;
     private static final int STALLED = 4008;
 
-    private static final class Figures {
+    private static final class StateSubscription {
         private final long everyMs;
         private long waitedMs;
 
-        private Figures(long everyMs) {
+        private StateSubscription(long everyMs) {
             this.everyMs = everyMs;
             waitedMs = everyMs;
         }
@@ -53,18 +54,18 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
 
     private final StreamHub hub;
     private final Supplier<@Nullable Session> session;
-    private final @Nullable Packing packing;
+    private final @Nullable PerMessageDeflate deflate;
     private final Map<Channel, Cursor> events = new EnumMap<>(Channel.class);
-    private final Map<String, Figures> figures = new HashMap<>();
+    private final Map<String, StateSubscription> states = new HashMap<>();
     private @Nullable ChannelHandlerContext client;
     private long sinceBeatMs;
     private int stalledBeats;
 
-    /** @param packing null for a client who takes messages only plain */
-    StreamConnection(StreamHub hub, Supplier<@Nullable Session> session, @Nullable Packing packing) {
+    /** @param deflate null for a client without compression */
+    StreamConnection(StreamHub hub, Supplier<@Nullable Session> session, @Nullable PerMessageDeflate deflate) {
         this.hub = hub;
         this.session = session;
-        this.packing = packing;
+        this.deflate = deflate;
     }
 
     @Override
@@ -88,85 +89,112 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
         } else if (frame instanceof TextWebSocketFrame && frame.isFinalFragment()) {
             onText(frame);
         } else if (!(frame instanceof PongWebSocketFrame)) {
-            refuse(new Problem(Trouble.MALFORMED_REQUEST, "the stream accepts only unfragmented text frames")
+            reject(new Problem(ProblemType.MALFORMED_REQUEST, "the stream accepts only unfragmented text frames")
                     .withRemedy("Send each request as one JSON text frame."));
         }
     }
 
     private void onText(WebSocketFrame frame) {
         try {
-            final Fields fields = Fields.parse(
-                    frame.rsv() == Packing.PACKED
-                            ? Packing.unpack(frame.content(), LONGEST)
-                            : ByteBufUtil.getBytes(frame.content()));
-            final String left = fields.optional("unsubscribe");
+            final Messages.Subscription request = RequestBody.parse(
+                            frame.rsv() == PerMessageDeflate.COMPRESSED
+                                    ? PerMessageDeflate.decompress(frame.content(), MAX_REQUEST_LENGTH)
+                                    : ByteBufUtil.getBytes(frame.content()))
+                    .as(Messages.Subscription.class);
+            final String left = request.unsubscribe();
             if (left == null) {
-                subscribe(fields);
+                subscribe(request);
             } else {
-                fields.end();
-                figures.remove(left);
+                requireAbsent("subscribe", request.subscribe(), "unsubscribe");
+                requireAbsent("after", request.after(), "unsubscribe");
+                requireAbsent("everyMillis", request.everyMillis(), "unsubscribe");
+                states.remove(left);
                 final Channel channel = Channel.find(left);
                 if (channel != null) {
                     events.remove(channel);
                 }
             }
         } catch (Problem e) {
-            refuse(e);
+            reject(e);
         }
         flush();
     }
 
-    private void subscribe(Fields fields) {
-        final String name = fields.text("subscribe");
+    private static void requireAbsent(String field, @Nullable Object value, String context) {
+        if (value != null) {
+            throw Problem.of(ProblemType.UNKNOWN_FIELD, field, "this field does not apply to " + context);
+        }
+    }
+
+    /** 0 if the client leaves it to the edge. */
+    private static long intervalMs(Messages.Subscription request) {
+        final String text = Objects.toString(request.everyMillis(), "0");
+        final long intervalMs = Decimals.parse(text, 0);
+        if (intervalMs < 0) {
+            throw Problem.invalid(
+                    "everyMillis",
+                    "must be a whole number that is not negative, but is \"" + text + '"',
+                    "Send milliseconds, such as 500.");
+        }
+        return intervalMs;
+    }
+
+    private void subscribe(Messages.Subscription request) {
+        final String name = request.subscribe();
+        if (name == null) {
+            throw Problem.missing("subscribe");
+        }
         final Channel channel = Channel.find(name);
         if (channel == null) {
-            final long everyMs = fields.decimal("everyMillis", 0);
-            fields.end();
-            if (!hub.hasFigures(name)) {
+            final long everyMs = intervalMs(request);
+            requireAbsent("after", request.after(), "a state channel");
+            if (!hub.isStateChannel(name)) {
                 throw Problem.invalid(
                         "subscribe",
                         "names the unknown channel \"" + name + '"',
                         "Use an event channel such as fills, a list such as positions, or book/ID.");
-            } else if (figures.size() >= MOST_FIGURES) {
+            } else if (states.size() >= MAX_STATE_CHANNELS) {
                 throw Problem.invalid(
                         "subscribe",
-                        "exceeds the limit of " + MOST_FIGURES + " state channels",
+                        "exceeds the limit of " + MAX_STATE_CHANNELS + " state channels",
                         "Unsubscribe from a channel, or open a second connection.");
             }
-            figures.put(name, new Figures(Math.max(StreamHub.TICK_MS, everyMs == 0 ? USUAL_MS : everyMs)));
-            sendFigures();
+            states.put(
+                    name,
+                    new StateSubscription(Math.max(StreamHub.TICK_MS, everyMs == 0 ? DEFAULT_INTERVAL_MS : everyMs)));
+            sendStates();
             return;
         }
-        final String after = fields.optional("after");
-        fields.end();
-        final Cursor place = after == null ? null : Cursor.parse(after);
-        if (after != null && place == null) {
+        final String after = request.after();
+        requireAbsent("everyMillis", request.everyMillis(), "an event channel");
+        final Cursor cursor = after == null ? null : Cursor.parse(after);
+        if (after != null && cursor == null) {
             throw Problem.invalid(
                     "after",
                     "must be an event cursor, but is \"" + after + '"',
                     "Use the field at of the last event that you received.");
         }
-        if (place == null) {
+        if (cursor == null) {
             begin(channel, false);
         } else {
-            events.put(channel, place);
+            events.put(channel, cursor);
             sendEvents();
         }
     }
 
-    private void refuse(Problem problem) {
+    private void reject(Problem problem) {
         write(new Message(problem.answer("/v1/stream").body()));
         flush();
     }
 
     private void begin(Channel channel, boolean hasMissed) {
-        tell(channel, hub.begin(channel, hasMissed));
+        deliver(channel, hub.begin(channel, hasMissed));
     }
 
-    private void tell(Channel channel, Part part) {
-        events.put(channel, part.last());
-        if (part.message() != null) {
-            write(part.message());
+    private void deliver(Channel channel, Delivery delivery) {
+        events.put(channel, delivery.last());
+        if (delivery.message() != null) {
+            write(delivery.message());
         }
     }
 
@@ -174,10 +202,10 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
         return client != null && client.channel().isWritable();
     }
 
-    /** Is sent with all that comes until the next {@link #flush}. */
+    /** Buffers the message until the next {@link #flush}. */
     private void write(Message message) {
         if (client != null) {
-            client.write(message.frame(packing));
+            client.write(message.frame(deflate));
         }
     }
 
@@ -187,8 +215,8 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
         }
     }
 
-    /** All that is new, as far as the client takes it. */
-    void tellEvents() {
+    /** Sends new events while the connection is writable. */
+    void publishEvents() {
         sendEvents();
         flush();
     }
@@ -204,28 +232,28 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
 
     /** @return whether there may be more */
     private boolean sendEvents(Channel channel, Cursor after) {
-        final Part part = hub.events(channel, after);
-        if (part == null) {
+        final Delivery delivery = hub.events(channel, after);
+        if (delivery == null) {
             begin(channel, true);
             return false;
         }
-        tell(channel, part);
-        return part.hasMore();
+        deliver(channel, delivery);
+        return delivery.hasMore();
     }
 
-    private void sendFigures() {
-        figures.forEach((name, wanted) -> {
+    private void sendStates() {
+        states.forEach((name, wanted) -> {
             wanted.waitedMs += StreamHub.TICK_MS;
             if (wanted.waitedMs >= wanted.everyMs && isWritable()) {
                 wanted.waitedMs = 0;
-                write(hub.figures(name));
+                write(hub.state(name));
             }
         });
     }
 
     void tick() {
         sendEvents();
-        sendFigures();
+        sendStates();
         sinceBeatMs += StreamHub.TICK_MS;
         if (sinceBeatMs >= HEARTBEAT_MS) {
             sinceBeatMs = 0;
@@ -256,18 +284,18 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
         }
     }
 
-    void cutOff() {
+    void disconnect() {
         if (client != null) {
             client.close();
         }
     }
 
-    /** Whoever does not read is not heard either: answers would pile up. Whoever reads again gets what is next at once. */
+    /** Stops reading from a client that does not read, because responses would pile up. */
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         context.channel().config().setAutoRead(context.channel().isWritable());
         if (context.channel().isWritable()) {
-            tellEvents();
+            publishEvents();
         }
     }
 

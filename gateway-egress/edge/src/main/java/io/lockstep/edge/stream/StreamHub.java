@@ -1,26 +1,23 @@
 package io.lockstep.edge.stream;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.edge.http.Packing;
+import io.lockstep.edge.http.PerMessageDeflate;
+import io.lockstep.edge.model.LogPoint;
 import io.lockstep.edge.people.Session;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Channel;
 import io.lockstep.edge.view.Cursor;
 import io.lockstep.edge.view.EventLog.Event;
-import io.lockstep.edge.view.Json;
 import io.lockstep.edge.view.Quotes;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Section;
 import io.lockstep.edge.view.Sections;
-import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.wire.EngineHost;
 import io.netty.util.concurrent.EventExecutor;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -32,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells all connections what is new: events at once, figures at the pace that each wants. All of it happens on the thread that
- * moves the connections' bytes; what several want is written once.
+ * Publishes to all stream connections: events at once, and state at each subscriber's interval. It runs on the connections' event
+ * loop, and serialises a message once for all subscribers.
  */
 public final class StreamHub {
     static final long TICK_MS = 100;
@@ -53,14 +50,14 @@ public final class StreamHub {
     private final EventExecutor loop;
     private final List<StreamConnection> connections = new ArrayList<>();
 
-    /** Figures and events that were written since the last time that something was new. */
-    private final Map<String, Message> written = new HashMap<>();
+    /** State messages of the current tick, by channel. */
+    private final Map<String, Message> stateMessages = new HashMap<>();
 
-    private final Map<Place, Part> parts = new HashMap<>();
+    private final Map<DeliveryKey, Delivery> deliveries = new HashMap<>();
     private final AtomicBoolean isWoken = new AtomicBoolean();
-    private final Packing packing = new Packing();
+    private final PerMessageDeflate deflate = new PerMessageDeflate();
 
-    /** @param loop of the connections */
+    /** @param loop the connections' event loop */
     public StreamHub(Replica replica, CellHistory history, Sections sections, EventExecutor loop) {
         this.replica = replica;
         this.history = history;
@@ -71,42 +68,42 @@ public final class StreamHub {
     }
 
     /**
-     * What speaks with one client.
+     * Creates the handler of one client.
      *
-     * @param session asked now and then; null when it is over
-     * @param takesPacked whether messages may be packed
+     * @param session is polled, and returns null once the session has ended
+     * @param isCompressed whether the client negotiated permessage-deflate
      */
-    public StreamConnection connection(Supplier<@Nullable Session> session, boolean takesPacked) {
-        return new StreamConnection(this, session, takesPacked ? packing : null);
+    public StreamConnection connection(Supplier<@Nullable Session> session, boolean isCompressed) {
+        return new StreamConnection(this, session, isCompressed ? deflate : null);
     }
 
-    /** What comes within the next moment is told together. */
+    /** Batches the events of the next few milliseconds. */
     private void wake() {
         if (!loop.isShuttingDown() && !isWoken.getAndSet(true)) {
-            loop.schedule(this::tellEvents, GATHER_MS, TimeUnit.MILLISECONDS);
+            loop.schedule(this::publishEvents, GATHER_MS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void tellEvents() {
+    private void publishEvents() {
         isWoken.set(false);
-        parts.clear();
-        each(StreamConnection::tellEvents);
+        deliveries.clear();
+        each(StreamConnection::publishEvents);
     }
 
     private void tick() {
-        written.clear();
-        parts.clear();
+        stateMessages.clear();
+        deliveries.clear();
         each(StreamConnection::tick);
     }
 
-    /** One that cannot be told its news is cut off, and may come again; the others go on. */
-    private void each(Consumer<StreamConnection> told) {
+    /** An error closes only the connection that it occurred in. */
+    private void each(Consumer<StreamConnection> action) {
         for (final StreamConnection connection : List.copyOf(connections)) {
             try {
-                told.accept(connection);
+                action.accept(connection);
             } catch (RuntimeException e) {
                 LOG.error("closing a stream connection after an error", e);
-                connection.cutOff();
+                connection.disconnect();
             }
         }
     }
@@ -119,120 +116,88 @@ public final class StreamHub {
         connections.remove(connection);
     }
 
-    private record Place(Channel channel, Cursor after) {}
+    private record DeliveryKey(Channel channel, Cursor after) {}
 
-    /** No places of events: whoever begins stands there. */
+    /** Cache keys of snapshots, which no event has as its cursor. */
     private static final Cursor NOTHING = new Cursor(-1, 0);
 
     private static final Cursor MISSED = new Cursor(-1, 1);
 
     /**
-     * The events behind a place, as one message. Most readers stand at the same place, so it is written once for all.
+     * The events after a cursor, as one message. It is cached, because most clients are at the same cursor.
      *
-     * @return null where some of them are forgotten
+     * @return null if some of the events are no longer retained
      */
     @Nullable
-    Part events(Channel channel, Cursor after) {
-        final Place place = new Place(channel, after);
-        final Part known = parts.get(place);
+    Delivery events(Channel channel, Cursor after) {
+        final DeliveryKey key = new DeliveryKey(channel, after);
+        final Delivery known = deliveries.get(key);
         if (known != null) {
             return known;
         }
-        final List<Event> news = history.channel(channel).after(after, EVENTS_PER_MESSAGE);
-        if (news == null) {
+        final List<? extends Event<?>> events = history.channel(channel).after(after, EVENTS_PER_MESSAGE);
+        if (events == null) {
             return null;
         }
-        final Part part = news.isEmpty()
-                ? new Part(null, after, false)
-                : new Part(new Message(message(channel, news)), news.getLast().at(), news.size() == EVENTS_PER_MESSAGE);
-        parts.put(place, part);
-        return part;
+        final Delivery delivery = events.isEmpty()
+                ? new Delivery(null, after, false)
+                : new Delivery(
+                        Message.of(batch(channel, events)), events.getLast().at(), events.size() == EVENTS_PER_MESSAGE);
+        deliveries.put(key, delivery);
+        return delivery;
     }
 
-    private static byte[] message(Channel channel, List<Event> events) {
-        return Json.object(json -> {
-            json.writeStringField("channel", channel.text());
-            json.writeArrayFieldStart("events");
-            for (final Event event : events) {
-                json.writeStartObject();
-                json.writeStringField("at", event.at().toString());
-                json.writeStringField("before", event.before().toString());
-                json.writeFieldName("data");
-                Json.raw(json, event.data());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        });
+    private static Messages.Batch<Object> batch(Channel channel, List<? extends Event<?>> events) {
+        return new Messages.Batch<>(
+                channel.text(),
+                events.stream()
+                        .map(event -> new Messages.Event<Object>(
+                                event.at().toString(), event.before().toString(), event.data()))
+                        .toList());
     }
 
-    /** Whether there are such figures, or will be: an edge that has just started knows no market yet. */
-    boolean hasFigures(String name) {
+    /** Accepts any book, because an edge that has just started knows no instrument yet. */
+    boolean isStateChannel(String name) {
         return sections.byName().containsKey(name) || BOOK.matcher(name).matches();
     }
 
-    /** Null where there is no such market. */
-    private static void depth(JsonGenerator json, EngineState state, int instrument) throws IOException {
-        final Book book = state.books().find(instrument);
-        if (book == null) {
-            json.writeNull();
-        } else {
-            Quotes.depth(json, book, state.clock().nowNs());
+    /** The current state of a state channel. */
+    Message state(String name) {
+        return stateMessages.computeIfAbsent(name, key -> Message.of(replica.ask(host -> state(name, host))));
+    }
+
+    private Record state(String name, EngineHost host) {
+        final Matcher book = BOOK.matcher(name);
+        if (book.matches()) {
+            return new Messages.BookUpdate(
+                    name, LogPoint.of(host), Quotes.book(host.state(), Integer.parseInt(book.group(1))));
         }
+        final Section<?> section = Objects.requireNonNull(sections.byName().get(name), name);
+        return new Messages.Update<>(name, LogPoint.of(host), section.reader().apply(host.state()));
     }
 
-    /** Figures as they are now, as a message. */
-    Message figures(String name) {
-        return written.computeIfAbsent(name, key -> {
-            final Matcher book = BOOK.matcher(name);
-            final Section section = book.matches()
-                    ? (json, state, names) -> depth(json, state, Integer.parseInt(book.group(1)))
-                    : sections.byName().get(name);
-            if (section == null) {
-                throw new IllegalArgumentException("no figures " + name);
-            }
-            final String rest = new String(sections.describe(section), StandardCharsets.UTF_8).substring(1);
-            return new Message(("{\"channel\":\"" + name + "\"," + rest).getBytes(StandardCharsets.UTF_8));
-        });
-    }
-
-    /** That there was nothing else to say. */
     Message heartbeat() {
-        return written.computeIfAbsent(
-                "",
-                key -> new Message(replica.ask(host -> Json.object(json -> {
-                    json.writeStringField("channel", "heartbeat");
-                    Sections.place(json, host);
-                }))));
+        return stateMessages.computeIfAbsent(
+                "heartbeat", name -> Message.of(new Messages.Heartbeat(name, replica.ask(LogPoint::of))));
     }
 
-    /** What a reader of events begins with, and behind which event it goes on. Many may come at once, as when the edge was away. */
-    Part begin(Channel channel, boolean hasMissed) {
-        return parts.computeIfAbsent(
-                new Place(channel, hasMissed ? MISSED : NOTHING), place -> snapshot(channel, hasMissed));
+    /** The snapshot for a new subscriber. It is cached, because many clients reconnect at once after a restart. */
+    Delivery begin(Channel channel, boolean hasMissed) {
+        return deliveries.computeIfAbsent(
+                new DeliveryKey(channel, hasMissed ? MISSED : NOTHING), _ -> snapshot(channel, hasMissed));
     }
 
-    private Part snapshot(Channel channel, boolean hasMissed) {
+    private Delivery snapshot(Channel channel, boolean hasMissed) {
         return replica.ask(host -> {
-            final List<byte[]> values = switch (channel) {
-                case ORDERS -> history.orders().snapshot(ENDED_ORDERS);
-                default ->
-                    history.channel(channel).latest(LATEST).stream()
-                            .map(Event::data)
-                            .toList();
-            };
-            final var last = history.channel(channel).last();
-            final byte[] message = Json.object(json -> {
-                json.writeStringField("channel", channel.text());
-                Sections.place(json, host);
-                json.writeStringField("at", last.toString());
-                json.writeBooleanField("hasMissed", hasMissed);
-                json.writeArrayFieldStart("snapshot");
-                for (final byte[] value : values) {
-                    Json.raw(json, value);
-                }
-                json.writeEndArray();
-            });
-            return new Part(new Message(message), last, false);
+            final List<?> rows = channel == Channel.ORDERS
+                    ? history.orders().snapshot(ENDED_ORDERS)
+                    : history.channel(channel).latest(LATEST);
+            final Cursor last = history.channel(channel).last();
+            return new Delivery(
+                    Message.of(new Messages.Snapshot<>(
+                            channel.text(), LogPoint.of(host), last.toString(), hasMissed, rows)),
+                    last,
+                    false);
         });
     }
 }

@@ -1,117 +1,155 @@
 package io.lockstep.edge.view;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.WideUnits;
+import io.lockstep.edge.model.Balance;
+import io.lockstep.edge.model.Decimal;
+import io.lockstep.edge.model.GatewayLease;
+import io.lockstep.edge.model.Json;
+import io.lockstep.edge.model.ShardPosition;
+import io.lockstep.edge.model.TrialBalance;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.LedgerAccount;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
+import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.ledger.Tolerances;
-import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.ReasonBytes;
-import java.io.IOException;
+import io.lockstep.statemachine.wire.ThirdAssetFees;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
-/** What accounts hold and who acts for them, as JSON. */
-public final class Accounts {
+/** Reads positions, balances, the ledger and gateway leases from the engine's state. */
+final class Accounts {
     private Accounts() {}
 
-    /** What each shard holds, and what it made. */
-    public static void positions(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartArray();
-        for (final Shard shard : Section.all(state.shards())) {
-            json.writeStartObject();
-            Positions.writeFields(json, state, shard, names);
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+    static List<ShardPosition> positions(EngineState state) {
+        return Section.all(state.shards()).stream()
+                .map(shard -> position(state, shard))
+                .toList();
     }
 
-    /** What the venues hold for us. */
-    public static void balances(JsonGenerator json, EngineState state, Names names) throws IOException {
+    /** Values an open position at the mid price. */
+    static ShardPosition position(EngineState state, Shard shard) {
+        final Instrument instrument = shard.instrument();
+        final Position position = shard.position();
+        final long twiceMidTicks = shard.book().twiceMidTicks();
+        final long open = position.units() == 0 || twiceMidTicks == 0
+                ? 0
+                : position.unrealisedUnits(instrument, twiceMidTicks / 2);
+        final long fees = ThirdAssetFees.allInSettlement(state, shard);
+        final long total =
+                open == Money.OVERFLOW ? open : position.realisedUnits() + open - fees + position.fundingUnits();
+        final Map<String, Decimal> unpriced = new TreeMap<>();
+        ThirdAssetFees.unpriced(state, shard).forEach((asset, units) -> unpriced.put(asset, Decimal.money(units)));
+        return new ShardPosition(
+                new Names(state).shard(shard.shardId()),
+                instrument.instrumentId(),
+                shard.account().accountId(),
+                quantity(instrument, position),
+                Names.quantityUnit(instrument),
+                position.lots() == 0 || position.units() == 0
+                        ? null
+                        : Decimal.price(
+                                instrument,
+                                instrument.ticksOf(Math.abs(position.costUnits()), Math.abs(position.units()))),
+                instrument.settleAsset(),
+                Decimal.money(position.realisedUnits()),
+                Decimal.money(open),
+                Decimal.money(fees),
+                unpriced,
+                Decimal.money(position.fundingUnits()),
+                Decimal.money(total));
+    }
+
+    /** A fee in the base asset may leave a fraction of a lot. */
+    private static Decimal quantity(Instrument instrument, Position position) {
+        return position.units() % instrument.unitsPerLot() == 0
+                ? Decimal.quantity(instrument, position.units() / instrument.unitsPerLot())
+                : Decimal.money(position.units());
+    }
+
+    static List<Balance> balances(EngineState state) {
+        final Names names = new Names(state);
         final Tolerances tolerances = new Tolerances(state.levels(), state.scopes(), state.shards());
-        json.writeStartArray();
-        for (int i = 0; i < state.ledger().size(); i++) {
-            final LedgerAccount account = state.ledger().get(i);
-            if (account.kind() == LedgerKind.WALLET) {
-                json.writeStartObject();
-                json.writeNumberField("account", account.ownerId());
-                json.writeStringField("asset", names.asset(account.assetId()));
-                json.writeStringField("balance", WideUnits.plain(WideUnits.of(account.wraps(), account.lowUnits())));
-                json.writeBooleanField("isConfirmed", account.isOpened());
-                json.writeStringField(
-                        "difference", Amounts.money(account.comparison().differenceUnits()));
-                json.writeStringField("tolerance", Amounts.money(tolerances.of(account)));
-                json.writeEndObject();
-            }
-        }
-        json.writeEndArray();
+        return ledgerAccounts(state).stream()
+                .filter(account -> account.kind() == LedgerKind.WALLET)
+                .map(wallet -> new Balance(
+                        wallet.ownerId(),
+                        names.asset(wallet.assetId()),
+                        decimal(units(wallet)),
+                        wallet.isOpened(),
+                        Decimal.money(wallet.comparison().differenceUnits()),
+                        Decimal.money(tolerances.of(wallet))))
+                .toList();
     }
 
-    /** Every account of the ledger, and for each asset the sum of all, which is zero. */
-    public static void ledger(JsonGenerator json, EngineState state, Names names) throws IOException {
-        final Map<String, BigInteger> sums = new TreeMap<>();
-        json.writeStartObject();
-        json.writeArrayFieldStart("accounts");
-        for (int i = 0; i < state.ledger().size(); i++) {
-            final LedgerAccount account = state.ledger().get(i);
+    static TrialBalance ledger(EngineState state) {
+        final Names names = new Names(state);
+        final List<TrialBalance.Row> rows = new ArrayList<>();
+        final Map<String, BigInteger> sumUnits = new HashMap<>();
+        for (final LedgerAccount account : ledgerAccounts(state)) {
             final String asset = names.asset(account.assetId());
-            sums.merge(asset, WideUnits.of(account.wraps(), account.lowUnits()), BigInteger::add);
-            json.writeStartObject();
-            json.writeStringField("kind", account.kind().name());
-            json.writeStringField("meaning", account.kind().meaning());
-            json.writeStringField("owner", owner(account.kind(), account.ownerId(), names));
-            json.writeStringField("asset", asset);
-            json.writeStringField("balance", WideUnits.plain(WideUnits.of(account.wraps(), account.lowUnits())));
-            json.writeEndObject();
+            final LedgerKind kind = account.kind();
+            sumUnits.merge(asset, units(account), BigInteger::add);
+            rows.add(new TrialBalance.Row(
+                    kind, kind.meaning(), owner(kind, account.ownerId(), names), asset, decimal(units(account))));
         }
-        json.writeEndArray();
-        json.writeObjectFieldStart("sums");
-        for (final Map.Entry<String, BigInteger> sum : sums.entrySet()) {
-            json.writeStringField(sum.getKey(), WideUnits.plain(sum.getValue()));
-        }
-        json.writeEndObject();
-        json.writeEndObject();
+        final Map<String, Decimal> sums = new TreeMap<>();
+        sumUnits.forEach((asset, units) -> sums.put(asset, decimal(units)));
+        return new TrialBalance(rows, sums);
     }
 
-    /** What a pending change would do, and its reason. */
+    private static List<LedgerAccount> ledgerAccounts(EngineState state) {
+        return IntStream.range(0, state.ledger().size())
+                .mapToObj(state.ledger()::get)
+                .toList();
+    }
+
+    private static BigInteger units(LedgerAccount account) {
+        return WideUnits.of(account.wraps(), account.lowUnits());
+    }
+
+    private static Decimal decimal(BigInteger units) {
+        return new Decimal(WideUnits.plain(units));
+    }
+
+    /** The effect of a pending ledger change, and its reason. */
     static String describe(PendingChange.LedgerChange change, Names names) {
-        final String amount = Amounts.money(change.amountUnits()) + " " + names.asset(change.assetId());
-        final String what;
+        final String amount = Decimal.money(change.amountUnits()) + " " + names.asset(change.assetId());
+        final String effect;
         if (change instanceof PendingChange.NewTolerance) {
-            what = "the tolerance becomes " + amount;
+            effect = "the tolerance becomes " + amount;
         } else if (change.shardId() == Shard.NONE) {
-            what = "the wallet is corrected by " + amount;
+            effect = "the wallet is corrected by " + amount;
         } else {
-            what = "the position of " + names.shard(change.shardId()) + " is corrected by " + amount + " at "
+            effect = "the position of " + names.shard(change.shardId()) + " is corrected by " + amount + " at "
                     + names.price(change.shardId(), change.priceTicks());
         }
-        return what + ". Reason: " + ReasonBytes.text(change.reason());
+        return effect + ". Reason: " + ReasonBytes.text(change.reason());
     }
 
-    /** Whose account of the ledger it is. */
+    /** The account or shard that owns a ledger account. */
     static String owner(LedgerKind kind, int ownerId, Names names) {
         return kind.owner() == LedgerKind.Owner.ACCOUNT ? "account " + ownerId : names.shard(ownerId);
     }
 
-    /** Which gateway may act for each account. */
-    public static void leases(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartArray();
-        for (final Account account : Section.all(state.accounts())) {
-            json.writeStartObject();
-            json.writeNumberField("account", account.accountId());
-            if (account.isLeased()) {
-                json.writeNumberField("gateway", account.holderGatewayId());
-                json.writeStringField("expires", Json.time(account.expiresNs()));
-            }
-            json.writeNumberField("epoch", account.epoch());
-            json.writeNumberField("unsettledRequests", account.unsettled());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+    static List<GatewayLease> leases(EngineState state) {
+        return Section.all(state.accounts()).stream()
+                .map(account -> new GatewayLease(
+                        account.accountId(),
+                        account.isLeased() ? account.holderGatewayId() : null,
+                        account.isLeased() ? Json.time(account.expiresNs()) : null,
+                        account.epoch(),
+                        account.unsettled()))
+                .toList();
     }
 }

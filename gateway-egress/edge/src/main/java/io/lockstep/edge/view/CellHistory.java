@@ -6,14 +6,19 @@ import io.lockstep.codecs.outbox.InputRejectedDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.edge.model.Fill;
+import io.lockstep.edge.model.JournalEntry;
+import io.lockstep.edge.model.Json;
+import io.lockstep.edge.model.OperationalEvent;
+import io.lockstep.edge.model.Order;
+import io.lockstep.edge.model.Rejection;
+import io.lockstep.edge.model.ShardPosition;
 import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.statemachine.engine.session.Sources;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +39,18 @@ public final class CellHistory implements Observer.Follower {
     private static final int FIRST_EVENT = 30;
 
     private final int firstSource;
-    private final Map<Channel, EventLog> channels = new EnumMap<>(Channel.class);
+    private final EventLog<Order> orderUpdates = new EventLog<>(Channel.ORDERS.capacity());
+    private final EventLog<Fill> fills = new EventLog<>(Channel.FILLS.capacity());
+    private final EventLog<ShardPosition> positions = new EventLog<>(Channel.POSITIONS.capacity());
+    private final EventLog<Rejection> rejections = new EventLog<>(Channel.DECISIONS.capacity());
+    private final EventLog<JournalEntry> journal = new EventLog<>(Channel.JOURNAL.capacity());
+    private final EventLog<OperationalEvent> events = new EventLog<>(Channel.EVENTS.capacity());
     private final Orders orders = new Orders();
     private final Market market = new Market();
     private final Earnings earnings = new Earnings();
     private final Outcomes outcomes = new Outcomes();
-    private final Dealings dealings = new Dealings();
-    private final Hops hops = new Hops();
+    private final TradingStatistics statistics = new TradingStatistics();
+    private final OrderLatency latency = new OrderLatency();
     private final FeeRates feeRates = new FeeRates();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -52,9 +62,6 @@ public final class CellHistory implements Observer.Follower {
     /** @param firstSource the first number under which edges write into the log */
     public CellHistory(int firstSource) {
         this.firstSource = firstSource;
-        for (final Channel channel : Channel.values()) {
-            channels.put(channel, new EventLog(channel.remembered()));
-        }
     }
 
     @Override
@@ -107,9 +114,11 @@ public final class CellHistory implements Observer.Follower {
         final EntryReader begun = new EntryReader(this, host.state());
         reader = begun;
         said.clear();
-        channels.values().forEach(log -> log.forget(host.position()));
-        orders.forget();
-        dealings.forget(host.state().clock().nowNs());
+        for (final Channel channel : Channel.values()) {
+            channel(channel).reset(host.position());
+        }
+        orders.clear();
+        statistics.reset(host.state().clock().nowNs());
         for (int id = firstSource; id < firstSource + SOURCES; id++) {
             final Sources.Source source = host.state().sources().find(id);
             if (source != null) {
@@ -140,12 +149,13 @@ public final class CellHistory implements Observer.Follower {
     @Override
     public void onNewTerm(long position, long timeNs, long termId, int leaderMemberId) {
         leader = leaderMemberId;
-        dealings.onEvent("NewTerm", timeNs);
-        event(Channel.EVENTS, position, timeNs, Json.object(json -> {
-            json.writeStringField("time", Json.time(timeNs));
-            json.writeStringField("type", "NewTerm");
-            json.writeStringField("text", "term " + termId + ": member " + leaderMemberId + " is the leader");
-        }));
+        statistics.onEvent("NewTerm", timeNs);
+        events.append(
+                position,
+                new OperationalEvent(
+                        Json.time(timeNs),
+                        "NewTerm",
+                        "term " + termId + ": member " + leaderMemberId + " is the leader"));
         onNews.run();
     }
 
@@ -153,21 +163,48 @@ public final class CellHistory implements Observer.Follower {
     @Override
     public void onCaughtUp(EngineHost host) {}
 
-    void event(Channel channel, long position, long timeNs, byte[] data) {
-        channel(channel).append(position, timeNs, data);
-    }
-
     /** Is called, on the observer's thread, when there are new events; it must not wait. */
     public void setOnNews(Runnable newOnNews) {
         onNews = newOnNews;
     }
 
-    public EventLog channel(Channel channel) {
-        final EventLog log = channels.get(channel);
-        if (log == null) {
-            throw new IllegalStateException("no log of " + channel);
-        }
-        return log;
+    public EventLog<?> channel(Channel channel) {
+        return switch (channel) {
+            case ORDERS -> orderUpdates;
+            case FILLS -> fills;
+            case POSITIONS -> positions;
+            case DECISIONS -> rejections;
+            case JOURNAL -> journal;
+            case EVENTS -> events;
+        };
+    }
+
+    EventLog<Order> orderUpdates() {
+        return orderUpdates;
+    }
+
+    public EventLog<Fill> fills() {
+        return fills;
+    }
+
+    EventLog<ShardPosition> positions() {
+        return positions;
+    }
+
+    public EventLog<Rejection> rejections() {
+        return rejections;
+    }
+
+    public EventLog<JournalEntry> journal() {
+        return journal;
+    }
+
+    public EventLog<OperationalEvent> events() {
+        return events;
+    }
+
+    public Profits profits() {
+        return new Profits(earnings);
     }
 
     /** Who was elected last; -1 where nobody was yet. */
@@ -195,12 +232,12 @@ public final class CellHistory implements Observer.Follower {
         return outcomes;
     }
 
-    public Dealings dealings() {
-        return dealings;
+    TradingStatistics statistics() {
+        return statistics;
     }
 
-    public Hops hops() {
-        return hops;
+    OrderLatency latency() {
+        return latency;
     }
 
     public FeeRates feeRates() {

@@ -1,6 +1,5 @@
 package io.lockstep.edge.view;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.ChangeProposedDecoder;
@@ -16,12 +15,24 @@ import io.lockstep.codecs.outbox.PositionChangedDecoder;
 import io.lockstep.codecs.outbox.PostedDecoder;
 import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
 import io.lockstep.codecs.outbox.RiskLimitChangedDecoder;
+import io.lockstep.edge.model.Decimal;
+import io.lockstep.edge.model.Fill;
+import io.lockstep.edge.model.JournalEntry;
+import io.lockstep.edge.model.Json;
+import io.lockstep.edge.model.OperationalEvent;
+import io.lockstep.edge.model.Rejection;
 import io.lockstep.edge.view.Outcomes.Outcome;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.ledger.LedgerKind;
+import io.lockstep.statemachine.engine.ledger.PostingReason;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.Liquidity;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.RequestState;
+import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
@@ -32,7 +43,7 @@ import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.wire.LogLine;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OutputText;
-import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -69,7 +80,7 @@ final class EntryReader {
     void read(long newPosition, List<DirectBuffer> outputs) {
         position = newPosition;
         nowNs = state.clock().nowNs();
-        history.hops().onRead(nowNs, ProcessClock.epochNs());
+        history.latency().onRead(nowNs, ProcessClock.epochNs());
         for (final DirectBuffer output : outputs) {
             read(output);
         }
@@ -87,14 +98,10 @@ final class EntryReader {
                 changedOrders.add(new OrderChangedDecoder()
                         .wrapAndApplyHeader(buffer, 0, header)
                         .orderId());
-            case AttemptChangedDecoder.TEMPLATE_ID -> {
-                final var m = new AttemptChangedDecoder().wrapAndApplyHeader(buffer, 0, header);
-                changedOrders.add(m.orderId());
-                history.orders().life(m.orderId(), nowNs).onAttempt(m);
-                history.hops().onAttempt(m, nowNs);
-            }
+            case AttemptChangedDecoder.TEMPLATE_ID ->
+                onAttempt(new AttemptChangedDecoder().wrapAndApplyHeader(buffer, 0, header));
             case PlaceOrderDecoder.TEMPLATE_ID ->
-                history.hops().onPlaced(new PlaceOrderDecoder().wrapAndApplyHeader(buffer, 0, header));
+                onPlaced(new PlaceOrderDecoder().wrapAndApplyHeader(buffer, 0, header));
             case PostedDecoder.TEMPLATE_ID -> onPosted(new PostedDecoder().wrapAndApplyHeader(buffer, 0, header));
             case FillAppliedDecoder.TEMPLATE_ID ->
                 onFill(new FillAppliedDecoder().wrapAndApplyHeader(buffer, 0, header));
@@ -170,20 +177,49 @@ final class EntryReader {
         }
     }
 
+    private void onAttempt(AttemptChangedDecoder m) {
+        changedOrders.add(m.orderId());
+        final RequestState place = RequestState.valueOf(m.placeRequest().name());
+        history.orders()
+                .tracker(m.orderId(), nowNs)
+                .onAttempt(
+                        m.attempt(),
+                        new OrderTracker.Progress(
+                                OrderState.valueOf(m.state().name()),
+                                m.filledLots(),
+                                m.venueOrderId(),
+                                m.venueCode(),
+                                place,
+                                RequestState.valueOf(m.cancelRequest().name())));
+        history.latency().onAttempt(m.orderId(), m.attempt(), place, nowNs);
+    }
+
+    private void onPlaced(PlaceOrderDecoder m) {
+        history.latency().onPlaced(m.orderId(), m.attempt(), m.causeTimeNs(), m.committedTimeNs());
+    }
+
     private void onPosted(PostedDecoder m) {
-        history.event(Channel.JOURNAL, position, nowNs, Json.object(json -> {
-            json.writeStringField("time", Json.time(nowNs));
-            Postings.write(json, m, names);
-        }));
+        final List<JournalEntry.Posting> postings = new ArrayList<>();
+        final JournalEntry entry = new JournalEntry(
+                Json.time(nowNs),
+                m.accountId(),
+                PostingReason.valueOf(m.reason().name()),
+                Long.toString(m.reference()),
+                postings);
+        for (final PostedDecoder.PostingsDecoder posting : m.postings()) {
+            final LedgerKind kind = LedgerKind.valueOf(posting.kind().name());
+            postings.add(new JournalEntry.Posting(
+                    kind,
+                    Accounts.owner(kind, posting.ownerId(), names),
+                    names.asset(posting.assetId()),
+                    Decimal.money(posting.amountUnits())));
+        }
+        history.journal().append(position, entry);
     }
 
     private void onOther(String type, String line) {
-        history.dealings().onEvent(type, nowNs);
-        history.event(Channel.EVENTS, position, nowNs, Json.object(json -> {
-            json.writeStringField("time", Json.time(nowNs));
-            json.writeStringField("type", type);
-            json.writeStringField("text", line);
-        }));
+        history.statistics().onEvent(type, nowNs);
+        history.events().append(position, new OperationalEvent(Json.time(nowNs), type, line));
     }
 
     private void onFill(FillAppliedDecoder m) {
@@ -191,61 +227,54 @@ final class EntryReader {
         history.earnings().onFill(m, order);
         if (order != null) {
             changedOrders.add(m.orderId());
-            history.orders().life(m.orderId(), nowNs).onFill(m);
+            history.orders().tracker(m.orderId(), nowNs).onFill(m.priceTicks(), m.quantityLots());
         }
         final Instrument instrument = state.shards().get(m.shardId()).instrument();
-        history.dealings().onFill(strategy(order), instrument, m);
+        final Side side = Side.valueOf(m.side().name());
+        final Liquidity liquidity = Liquidity.valueOf(m.liquidity().name());
+        history.statistics()
+                .onFill(strategy(order), instrument, m.priceTicks(), m.quantityLots(), liquidity == Liquidity.MAKER);
         history.feeRates().onFill(m, instrument, names.asset(m.feeAssetId()));
-        history.market()
-                .volumes(instrument.instrumentId())
-                .onFill(nowNs, m.side() == io.lockstep.codecs.outbox.Side.BUY, m.quantityLots());
-        history.event(Channel.FILLS, position, nowNs, Json.object(json -> {
-            json.writeStringField("time", Json.time(nowNs));
-            json.writeStringField("shard", names.shard(m.shardId()));
-            json.writeNumberField("instrument", instrument.instrumentId());
-            json.writeNumberField("order", m.orderId());
-            json.writeNumberField("attempt", m.attempt());
-            json.writeStringField("trade", Long.toString(m.tradeId()));
-            json.writeStringField("side", m.side().name());
-            writeTerms(json, instrument, m.priceTicks(), m.quantityLots());
-            json.writeStringField("fee", Amounts.money(m.feeUnits()));
-            json.writeStringField("feeAsset", names.asset(m.feeAssetId()));
-            json.writeStringField("liquidity", m.liquidity().name());
-            json.writeStringField("strategy", strategy(order));
-        }));
+        history.market().volumes(instrument.instrumentId()).onFill(nowNs, side == Side.BUY, m.quantityLots());
+        history.fills()
+                .append(
+                        position,
+                        new Fill(
+                                Json.time(nowNs),
+                                names.shard(m.shardId()),
+                                instrument.instrumentId(),
+                                m.orderId(),
+                                m.attempt(),
+                                Long.toString(m.tradeId()),
+                                side,
+                                Decimal.optionalPrice(instrument, m.priceTicks()),
+                                Decimal.quantity(instrument, m.quantityLots()),
+                                Decimal.money(m.feeUnits()),
+                                names.asset(m.feeAssetId()),
+                                liquidity,
+                                strategy(order)));
     }
 
     private String strategy(@Nullable SyntheticOrder order) {
-        return order == null || order.strategyId() == SyntheticOrder.NO_STRATEGY
-                ? Earnings.BY_HAND
-                : names.strategy(order.strategyId());
-    }
-
-    private static void writeTerms(JsonGenerator json, Instrument instrument, long priceTicks, long lots)
-            throws IOException {
-        if (priceTicks != 0) {
-            json.writeStringField("price", Amounts.price(instrument, priceTicks));
-        }
-        json.writeStringField("quantity", Amounts.quantity(instrument, lots));
+        return Strategies.owner(order == null ? SyntheticOrder.NO_STRATEGY : order.strategyId(), names);
     }
 
     private void onRejected(ProposalRejectedDecoder m) {
         final RejectReason reason = RejectReason.valueOf(m.reason().name());
         final Shard shard = state.shards().find(m.shardId());
-        history.dealings().onRefused(reason);
-        history.event(Channel.DECISIONS, position, nowNs, Json.object(json -> {
-            json.writeStringField("time", Json.time(nowNs));
-            json.writeStringField("shard", names.shard(m.shardId()));
-            json.writeStringField(
-                    "strategy",
-                    m.strategyId() == SyntheticOrder.NO_STRATEGY ? Earnings.BY_HAND : names.strategy(m.strategyId()));
-            json.writeStringField("side", m.side().name());
-            if (shard != null) {
-                writeTerms(json, shard.instrument(), m.priceTicks(), m.quantityLots());
-            }
-            json.writeStringField("reason", reason.name());
-            json.writeStringField("why", reason.meaning());
-        }));
+        history.statistics().onRejection(reason);
+        history.rejections()
+                .append(
+                        position,
+                        new Rejection(
+                                Json.time(nowNs),
+                                names.shard(m.shardId()),
+                                Strategies.owner(m.strategyId(), names),
+                                Side.valueOf(m.side().name()),
+                                shard == null ? null : Decimal.optionalPrice(shard.instrument(), m.priceTicks()),
+                                shard == null ? null : Decimal.quantity(shard.instrument(), m.quantityLots()),
+                                reason,
+                                reason.meaning()));
     }
 
     /** Whoever speaks for the source now said what is answered. */
@@ -265,23 +294,24 @@ final class EntryReader {
         nowNs = state.clock().nowNs();
         SyntheticOrder order = state.orders().firstOpen();
         for (; order != null; order = state.orders().after(order)) {
-            final OrderLife life = history.orders().life(order.orderId(), nowNs);
+            final OrderTracker life = history.orders().tracker(order.orderId(), nowNs);
             life.restore(order.attempt());
-            life.describe(order, names, nowNs);
+            life.update(order, names, nowNs);
         }
     }
 
     private void describeOrder(long orderId) {
         final SyntheticOrder order = state.orders().find(orderId);
         if (order != null) {
-            final OrderLife life = history.orders().life(orderId, nowNs);
+            final OrderTracker life = history.orders().tracker(orderId, nowNs);
             final boolean wasOpen = life.isOpen();
-            if (!life.isDescribed()) {
-                history.dealings().onOrder(strategy(order), order.shard().instrument());
+            if (life.order() == null) {
+                history.statistics().onOrder(strategy(order), order.shard().instrument());
             }
-            history.event(Channel.ORDERS, position, nowNs, life.describe(order, names, nowNs));
+            history.orderUpdates().append(position, life.update(order, names, nowNs));
             if (wasOpen && !life.isOpen() && order.filledLots() > 0) {
-                history.dealings().onFilled(strategy(order), order.shard().instrument());
+                history.statistics()
+                        .onFilledOrder(strategy(order), order.shard().instrument());
             }
             history.orders().onChanged(orderId, life);
         }
@@ -289,10 +319,6 @@ final class EntryReader {
 
     private void describePosition(int shardId) {
         final Shard shard = state.shards().get(shardId);
-        history.event(
-                Channel.POSITIONS,
-                position,
-                nowNs,
-                Json.object(json -> Positions.writeFields(json, state, shard, names)));
+        history.positions().append(position, Accounts.position(state, shard));
     }
 }

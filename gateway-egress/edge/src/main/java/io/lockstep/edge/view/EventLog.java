@@ -1,69 +1,64 @@
 package io.lockstep.edge.view;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** The latest events of a channel, in their order. Written by the observer's thread, read by all. */
-public final class EventLog {
-    /**
-     * One event.
-     *
-     * @param before the event before it in this channel, so that a reader sees whether it missed one
-     * @param data as JSON; nobody changes it
-     */
-    @SuppressWarnings("ArrayRecordComponent")
-    public record Event(Cursor at, Cursor before, long timeNs, byte[] data) {}
+/** A ring buffer of a channel's latest events. The observer's thread writes it, and any thread may read it. */
+public final class EventLog<T> {
+    /** @param before the channel's previous event, so that a reader can detect a gap */
+    public record Event<T>(Cursor at, Cursor before, T data) {}
 
-    private final @Nullable Event[] ring;
+    private final List<Event<T>> ring = new ArrayList<>();
+    private final int capacity;
     private long count;
     private Cursor last = Cursor.START;
-    private Cursor forgotten = Cursor.START;
+    private Cursor lastEvicted = Cursor.START;
 
-    EventLog(int remembered) {
-        ring = new @Nullable Event[remembered];
+    EventLog(int capacity) {
+        this.capacity = capacity;
     }
 
-    synchronized void append(long position, long timeNs, byte[] data) {
+    synchronized void append(long position, T data) {
         final Cursor at = new Cursor(position, position == last.position() ? last.index() + 1 : 0);
-        final int slot = (int) (count % ring.length);
-        final Event oldest = ring[slot];
-        if (oldest != null) {
-            forgotten = oldest.at();
+        final Event<T> event = new Event<>(at, last, data);
+        if (count < capacity) {
+            ring.add(event);
+        } else {
+            lastEvicted = ring.set((int) (count % capacity), event).at();
         }
-        ring[slot] = new Event(at, last, timeNs, data);
         last = at;
         count++;
     }
 
-    /** Nothing is known of what happened up to here. */
-    synchronized void forget(long position) {
-        Arrays.fill(ring, null);
+    /** Marks all events up to a log position as unavailable, as after a start from a snapshot. */
+    synchronized void reset(long position) {
+        ring.clear();
         count = 0;
         last = new Cursor(position, Integer.MAX_VALUE);
-        forgotten = last;
+        lastEvicted = last;
     }
 
     /**
-     * The events behind a place, the oldest first.
+     * The events after a cursor, oldest first.
      *
-     * @return null where some of them are forgotten
+     * @return null if some of them are no longer retained
      */
-    public synchronized @Nullable List<Event> after(Cursor place, int most) {
-        return place.compareTo(forgotten) < 0 ? null : part(indexBehind(place), most);
+    public synchronized @Nullable List<Event<T>> after(Cursor cursor, int max) {
+        return cursor.compareTo(lastEvicted) < 0 ? null : range(indexAfter(cursor), max);
     }
 
     /**
-     * The events that pass a filter, the newest first.
+     * The events that pass a filter, newest first.
      *
      * @param before only events before this one; null starts at the newest
      */
-    public synchronized List<Event> newest(@Nullable Cursor before, Predicate<byte[]> filter, int most) {
-        final List<Event> events = new ArrayList<>();
-        for (long i = (before == null ? count : indexBehind(before)) - 1; i >= first() && events.size() < most; i--) {
-            final Event event = get(i);
+    public synchronized List<Event<T>> newest(@Nullable Cursor before, Predicate<T> filter, int max) {
+        final List<Event<T>> events = new ArrayList<>();
+        for (long i = (before == null ? count : indexAfter(before)) - 1; i >= first() && events.size() < max; i--) {
+            final Event<T> event = get(i);
             if (!event.at().equals(before) && filter.test(event.data())) {
                 events.add(event);
             }
@@ -71,43 +66,38 @@ public final class EventLog {
         return events;
     }
 
-    /** The latest, the oldest first. */
-    public synchronized List<Event> latest(int most) {
-        return part(Math.max(first(), count - most), most);
+    /** The data of the latest events, oldest first. */
+    public synchronized List<T> latest(int max) {
+        return range(Math.max(first(), count - max), max).stream()
+                .map(Event::data)
+                .toList();
     }
 
-    /** Of the latest event. */
+    /** The cursor of the latest event. */
     public synchronized Cursor last() {
         return last;
     }
 
-    private List<Event> part(long from, int most) {
-        final List<Event> events = new ArrayList<>();
-        for (long i = from; i < count && events.size() < most; i++) {
-            events.add(get(i));
-        }
-        return events;
+    private List<Event<T>> range(long from, int max) {
+        return LongStream.range(from, Math.min(count, from + max))
+                .mapToObj(this::get)
+                .toList();
     }
 
     private long first() {
-        return Math.max(0, count - ring.length);
+        return Math.max(0, count - capacity);
     }
 
-    private Event get(long index) {
-        final Event event = ring[(int) (index % ring.length)];
-        if (event == null) {
-            throw new IllegalStateException("no event " + index);
-        }
-        return event;
+    private Event<T> get(long index) {
+        return ring.get((int) (index % capacity));
     }
 
-    /** Of the first event behind a place. */
-    private long indexBehind(Cursor place) {
+    private long indexAfter(Cursor cursor) {
         long low = first();
         long high = count;
         while (low < high) {
             final long middle = (low + high) >>> 1;
-            if (get(middle).at().compareTo(place) <= 0) {
+            if (get(middle).at().compareTo(cursor) <= 0) {
                 low = middle + 1;
             } else {
                 high = middle;

@@ -1,12 +1,8 @@
 package io.lockstep.edge.view;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.edge.model.Json;
+import io.lockstep.edge.model.Member;
 import io.lockstep.process.log.ClusterAddress;
-import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.wire.Names;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,9 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -26,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** What the cluster's members say of themselves, asked once a second while somebody wants to know. */
 public final class Members implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Members.class);
-    private static final JsonFactory FACTORY = new JsonFactory();
+
     private static final Duration PATIENCE = Duration.ofMillis(800);
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long WANTED_NS = TimeUnit.SECONDS.toNanos(5);
@@ -35,18 +29,8 @@ public final class Members implements AutoCloseable {
     /** More than all members need to be silent. */
     private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(8);
 
-    /** What of a member's status is shown. */
-    private static final List<String> NUMBERS = List.of(
-            "position",
-            "commitPosition",
-            "leadershipTerm",
-            "electionState",
-            "hashReportsAgreed",
-            "hashReportsContradicted",
-            "snapshots");
-
     /** What they said, and when they were asked. */
-    private record Said(List<Map<String, String>> answers, long askedNs) {}
+    private record Said(List<Member> answers, long askedNs) {}
 
     private final ClusterAddress cluster;
     private final LongSupplier clock;
@@ -90,8 +74,8 @@ public final class Members implements AutoCloseable {
         }
     }
 
-    private List<Map<String, String>> askAll() {
-        final List<Map<String, String>> answers = new ArrayList<>();
+    private List<Member> askAll() {
+        final List<Member> answers = new ArrayList<>();
         for (int id = 0; id < cluster.members().size(); id++) {
             answers.add(ask(id));
         }
@@ -99,54 +83,25 @@ public final class Members implements AutoCloseable {
     }
 
     /** Empty where it does not answer. */
-    private Map<String, String> ask(int id) {
+    private Member ask(int id) {
         try {
             final HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + cluster.status(id) + "/status"))
                     .timeout(PATIENCE)
                     .build();
-            return fields(
-                    http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+            return Json.MAPPER.readValue(
+                    http.send(request, HttpResponse.BodyHandlers.ofString()).body(), Member.class);
         } catch (IOException e) {
             LOG.debug("member {} does not answer: {}", id, e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return Map.of();
+        return new Member(id, Member.Role.SILENT, null, null, null, null, null, null, null);
     }
 
-    private static Map<String, String> fields(String body) throws IOException {
-        final Map<String, String> fields = new HashMap<>();
-        try (JsonParser parser = FACTORY.createParser(body)) {
-            parser.nextToken();
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                final String name = parser.currentName();
-                parser.nextToken();
-                parser.skipChildren();
-                fields.put(name, parser.getText());
-            }
-        }
-        return fields;
-    }
-
-    /** All of them, as JSON. */
-    public void members(JsonGenerator json, EngineState state, Names names) throws IOException {
+    /** The latest responses, by member ID. */
+    public List<Member> latest() {
         wantedNs = clock.getAsLong();
-        json.writeStartArray();
-        final List<Map<String, String>> answers = latest.answers();
-        for (int id = 0; id < answers.size(); id++) {
-            final Map<String, String> member = answers.get(id);
-            json.writeStartObject();
-            json.writeNumberField("id", id);
-            json.writeStringField("role", member.getOrDefault("role", "SILENT"));
-            for (final String name : NUMBERS) {
-                if (member.containsKey(name)) {
-                    json.writeFieldName(name);
-                    json.writeNumber(member.get(name));
-                }
-            }
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+        return latest.answers();
     }
 
     @Override

@@ -1,77 +1,67 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.edge.model.Order;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** All open orders, and the latest that ended. Written by the observer's thread, read by all. */
+/** All open orders and the latest ended ones. The observer's thread writes it, and any thread may read it. */
 public final class Orders {
-    private static final int ENDED = 5_000;
+    private static final int MAX_ENDED = 5_000;
 
-    private final TreeMap<Long, OrderLife> byId = new TreeMap<>();
+    private final TreeMap<Long, OrderTracker> byId = new TreeMap<>();
     private final Set<Long> ended = new LinkedHashSet<>();
 
-    synchronized OrderLife life(long orderId, long nowNs) {
-        return byId.computeIfAbsent(orderId, id -> new OrderLife(nowNs));
+    synchronized OrderTracker tracker(long orderId, long nowNs) {
+        return byId.computeIfAbsent(orderId, id -> new OrderTracker(nowNs));
     }
 
-    /** It was described anew. */
-    synchronized void onChanged(long orderId, OrderLife life) {
-        if (!life.isOpen() && ended.add(orderId) && ended.size() > ENDED) {
+    synchronized void onChanged(long orderId, OrderTracker tracker) {
+        if (!tracker.isOpen() && ended.add(orderId) && ended.size() > MAX_ENDED) {
             final Long oldest = ended.iterator().next();
             ended.remove(oldest);
             byId.remove(oldest);
         }
     }
 
-    synchronized void forget() {
+    synchronized void clear() {
         byId.clear();
         ended.clear();
     }
 
-    /** As JSON; null for one that never was, or is forgotten. */
-    public synchronized byte @Nullable [] find(long orderId) {
-        final OrderLife life = byId.get(orderId);
-        return life == null || !life.isDescribed() ? null : life.data();
+    /** Null for an order that never existed or is no longer retained. */
+    public synchronized @Nullable Order find(long orderId) {
+        final OrderTracker tracker = byId.get(orderId);
+        return tracker == null ? null : tracker.order();
     }
 
     /**
-     * The newest first, each as JSON.
+     * Matching orders, newest first.
      *
-     * @param before only older ones than this
-     * @param isOpen null is all
-     * @param filter tests an order's JSON
+     * @param before only orders with a lower ID
+     * @param isOpen null selects both open and ended orders
      */
-    public synchronized Map<Long, byte[]> list(
-            long before, @Nullable Boolean isOpen, Predicate<byte[]> filter, int most) {
-        final Map<Long, byte[]> found = new LinkedHashMap<>();
-        for (final Map.Entry<Long, OrderLife> each :
-                byId.headMap(before, false).descendingMap().entrySet()) {
-            final OrderLife life = each.getValue();
-            final byte[] order = life.isDescribed() && (isOpen == null || life.isOpen() == isOpen) ? life.data() : null;
-            if (order != null && filter.test(order)) {
-                found.put(each.getKey(), order);
-                if (found.size() == most) {
-                    break;
-                }
-            }
-        }
-        return found;
+    public synchronized List<Order> list(long before, @Nullable Boolean isOpen, Predicate<Order> filter, int max) {
+        return byId.headMap(before, false).descendingMap().values().stream()
+                .filter(tracker -> isOpen == null || tracker.isOpen() == isOpen)
+                .map(OrderTracker::order)
+                .filter(order -> order != null && filter.test(order))
+                .limit(max)
+                .toList();
     }
 
-    /** What a screen begins with: all open orders and the latest that ended, the oldest first. */
-    public synchronized List<byte[]> snapshot(int latestEnded) {
-        final List<byte[]> all = new ArrayList<>();
-        int endedLeft = latestEnded;
-        for (final OrderLife life : byId.descendingMap().values()) {
-            if (life.isDescribed() && (life.isOpen() || endedLeft-- > 0)) {
-                all.add(life.data());
+    /** All open orders and the latest ended ones, oldest first. */
+    public synchronized List<Order> snapshot(int maxEnded) {
+        final List<Order> all = new ArrayList<>();
+        int endedLeft = maxEnded;
+        for (final OrderTracker tracker : byId.descendingMap().values()) {
+            final Order order = tracker.order();
+            if (order != null && (tracker.isOpen() || endedLeft-- > 0)) {
+                all.add(order);
             }
         }
         return all.reversed();

@@ -1,94 +1,87 @@
 package io.lockstep.edge.view;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.edge.view.Bars.Bar;
+import io.lockstep.edge.model.DailyPnl;
+import io.lockstep.edge.model.Decimal;
+import io.lockstep.edge.model.Json;
+import io.lockstep.edge.model.Pnl;
+import io.lockstep.edge.model.TotalPnl;
 import io.lockstep.edge.view.Earnings.Owner;
 import io.lockstep.edge.view.Earnings.Profit;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.wire.Names;
-import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** What was earned, as JSON. */
+/** PnL by day and in total. */
 public final class Profits {
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Earnings earnings;
 
-    public Profits(Earnings earnings) {
+    Profits(Earnings earnings) {
         this.earnings = earnings;
     }
 
-    /** By day, strategy, shard and account. */
-    public void rows(JsonGenerator json, EngineState state, Names names) throws IOException {
-        final List<Map.Entry<Owner, Profit>> rows = earnings.now(state, names).entrySet().stream()
-                .sorted(Comparator.comparing(
-                                (Map.Entry<Owner, Profit> row) -> row.getKey().day())
+    /** The newest day first. */
+    public List<DailyPnl> byDay(EngineState state) {
+        return earnings.now(state, new Names(state)).entrySet().stream()
+                .map(row -> daily(row.getKey(), row.getValue()))
+                .sorted(Comparator.comparing(DailyPnl::day)
                         .reversed()
-                        .thenComparing(row -> row.getKey().strategy())
-                        .thenComparing(row -> row.getKey().shard()))
+                        .thenComparing(DailyPnl::strategy)
+                        .thenComparing(DailyPnl::shard))
                 .toList();
-        json.writeStartArray();
-        for (final Map.Entry<Owner, Profit> row : rows) {
-            final Owner owner = row.getKey();
-            json.writeStartObject();
-            json.writeStringField("day", owner.day().toString());
-            json.writeStringField("strategy", owner.strategy());
-            json.writeStringField("shard", owner.shard());
-            json.writeNumberField("account", owner.account());
-            profit(json, owner.asset(), row.getValue());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
     }
 
-    private static void profit(JsonGenerator json, String asset, Profit profit) throws IOException {
-        json.writeStringField("asset", asset);
-        json.writeStringField("profit", Amounts.money(profit.totalUnits()));
-        json.writeStringField("closed", Amounts.money(profit.closedUnits()));
-        json.writeStringField("open", Amounts.money(profit.openUnits()));
-        json.writeStringField("fees", Amounts.money(profit.feesUnits()));
-        json.writeStringField("funding", Amounts.money(profit.fundingUnits()));
+    private static DailyPnl daily(Owner owner, Profit profit) {
+        return new DailyPnl(owner.day(), owner.strategy(), owner.shard(), owner.account(), pnl(owner.asset(), profit));
     }
 
-    /** For each settlement asset: all of it, today's part, and the most that it was in the last days. */
-    public void totals(JsonGenerator json, EngineState state, Names names) throws IOException {
+    private static Pnl pnl(String asset, Profit profit) {
+        return new Pnl(
+                asset,
+                Decimal.money(profit.totalUnits()),
+                Decimal.money(profit.closedUnits()),
+                Decimal.money(profit.openUnits()),
+                Decimal.money(profit.feesUnits()),
+                Decimal.money(profit.fundingUnits()));
+    }
+
+    /** One row for each asset. */
+    public List<TotalPnl> totals(EngineState state) {
         final Map<String, Profit> all = new TreeMap<>();
         final Map<String, Profit> today = new TreeMap<>();
-        earnings.now(state, names).forEach((owner, profit) -> {
+        earnings.now(state, new Names(state)).forEach((owner, profit) -> {
             all.merge(owner.asset(), profit, Profit::plus);
             if (owner.day().equals(earnings.today())) {
                 today.merge(owner.asset(), profit, Profit::plus);
             }
         });
-        json.writeStartArray();
-        for (final Map.Entry<String, Profit> each : all.entrySet()) {
-            json.writeStartObject();
-            profit(json, each.getKey(), each.getValue());
-            json.writeStringField(
-                    "today",
-                    Amounts.money(
-                            today.getOrDefault(each.getKey(), Profit.NOTHING).totalUnits()));
-            if (earnings.todaySinceNs() != 0) {
-                json.writeStringField("todaySince", Json.time(earnings.todaySinceNs()));
-            }
-            final long peak = Math.max(peak(each.getKey()), each.getValue().totalUnits());
-            json.writeStringField("peak", Amounts.money(peak));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+        final List<TotalPnl> totals = new ArrayList<>();
+        all.forEach((asset, profit) -> totals.add(new TotalPnl(
+                pnl(asset, profit),
+                Decimal.money(today.getOrDefault(asset, Profit.NOTHING).totalUnits()),
+                earnings.todaySinceNs() == 0 ? null : Json.time(earnings.todaySinceNs()),
+                Decimal.money(Math.max(peak(asset), profit.totalUnits())))));
+        return totals;
+    }
+
+    /** The cumulative PnL in 10^-8 of an asset; null if it has none. */
+    public @Nullable Bars curve(String asset) {
+        return earnings.totals().get(asset);
     }
 
     private long peak(String asset) {
-        final Bars bars = earnings.totals().get(asset);
+        final Bars bars = curve(asset);
         return bars == null
                 ? 0
                 : bars.latest(MINUTE_NS, Integer.MAX_VALUE).stream()
-                        .mapToLong(Bar::high)
+                        .mapToLong(Bars.Bar::high)
                         .reduce(0, Math::max);
     }
 }

@@ -1,23 +1,25 @@
 package io.lockstep.edge.view;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.Decimals;
-import io.lockstep.codecs.venue.VenueRegistry;
-import io.lockstep.edge.view.Bars.Bar;
+import io.lockstep.edge.model.Decimal;
+import io.lockstep.edge.model.InstrumentRules;
+import io.lockstep.edge.model.Json;
+import io.lockstep.edge.model.OrderBook;
+import io.lockstep.edge.model.Quote;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.DepthSide;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.wire.Names;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** Instruments and their markets, as JSON. */
+/** Reads instruments, quotes and order books from the engine's state. */
 public final class Quotes {
     private static final int LEVELS = 15;
     private static final int PPM_EXPONENT = -6;
@@ -25,153 +27,79 @@ public final class Quotes {
 
     private Quotes() {}
 
-    /** {@code BTCUSDT.spot}: as shards are called, without the account. */
-    public static String name(Instrument instrument) {
-        return VenueRegistry.instrumentName(instrument.venue(), instrument.symbol());
+    static List<InstrumentRules> instruments(EngineState state) {
+        final Names names = new Names(state);
+        return IntStream.range(0, state.books().end())
+                .mapToObj(state.books()::find)
+                .filter(Objects::nonNull)
+                .map(book -> rules(book.instrument(), names))
+                .toList();
     }
 
-    /** The books of the instruments that are traded, by their numbers. */
-    private static List<Book> traded(EngineState state) {
+    private static InstrumentRules rules(Instrument i, Names names) {
+        return new InstrumentRules(
+                i.instrumentId(),
+                names.instrument(i.instrumentId()),
+                i.venue(),
+                i.kind(),
+                i.symbol(),
+                i.baseAsset(),
+                i.quoteAsset(),
+                i.settleAsset(),
+                i.status(),
+                Decimal.price(i, i.priceStepTicks()),
+                Decimal.quantity(i, i.quantityStepLots()),
+                Decimal.quantity(i, i.minQuantityLots()),
+                Decimal.quantity(i, i.maxQuantityLots()),
+                Decimal.money(i.minNotionalUnits()),
+                new Decimal(Decimals.text(i.makerFeePpm(), PPM_EXPONENT)),
+                new Decimal(Decimals.text(i.takerFeePpm(), PPM_EXPONENT)),
+                i.makerFeePpm() != 0 || i.takerFeePpm() != 0);
+    }
+
+    /** The quotes of the instruments that a shard trades, by instrument ID. */
+    static List<Quote> quotes(EngineState state) {
         final Map<Integer, Book> books = new TreeMap<>();
         for (final Shard shard : Section.all(state.shards())) {
             books.put(shard.instrument().instrumentId(), shard.book());
         }
-        return new ArrayList<>(books.values());
+        return books.values().stream().map(book -> quote(state, book)).toList();
     }
 
-    /** What can be traded, and by which rules. */
-    public static void instruments(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartArray();
-        for (int id = 0; id < state.books().end(); id++) {
-            final Book book = state.books().find(id);
-            if (book != null) {
-                instrument(json, book.instrument());
-            }
-        }
-        json.writeEndArray();
-    }
-
-    private static void instrument(JsonGenerator json, Instrument i) throws IOException {
-        json.writeStartObject();
-        json.writeNumberField("id", i.instrumentId());
-        json.writeStringField("name", name(i));
-        json.writeStringField("venue", i.venue().name());
-        json.writeStringField("kind", i.kind().name());
-        json.writeStringField("symbol", i.symbol());
-        json.writeStringField("baseAsset", i.baseAsset());
-        json.writeStringField("quoteAsset", i.quoteAsset());
-        json.writeStringField("settleAsset", i.settleAsset());
-        json.writeStringField("status", i.status().name());
-        json.writeStringField("priceStep", Amounts.price(i, i.priceStepTicks()));
-        json.writeStringField("quantityStep", Amounts.quantity(i, i.quantityStepLots()));
-        json.writeStringField("minQuantity", Amounts.quantity(i, i.minQuantityLots()));
-        json.writeStringField("maxQuantity", Amounts.quantity(i, i.maxQuantityLots()));
-        json.writeStringField("minValue", Amounts.money(i.minNotionalUnits()));
-        json.writeStringField("makerFee", Decimals.text(i.makerFeePpm(), PPM_EXPONENT));
-        json.writeStringField("takerFee", Decimals.text(i.takerFeePpm(), PPM_EXPONENT));
-        json.writeBooleanField("isFeeKnown", i.makerFeePpm() != 0 || i.takerFeePpm() != 0);
-        json.writeEndObject();
-    }
-
-    /** The best quotes of what is traded. */
-    public static void quotes(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartArray();
-        for (final Book book : traded(state)) {
-            json.writeStartObject();
-            quote(json, book, state.clock().nowNs());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-    }
-
-    private static void quote(JsonGenerator json, Book book, long nowNs) throws IOException {
+    private static Quote quote(EngineState state, Book book) {
         final Instrument i = book.instrument();
-        json.writeNumberField("instrument", i.instrumentId());
-        json.writeStringField("name", name(i));
-        json.writeStringField("quoteAsset", i.quoteAsset());
-        json.writeStringField("feed", book.feedState().name());
-        json.writeNumberField("ageMillis", Math.max(0, (nowNs - book.updatedNs()) / 1_000_000));
-        if (book.bidTicks() > 0) {
-            json.writeStringField("bid", Amounts.price(i, book.bidTicks()));
-            json.writeStringField("bidQuantity", Amounts.quantity(i, book.bidLots()));
-            json.writeStringField("ask", Amounts.price(i, book.askTicks()));
-            json.writeStringField("askQuantity", Amounts.quantity(i, book.askLots()));
-        }
-        if (book.lastTradeTicks() > 0) {
-            json.writeStringField("last", Amounts.price(i, book.lastTradeTicks()));
-        }
-        if (book.markTicks() > 0) {
-            json.writeStringField("mark", Amounts.price(i, book.markTicks()));
-            json.writeStringField("fundingRate", Decimals.text(book.fundingRatePpb(), PPB_EXPONENT));
-            json.writeStringField("nextFunding", Json.time(book.nextFundingNs()));
-        }
+        final boolean isQuoted = book.bidTicks() > 0;
+        final boolean hasMark = book.markTicks() > 0;
+        return new Quote(
+                i.instrumentId(),
+                new Names(state).instrument(i.instrumentId()),
+                i.quoteAsset(),
+                book.feedState(),
+                Math.max(0, (state.clock().nowNs() - book.updatedNs()) / 1_000_000),
+                isQuoted ? Decimal.price(i, book.bidTicks()) : null,
+                isQuoted ? Decimal.quantity(i, book.bidLots()) : null,
+                isQuoted ? Decimal.price(i, book.askTicks()) : null,
+                isQuoted ? Decimal.quantity(i, book.askLots()) : null,
+                Decimal.optionalPrice(i, book.lastTradeTicks()),
+                hasMark ? Decimal.price(i, book.markTicks()) : null,
+                hasMark ? new Decimal(Decimals.text(book.fundingRatePpb(), PPB_EXPONENT)) : null,
+                hasMark ? Json.time(book.nextFundingNs()) : null);
     }
 
-    /** One market: its quote and the best levels of both sides. */
-    public static void depth(JsonGenerator json, Book book, long nowNs) throws IOException {
-        json.writeStartObject();
-        quote(json, book, nowNs);
-        json.writeBooleanField("isDepthKnown", book.isDepthKnown());
-        side(json, "bids", book.instrument(), book.bids());
-        side(json, "asks", book.instrument(), book.asks());
-        json.writeEndObject();
+    /** Null if the instrument is not defined. */
+    public static @Nullable OrderBook book(EngineState state, int instrumentId) {
+        final Book book = state.books().find(instrumentId);
+        return book == null
+                ? null
+                : new OrderBook(
+                        quote(state, book), book.isDepthKnown(), levels(book, book.bids()), levels(book, book.asks()));
     }
 
-    private static void side(JsonGenerator json, String name, Instrument instrument, DepthSide side)
-            throws IOException {
-        json.writeArrayFieldStart(name);
-        for (int level = 0; level < Math.min(LEVELS, side.size()); level++) {
-            json.writeStartArray();
-            json.writeString(Amounts.price(instrument, side.priceTicks(level)));
-            json.writeString(Amounts.quantity(instrument, side.quantityLots(level)));
-            json.writeEndArray();
-        }
-        json.writeEndArray();
-    }
-
-    /** Bars of prices: start in milliseconds, first, highest, lowest, last. */
-    public static void bars(JsonGenerator json, Instrument instrument, List<Bar> bars) throws IOException {
-        json.writeStartArray();
-        for (final Bar bar : bars) {
-            json.writeStartArray();
-            json.writeNumber(bar.startNs() / 1_000_000);
-            json.writeString(Amounts.price(instrument, bar.open()));
-            json.writeString(Amounts.price(instrument, bar.high()));
-            json.writeString(Amounts.price(instrument, bar.low()));
-            json.writeString(Amounts.price(instrument, bar.close()));
-            json.writeEndArray();
-        }
-        json.writeEndArray();
-    }
-
-    /** Volumes by interval: start in milliseconds, market volume, quantity bought, quantity sold. */
-    public static void volumes(JsonGenerator json, Instrument instrument, List<Volumes.Volume> volumes)
-            throws IOException {
-        json.writeStartArray();
-        for (final Volumes.Volume volume : volumes) {
-            json.writeStartArray();
-            json.writeNumber(volume.startNs() / 1_000_000);
-            json.writeString(Amounts.quantity(instrument, volume.marketLots()));
-            json.writeString(Amounts.quantity(instrument, volume.boughtLots()));
-            json.writeString(Amounts.quantity(instrument, volume.soldLots()));
-            json.writeEndArray();
-        }
-        json.writeEndArray();
-    }
-
-    /** A length of time as people write it: 5s, 1m, 1h. In nanoseconds; 0 for other text. */
-    public static long lengthNs(String text) {
-        final String lower = text.toLowerCase(Locale.ROOT);
-        if (!lower.matches("[1-9][0-9]{0,3}[smh]")) {
-            return 0;
-        }
-        final long number = Long.parseLong(lower.substring(0, lower.length() - 1));
-        return number
-                * 1_000_000_000L
-                * switch (lower.charAt(lower.length() - 1)) {
-                    case 's' -> 1;
-                    case 'm' -> 60;
-                    default -> 3_600;
-                };
+    private static List<OrderBook.Level> levels(Book book, DepthSide side) {
+        return IntStream.range(0, Math.min(LEVELS, side.size()))
+                .mapToObj(level -> new OrderBook.Level(
+                        Decimal.price(book.instrument(), side.priceTicks(level)),
+                        Decimal.quantity(book.instrument(), side.quantityLots(level))))
+                .toList();
     }
 }

@@ -1,7 +1,12 @@
 package io.lockstep.edge.view;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.Unit;
+import io.lockstep.edge.model.Change;
+import io.lockstep.edge.model.Decimal;
+import io.lockstep.edge.model.LimitType;
+import io.lockstep.edge.model.LimitUsage;
+import io.lockstep.edge.model.ScopeName;
+import io.lockstep.edge.model.ScopeState;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -11,18 +16,17 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.wire.Names;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Trading states, limits with what is used of them, and changes that wait for a second person, as JSON. */
-public final class Risks {
+/** Reads trading states, risk limits and pending changes from the engine's state. */
+final class Risks {
 
     private Risks() {}
 
     /** All scopes, the widest first. */
-    public static List<RiskScope> scopes(EngineState state) {
+    private static List<RiskScope> scopes(EngineState state) {
         final List<RiskScope> scopes = new ArrayList<>();
         for (final Scope kind : Scope.values()) {
             for (int id = 0; id < state.scopes().end(kind); id++) {
@@ -35,8 +39,8 @@ public final class Risks {
         return scopes;
     }
 
-    /** What a scope is called. */
-    public static String name(Scope kind, int id, Names names) {
+    /** The display name of a scope. */
+    static String name(Scope kind, int id, Names names) {
         return switch (kind) {
             case TOTAL -> "everything";
             case ACCOUNT -> "account " + id;
@@ -45,74 +49,57 @@ public final class Risks {
         };
     }
 
-    private static void scope(JsonGenerator json, Scope kind, int id, Names names) throws IOException {
-        json.writeStringField("scope", name(kind, id, names));
-        switch (kind) {
-            case TOTAL -> {} // has no name of its own
-            case ACCOUNT -> json.writeStringField("account", Integer.toString(id));
-            case STRATEGY -> json.writeStringField("strategy", names.strategy(id));
-            case SHARD -> json.writeStringField("shard", names.shard(id));
-        }
+    private static ScopeName scope(Scope kind, int id, Names names) {
+        return new ScopeName(
+                name(kind, id, names),
+                kind == Scope.ACCOUNT ? Integer.toString(id) : null,
+                kind == Scope.STRATEGY ? names.strategy(id) : null,
+                kind == Scope.SHARD ? names.shard(id) : null);
     }
 
-    /** What may be done in each scope. */
-    public static void states(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartArray();
-        for (final RiskScope scope : scopes(state)) {
-            json.writeStartObject();
-            scope(json, scope.kind(), scope.id(), names);
-            json.writeStringField("state", scope.state().name());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+    static List<ScopeState> states(EngineState state) {
+        final Names names = new Names(state);
+        return scopes(state).stream()
+                .map(scope -> new ScopeState(scope(scope.kind(), scope.id(), names), scope.state()))
+                .toList();
     }
 
     /** Every limit that is set. */
-    public static void limits(JsonGenerator json, EngineState state, Names names) throws IOException {
+    static List<LimitUsage> limits(EngineState state) {
+        final Names names = new Names(state);
         final LimitUse use = new LimitUse(state);
-        json.writeStartArray();
+        final List<LimitUsage> limits = new ArrayList<>();
         for (final RiskScope scope : scopes(state)) {
             final Shard shard = scope.kind() == Scope.SHARD ? state.shards().find(scope.id()) : null;
             for (final RiskLimit limit : RiskLimit.values()) {
                 if (scope.limits().has(limit)) {
-                    limit(json, scope, limit, unit(limit, shard, state), use.of(scope, limit), names);
+                    final Unit unit = unit(limit, shard, state);
+                    final long used = use.of(scope, limit);
+                    limits.add(new LimitUsage(
+                            scope(scope.kind(), scope.id(), names),
+                            limit,
+                            limit.meaning(),
+                            new Decimal(unit.number(scope.limits().of(limit))),
+                            unit.symbol(),
+                            used == LimitUse.UNKNOWN ? null : new Decimal(unit.number(used))));
                 }
             }
         }
-        json.writeEndArray();
-    }
-
-    private static void limit(JsonGenerator json, RiskScope scope, RiskLimit limit, Unit unit, long used, Names names)
-            throws IOException {
-        json.writeStartObject();
-        scope(json, scope.kind(), scope.id(), names);
-        json.writeStringField("limit", limit.name());
-        json.writeStringField("meaning", limit.meaning());
-        json.writeStringField("value", unit.number(scope.limits().of(limit)));
-        json.writeStringField("unit", unit.symbol());
-        if (used != LimitUse.UNKNOWN) {
-            json.writeStringField("used", unit.number(used));
-        }
-        json.writeEndObject();
+        return limits;
     }
 
     /** The limits that can be added to a scope. A shard's mandatory limits are not among them: they always exist. */
-    public static void limitTypes(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartArray();
+    static List<LimitType> limitTypes(EngineState state) {
+        final List<LimitType> types = new ArrayList<>();
         for (final RiskLimit limit : RiskLimit.values()) {
             if (limit.compareTo(RiskLimit.PLACE_WITHIN_NS) > 0
                     || limit == RiskLimit.ORDERS_PER_WINDOW
                     || limit == RiskLimit.WINDOW_NS) {
                 final Unit unit = unit(limit, null, state);
-                json.writeStartObject();
-                json.writeStringField("limit", limit.name());
-                json.writeStringField("meaning", limit.meaning());
-                json.writeStringField("unit", unit.symbol());
-                json.writeStringField("accepts", unit.description());
-                json.writeEndObject();
+                types.add(new LimitType(limit, limit.meaning(), unit.symbol(), unit.description()));
             }
         }
-        json.writeEndArray();
+        return types;
     }
 
     private static Unit unit(RiskLimit limit, @Nullable Shard shard, EngineState state) {
@@ -124,23 +111,19 @@ public final class Risks {
         return value == RiskLimit.NONE ? "none" : unit(limit, shard, state).format(value);
     }
 
-    /** What waits for a second person. */
-    public static void changes(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartArray();
-        for (final PendingChange change : Section.all(state.changes().pending())) {
-            final PendingChange.Wanted wanted = change.wanted();
-            json.writeStartObject();
-            json.writeNumberField("id", change.changeId());
-            json.writeStringField("askedBy", change.person());
-            json.writeStringField("kind", wanted.kind().name());
-            scope(json, wanted.scope(), wanted.scopeId(), names);
-            json.writeStringField("text", text(wanted, state, names));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+    static List<Change> changes(EngineState state) {
+        final Names names = new Names(state);
+        return Section.all(state.changes().pending()).stream()
+                .map(change -> new Change(
+                        change.changeId(),
+                        change.person(),
+                        change.wanted().kind(),
+                        scope(change.wanted().scope(), change.wanted().scopeId(), names),
+                        text(change.wanted(), state, names)))
+                .toList();
     }
 
-    /** All that consent would change now: others may have changed limits since it was asked for. */
+    /** Compares with the current limits, which may have changed since the request. */
     private static String differences(PendingChange.NewShardLimits to, @Nullable Shard shard, EngineState state) {
         if (shard == null) {
             return "new limits";
@@ -167,7 +150,7 @@ public final class Risks {
             case PendingChange.NewShardLimits to -> scope + ": " + differences(to, shard, state);
             case PendingChange.LedgerChange toLedger -> scope + ": " + Accounts.describe(toLedger, names);
             case PendingChange.Adjustment by ->
-                scope + ": the ledger is corrected by " + Amounts.money(by.amountUnits()) + " "
+                scope + ": the ledger is corrected by " + Decimal.money(by.amountUnits()) + " "
                         + names.asset(by.assetId());
         };
     }

@@ -1,35 +1,37 @@
 package io.lockstep.edge.view;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.wire.Names;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A part of how the cell stands, as one JSON value. */
-@FunctionalInterface
-public interface Section {
-    /** Writes it; the engine stands still meanwhile. */
-    void write(JsonGenerator json, EngineState state, Names names) throws IOException;
-
-    /** What is in the slots, in the order of the numbers. */
-    static <T> List<T> all(Slots<T> slots) {
-        final List<T> all = new ArrayList<>();
+/**
+ * One part of the cell's current state. It is both a route, {@code GET /v1/NAME}, and a state channel of the stream.
+ *
+ * @param reader is called between two log entries
+ * @param isHistorical whether it needs only the engine's state, and so can be read at an earlier log position
+ */
+public record Section<T>(
+        String name, String summary, TypeReference<T> type, Function<EngineState, T> reader, boolean isHistorical) {
+    /** The occupied slots, in the order of their IDs. */
+    public static <S> List<S> all(Slots<S> slots) {
+        final List<S> all = new ArrayList<>();
         for (int id = 0; id < slots.end(); id++) {
-            final T thing = slots.find(id);
-            if (thing != null) {
-                all.add(thing);
+            final S value = slots.find(id);
+            if (value != null) {
+                all.add(value);
             }
         }
         return all;
     }
 
-    /** The shard that somebody means by a name or a number; null where there is none. */
-    static @Nullable Shard shard(EngineState state, Names names, String nameOrNumber) {
+    /** Finds a shard by name or number; null if there is none. */
+    public static @Nullable Shard shard(EngineState state, Names names, String nameOrNumber) {
         Shard byNumber = null;
         for (final Shard shard : all(state.shards())) {
             if (names.shard(shard.shardId()).equalsIgnoreCase(nameOrNumber)) {

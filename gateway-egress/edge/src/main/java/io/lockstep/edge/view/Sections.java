@@ -1,57 +1,128 @@
 package io.lockstep.edge.view;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.process.ProcessClock;
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.lockstep.edge.model.Balance;
+import io.lockstep.edge.model.Change;
+import io.lockstep.edge.model.DailyPnl;
+import io.lockstep.edge.model.GatewayLease;
+import io.lockstep.edge.model.HopLatency;
+import io.lockstep.edge.model.InstrumentRules;
+import io.lockstep.edge.model.LimitType;
+import io.lockstep.edge.model.LimitUsage;
+import io.lockstep.edge.model.Member;
+import io.lockstep.edge.model.Quote;
+import io.lockstep.edge.model.Report;
+import io.lockstep.edge.model.ScopeState;
+import io.lockstep.edge.model.ShardPosition;
+import io.lockstep.edge.model.StrategyInfo;
+import io.lockstep.edge.model.Summary;
+import io.lockstep.edge.model.TrialBalance;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.TradingState;
-import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.Names;
-import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
-/** How the cell stands, in parts that can be asked for and followed, each by its name. */
+/** All sections of the cell's current state, by name. */
 public final class Sections {
-    private final Map<String, Section> byName = new LinkedHashMap<>();
-    private final Replica replica;
+    private final Map<String, Section<?>> byName = new LinkedHashMap<>();
     private final String mode;
     private final Profits profits;
     private final Members members;
 
     /** @param mode the setting of that name; see {@link Badge} */
-    public Sections(Replica replica, CellHistory history, Members members, String mode) {
-        this.replica = replica;
+    public Sections(CellHistory history, Members members, String mode) {
         this.mode = mode;
         this.members = members;
-        profits = new Profits(history.earnings());
-        byName.put("summary", this::summary);
-        byName.put("instruments", Quotes::instruments);
-        byName.put("quotes", Quotes::quotes);
-        byName.put("positions", Accounts::positions);
-        byName.put("balances", Accounts::balances);
-        byName.put("ledger", Accounts::ledger);
-        byName.put("profit", profits::rows);
-        byName.put("strategies", Strategies::strategies);
-        byName.put("limits", Risks::limits);
-        byName.put("limit-types", Risks::limitTypes);
-        byName.put("trading-states", Risks::states);
-        byName.put("changes", Risks::changes);
-        byName.put("gateways", Accounts::leases);
-        byName.put("members", members::members);
-        byName.put("latency", history.hops()::hops);
-        byName.put("report", (json, state, names) -> {
-            json.writeStartObject();
-            write(json, "profit", profits::totals, state, names);
-            write(json, "profitByDay", profits::rows, state, names);
-            history.dealings().writeFields(json);
-            json.writeEndObject();
-        });
+        profits = history.profits();
+        current("summary", "Get an overview of the cell", new TypeReference<Summary>() {}, this::summary);
+        addEngineSections();
+        current(
+                "profit",
+                "List PnL by day, strategy, shard and account",
+                new TypeReference<List<DailyPnl>>() {},
+                profits::byDay);
+        current(
+                "members",
+                "List the status of the cluster members",
+                new TypeReference<List<Member>>() {},
+                _ -> members.latest());
+        current(
+                "latency",
+                "Get order latency percentiles by hop",
+                new TypeReference<List<HopLatency>>() {},
+                _ -> history.latency().hops());
+        current(
+                "report",
+                "Get PnL, fees, and counts of orders, fills, rejections and events",
+                new TypeReference<Report>() {},
+                state -> new Report(
+                        profits.totals(state),
+                        profits.byDay(state),
+                        history.statistics().counts()));
     }
 
-    /** By name, in the order in which people read them. */
-    public Map<String, Section> byName() {
+    private void addEngineSections() {
+        historical(
+                "instruments",
+                "List the instruments and their trading rules",
+                new TypeReference<List<InstrumentRules>>() {},
+                Quotes::instruments);
+        historical(
+                "quotes",
+                "List the best bid and ask of each traded instrument",
+                new TypeReference<List<Quote>>() {},
+                Quotes::quotes);
+        historical(
+                "positions",
+                "List the position and PnL of each shard",
+                new TypeReference<List<ShardPosition>>() {},
+                Accounts::positions);
+        historical("balances", "List the account balances", new TypeReference<List<Balance>>() {}, Accounts::balances);
+        historical("ledger", "Get the trial balance", new TypeReference<TrialBalance>() {}, Accounts::ledger);
+        historical(
+                "strategies",
+                "List the strategies and their parameters",
+                new TypeReference<List<StrategyInfo>>() {},
+                Strategies::strategies);
+        historical(
+                "limits",
+                "List the risk limits and their utilisation",
+                new TypeReference<List<LimitUsage>>() {},
+                Risks::limits);
+        historical(
+                "limit-types",
+                "List the risk limits that can be added",
+                new TypeReference<List<LimitType>>() {},
+                Risks::limitTypes);
+        historical(
+                "trading-states",
+                "List the trading state of each scope",
+                new TypeReference<List<ScopeState>>() {},
+                Risks::states);
+        historical(
+                "changes",
+                "List the changes that are pending approval",
+                new TypeReference<List<Change>>() {},
+                Risks::changes);
+        historical(
+                "gateways",
+                "List the active gateway of each account",
+                new TypeReference<List<GatewayLease>>() {},
+                Accounts::leases);
+    }
+
+    private <T> void current(String name, String summary, TypeReference<T> type, Function<EngineState, T> reader) {
+        byName.put(name, new Section<>(name, summary, type, reader, false));
+    }
+
+    private <T> void historical(String name, String summary, TypeReference<T> type, Function<EngineState, T> reader) {
+        byName.put(name, new Section<>(name, summary, type, reader, true));
+    }
+
+    public Map<String, Section<?>> byName() {
         return byName;
     }
 
@@ -59,63 +130,25 @@ public final class Sections {
         return members;
     }
 
-    /** One object: the section as {@code data}, and of which position and time it is. */
-    public byte[] describe(Section section) {
-        return replica.ask(host -> Json.object(json -> {
-            place(json, host);
-            json.writeFieldName("data");
-            section.write(json, host.state(), new Names(host.state()));
-        }));
-    }
-
-    /** Of the log: up to where it is known, of when that is, and how long ago. */
-    public static void place(JsonGenerator json, EngineHost host) throws IOException {
-        final long nowNs = host.state().clock().nowNs();
-        json.writeStringField("position", Long.toString(host.position()));
-        json.writeStringField("time", Json.time(nowNs));
-        json.writeNumberField("lagMillis", Math.max(0, (ProcessClock.epochNs() - nowNs) / 1_000_000));
-    }
-
-    /** What one wants to see at a glance. */
-    private void summary(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("mode", Badge.of(state, mode).name());
-        json.writeStringField("trading", state.scopes().total().state().name());
-        json.writeStringField("diskSpace", state.disks().ofMajority().name());
-        json.writeNumberField("openOrders", state.orders().openCount());
-        int inDoubt = 0;
-        for (final Shard shard : Section.all(state.shards())) {
-            inDoubt += shard.inDoubt();
-        }
-        json.writeNumberField("inDoubt", inDoubt);
-        write(json, "profit", profits::totals, state, names);
-        write(json, "positions", Accounts::positions, state, names);
-        write(json, "quotes", Quotes::quotes, state, names);
-        write(json, "strategies", Strategies::states, state, names);
-        write(json, "restricted", Sections::restricted, state, names);
-        write(json, "changes", Risks::changes, state, names);
-        write(json, "gateways", Accounts::leases, state, names);
-        write(json, "members", members::members, state, names);
-        json.writeEndObject();
-    }
-
-    private static void write(JsonGenerator json, String name, Section section, EngineState state, Names names)
-            throws IOException {
-        json.writeFieldName(name);
-        section.write(json, state, names);
-    }
-
-    /** Where trading is halted or only reduces. */
-    private static void restricted(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartArray();
-        for (final RiskScope scope : Risks.scopes(state)) {
-            if (scope.state() != TradingState.ACTIVE) {
-                json.writeStartObject();
-                json.writeStringField("scope", Risks.name(scope.kind(), scope.id(), names));
-                json.writeStringField("state", scope.state().name());
-                json.writeEndObject();
-            }
-        }
-        json.writeEndArray();
+    private Summary summary(EngineState state) {
+        return new Summary(
+                Badge.of(state, mode),
+                state.scopes().total().state(),
+                state.disks().ofMajority(),
+                state.orders().openCount(),
+                Section.all(state.shards()).stream().mapToInt(Shard::inDoubt).sum(),
+                profits.totals(state),
+                Accounts.positions(state),
+                Quotes.quotes(state),
+                Strategies.all(state)
+                        .map(slot -> new Summary.Strategy(slot.name(), slot.state()))
+                        .toList(),
+                Risks.states(state).stream()
+                        .filter(each -> each.state() != TradingState.ACTIVE)
+                        .map(each -> new Summary.Restriction(each.scope().scope(), each.state()))
+                        .toList(),
+                Risks.changes(state),
+                Accounts.leases(state),
+                members.latest());
     }
 }

@@ -1,90 +1,78 @@
 package io.lockstep.edge.view;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.Unit;
+import io.lockstep.edge.model.Decimal;
+import io.lockstep.edge.model.StrategyInfo;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.wire.Names;
-import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Strategies with their parameters, as JSON. */
+/** Reads strategies and their parameters from the engine's state. */
 public final class Strategies {
     /** Strategies declare a maximum of about this size only to prevent overflow. */
     private static final long UNBOUNDED = Long.MAX_VALUE / 1_024;
 
     private Strategies() {}
 
-    /** All of them. */
-    public static void strategies(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartArray();
-        for (int id = 0; id < state.strategies().end(); id++) {
-            final StrategySlot slot = state.strategies().find(id);
-            if (slot != null) {
-                strategy(json, slot, names);
-            }
-        }
-        json.writeEndArray();
+    /** The name under which the API shows the owner of an order. */
+    static String owner(int strategyId, Names names) {
+        return strategyId == SyntheticOrder.NO_STRATEGY ? "by hand" : names.strategy(strategyId);
     }
 
-    /** Names and states only. */
-    static void states(JsonGenerator json, EngineState state, Names names) throws IOException {
-        json.writeStartArray();
-        for (int id = 0; id < state.strategies().end(); id++) {
-            final StrategySlot slot = state.strategies().find(id);
-            if (slot != null) {
-                json.writeStartObject();
-                json.writeStringField("name", slot.name());
-                json.writeStringField("state", slot.state().name());
-                json.writeEndObject();
-            }
-        }
-        json.writeEndArray();
+    static Stream<StrategySlot> all(EngineState state) {
+        return IntStream.range(0, state.strategies().end())
+                .mapToObj(state.strategies()::find)
+                .filter(Objects::nonNull);
     }
 
-    private static void strategy(JsonGenerator json, StrategySlot slot, Names names) throws IOException {
+    static List<StrategyInfo> strategies(EngineState state) {
+        final Names names = new Names(state);
+        return all(state).map(slot -> strategy(slot, names)).toList();
+    }
+
+    private static StrategyInfo strategy(StrategySlot slot, Names names) {
         final Shard other = slot.context().otherShard();
-        json.writeStartObject();
-        json.writeNumberField("id", slot.strategyId());
-        json.writeStringField("name", slot.name());
-        json.writeStringField("kind", slot.kind());
-        json.writeStringField("state", slot.state().name());
-        json.writeStringField("shard", names.shard(slot.context().shard().shardId()));
-        if (other != null) {
-            json.writeStringField("otherShard", names.shard(other.shardId()));
-        }
-        json.writeArrayFieldStart("parameters");
-        for (final Parameter parameter : Section.all(slot.context().parameters())) {
-            final Unit unit = Units.of(parameter, slot.context().shard().instrument());
-            json.writeStartObject();
-            json.writeStringField("name", parameter.name());
-            json.writeStringField("value", unit.number(parameter.get()));
-            json.writeStringField("unit", unit.symbol());
-            json.writeStringField("usual", unit.number(parameter.standard()));
-            json.writeStringField("min", unit.number(parameter.min()));
-            if (parameter.max() < UNBOUNDED) {
-                json.writeStringField("max", unit.number(parameter.max()));
-            }
-            json.writeStringField("accepts", unit.description());
-            json.writeStringField("description", ParameterDescriptions.of(slot.kind(), parameter.name()));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+        return new StrategyInfo(
+                slot.strategyId(),
+                slot.name(),
+                slot.kind(),
+                slot.state(),
+                names.shard(slot.context().shard().shardId()),
+                other == null ? null : names.shard(other.shardId()),
+                Section.all(slot.context().parameters()).stream()
+                        .map(each -> parameter(slot, each))
+                        .toList());
     }
 
-    /** The one that somebody means by a name or a number; null where there is none. */
+    private static StrategyInfo.Parameter parameter(StrategySlot slot, Parameter parameter) {
+        final Unit unit = Units.of(parameter, slot.context().shard().instrument());
+        return new StrategyInfo.Parameter(
+                parameter.name(),
+                new Decimal(unit.number(parameter.get())),
+                unit.symbol(),
+                new Decimal(unit.number(parameter.standard())),
+                new Decimal(unit.number(parameter.min())),
+                parameter.max() < UNBOUNDED ? new Decimal(unit.number(parameter.max())) : null,
+                unit.description(),
+                ParameterDescriptions.of(slot.kind(), parameter.name()));
+    }
+
+    /** Finds a strategy by name or number; null if there is none. */
     public static @Nullable StrategySlot find(EngineState state, String nameOrNumber) {
-        StrategySlot byNumber = null;
-        for (int id = 0; id < state.strategies().end(); id++) {
-            final StrategySlot slot = state.strategies().find(id);
-            if (slot != null && slot.name().equalsIgnoreCase(nameOrNumber)) {
-                return slot;
-            }
-            byNumber = Integer.toString(id).equals(nameOrNumber) ? slot : byNumber;
-        }
-        return byNumber;
+        return all(state)
+                .filter(slot -> slot.name().equalsIgnoreCase(nameOrNumber))
+                .findFirst()
+                .or(() -> all(state)
+                        .filter(slot -> Integer.toString(slot.strategyId()).equals(nameOrNumber))
+                        .findFirst())
+                .orElse(null);
     }
 }

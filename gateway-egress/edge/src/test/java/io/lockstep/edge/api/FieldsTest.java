@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.Trouble;
+import io.lockstep.edge.http.ProblemType;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -56,7 +56,7 @@ final class FieldsTest {
         assertThat(problem).hasMessageStartingWith("quantity must ");
         assertThat(new String(problem.answer("").body(), StandardCharsets.UTF_8))
                 .contains(words);
-        assertThat(problem.trouble()).isEqualTo(Trouble.INVALID_VALUE);
+        assertThat(problem.type()).isEqualTo(ProblemType.INVALID_VALUE);
     }
 
     @ParameterizedTest
@@ -76,7 +76,7 @@ final class FieldsTest {
             })
     void shouldRefuseWhatIsNoObject(String json) {
         final Problem problem = catchThrowableOfType(Problem.class, () -> parse(json));
-        assertThat(problem.trouble()).isEqualTo(Trouble.MALFORMED_JSON);
+        assertThat(problem.type()).isEqualTo(ProblemType.MALFORMED_JSON);
         assertThat(problem).hasMessageStartingWith("the body ").hasMessageNotContaining("REDACTED");
     }
 

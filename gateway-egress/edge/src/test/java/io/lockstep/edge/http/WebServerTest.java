@@ -2,6 +2,8 @@ package io.lockstep.edge.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lockstep.edge.model.Json;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -12,6 +14,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -22,22 +25,23 @@ final class WebServerTest {
     private static final String HOST = "Host: localhost\r\n";
 
     /** Answers everything with its path. */
-    private static final Site ECHO = new Site() {
+    private static final Endpoint ECHO = new Endpoint() {
         @Override
-        public Answer answer(Request request) {
+        public Response answer(Request request) {
             if (request.path().equals("/v1/broken")) {
                 throw new IllegalStateException("on purpose");
             }
-            return Answer.json(200, json -> {
-                json.writeStringField("path", request.path());
-                json.writeStringField("token", request.token());
-                json.writeStringField("key", request.key());
-            });
+            final ObjectNode echo = Json.MAPPER
+                    .createObjectNode()
+                    .put("path", request.path())
+                    .put("token", request.token())
+                    .put("key", request.key());
+            return new Response(200, Response.JSON, Json.bytes(echo), Map.of());
         }
 
         @Override
-        public ChannelHandler stream(Request request, boolean takesPacked) {
-            throw new Problem(Trouble.NOT_SIGNED_IN, "nobody may");
+        public ChannelHandler stream(Request request, boolean isCompressed) {
+            throw new Problem(ProblemType.NOT_SIGNED_IN, "nobody may");
         }
     };
 
@@ -167,7 +171,7 @@ final class WebServerTest {
 
     @Test
     void shouldLosePatienceWithAWholeRequestAndNotWithABit() {
-        final Patience patience = new Patience();
+        final RequestTimeoutHandler patience = new RequestTimeoutHandler();
         final List<Object> ends = new ArrayList<>();
         final EmbeddedChannel channel = new EmbeddedChannel(patience, new ChannelInboundHandlerAdapter() {
             @Override

@@ -3,9 +3,8 @@ package io.lockstep.edge.people;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lockstep.edge.view.Json;
+import io.lockstep.edge.model.AuditEntry;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -59,7 +58,7 @@ final class PeopleTest {
     @Test
     void shouldMakeGuessersWaitLongerAndForgetThemAfterAnHour() {
         final long[] nowNs = {0};
-        final Tries tries = new Tries(() -> nowNs[0]);
+        final LoginThrottle tries = new LoginThrottle(() -> nowNs[0]);
         final List<Long> waits = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
             tries.failed("address");
@@ -69,6 +68,32 @@ final class PeopleTest {
         nowNs[0] += TimeUnit.MINUTES.toNanos(61);
         tries.failed("address");
         assertThat(tries.secondsToWait("address")).isZero();
+    }
+
+    @Test
+    void shouldKeepALockWhenTheThrottleIsFull() {
+        final LoginThrottle throttle = new LoginThrottle(() -> 0);
+        for (int i = 0; i < 5; i++) {
+            throttle.failed("tina");
+        }
+        for (int i = 0; i < 10_050; i++) {
+            throttle.failed("name-" + i);
+        }
+        assertThat(throttle.secondsToWait("tina")).isPositive();
+        for (int i = 0; i < 5; i++) {
+            throttle.failed("tom");
+        }
+        assertThat(throttle.secondsToWait("tom")).isPositive();
+    }
+
+    @Test
+    void shouldEndOnlyOneSessionWhenThereAreTooMany() {
+        final SignIn signIn = new SignIn(new People(List.of(FIRST)), 3);
+        final List<String> sessions = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            sessions.add(String.valueOf(signIn.accept(signIn.invite(FIRST.name()))));
+        }
+        assertThat(sessions).map(token -> signIn.find(token) != null).containsExactly(false, true, true, true);
     }
 
     /** Through a tunnel all have the address of the edge's own machine. */
@@ -108,10 +133,7 @@ final class PeopleTest {
         final Audit audit = new Audit(file);
         audit.add("tina", "here", "after", "done");
         for (final Audit each : List.of(audit, new Audit(file))) {
-            assertThat(each.latest(10))
-                    .hasSize(2)
-                    .allSatisfy(line -> assertThat(Json.isObject(new String(line, StandardCharsets.UTF_8)))
-                            .isTrue());
+            assertThat(each.entries(10)).extracting(AuditEntry::what).containsExactly("after", "before");
         }
     }
 

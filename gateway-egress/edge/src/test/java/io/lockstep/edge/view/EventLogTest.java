@@ -16,7 +16,7 @@ final class EventLogTest {
     void shouldGoOnWhereAReaderStopped() {
         for (int seed = 0; seed < 200; seed++) {
             final Random random = new Random(seed);
-            final EventLog log = new EventLog(REMEMBERED);
+            final EventLog<Long> log = new EventLog<>(REMEMBERED);
             final List<Cursor> all = new ArrayList<>();
             Cursor place = Cursor.START;
             int read = 0;
@@ -24,17 +24,17 @@ final class EventLogTest {
             for (int step = 0; step < 100; step++) {
                 position += random.nextInt(3) * 32L;
                 for (int i = random.nextInt(3); i > 0 && position > 0; i--) {
-                    log.append(position, position, new byte[0]);
+                    log.append(position, position);
                     all.add(log.last());
                 }
-                final List<Event> news = log.after(place, 1 + random.nextInt(5));
+                final List<Event<Long>> news = log.after(place, 1 + random.nextInt(5));
                 if (news == null) {
                     assertThat(all.size() - read).isGreaterThan(REMEMBERED);
                     place = log.last();
                     read = all.size();
                     continue;
                 }
-                for (final Event event : news) {
+                for (final Event<Long> event : news) {
                     assertThat(event.at()).isEqualTo(all.get(read));
                     assertThat(event.before()).isEqualTo(read == 0 ? Cursor.START : all.get(read - 1));
                     read++;
@@ -46,15 +46,14 @@ final class EventLogTest {
 
     @Test
     void shouldPageBackwards() {
-        final EventLog log = new EventLog(REMEMBERED);
+        final EventLog<Integer> log = new EventLog<>(REMEMBERED);
         for (int i = 1; i <= 60; i++) {
-            log.append(i, i, new byte[0]);
+            log.append(i, i);
         }
-        final List<Event> latest = log.latest(20);
-        assertThat(latest).first().extracting(Event::timeNs).isEqualTo(41L);
-        final List<Event> older =
-                log.newest(latest.getFirst().at(), data -> true, 100).reversed();
-        assertThat(older).extracting(Event::timeNs).startsWith(11L).endsWith(40L);
+        assertThat(log.latest(20)).startsWith(41).endsWith(60);
+        final List<Event<Integer>> older =
+                log.newest(new Cursor(41, 0), data -> true, 100).reversed();
+        assertThat(older).extracting(Event::data).startsWith(11).endsWith(40);
         assertThat(log.newest(older.getFirst().at(), data -> true, 100)).isEmpty();
     }
 

@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.lockstep.process.log.ClusterAddress;
-import io.lockstep.statemachine.engine.strategy.Strategies;
-import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.HashGuard;
-import io.lockstep.statemachine.wire.Names;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,15 +22,11 @@ final class MembersTest {
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final EngineHost host =
-            new EngineHost(Strategies::create, (_, _, _, _) -> {}, new HashGuard(-1), (_, _, _) -> {});
     private final AtomicReference<String> role = new AtomicReference<>("LEADER");
     private final AtomicLong nowNs = new AtomicLong();
 
     private String told(Members members) {
-        return new String(
-                Json.bytes(json -> members.members(json, host.state(), new Names(host.state()))),
-                StandardCharsets.UTF_8);
+        return members.latest().toString();
     }
 
     /** As a script that asks once an hour. */

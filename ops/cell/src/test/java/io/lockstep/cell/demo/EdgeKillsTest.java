@@ -75,7 +75,7 @@ final class EdgeKillsTest {
 
     /** The first start prints a link for each of the first people. */
     private URI link(String person) throws IOException {
-        final Pattern printed = Pattern.compile("lets " + person + " in, once: (\\S+)");
+        final Pattern printed = Pattern.compile("one-time sign-in link for " + person + ": (\\S+)");
         final List<String> links = new ArrayList<>();
         trading.await("a link for " + person, () -> {
             final Matcher found = printed.matcher(Files.readString(Path.of(edge.log())));

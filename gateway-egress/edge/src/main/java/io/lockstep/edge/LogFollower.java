@@ -1,0 +1,58 @@
+package io.lockstep.edge;
+
+import io.aeron.driver.MediaDriver;
+import io.lockstep.edge.view.CellHistory;
+import io.lockstep.gatewayegress.observer.ObservedLog;
+import io.lockstep.gatewayegress.observer.Observer;
+import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.log.EmbeddedDriver;
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
+import io.lockstep.strategies.KeptStrategies;
+import io.lockstep.strategies.StrategyFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.agrona.CloseHelper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Follows a cell's log from a separate process, with an observer and its own media driver. */
+final class LogFollower implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
+
+    private final RuntimeDirectory runtime;
+    private final MediaDriver driver;
+    private final Observer observer;
+
+    LogFollower(EdgeConfig config, CellHistory history) throws IOException {
+        final ObservedLog source = ObservedLog.of(config.cluster(), config.principals());
+        runtime = new RuntimeDirectory("edge");
+        driver = EmbeddedDriver.launchCalm(runtime);
+        observer = new Observer(
+                source,
+                driver.aeronDirectoryName(),
+                strategies(config),
+                history,
+                (position, timeNs, hash) -> {},
+                history);
+    }
+
+    /** The included strategies and those from jars, of which the edge keeps its own copies. */
+    private static StrategyFactory strategies(EdgeConfig config) {
+        final Path kept = Objects.requireNonNull(config.people()).resolveSibling("edge");
+        return new StrategyFolder(config.strategies(), new KeptStrategies(kept), LOG::warn);
+    }
+
+    Observer observer() {
+        return observer;
+    }
+
+    String aeronDirectory() {
+        return driver.aeronDirectoryName();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(observer, driver, runtime);
+    }
+}

@@ -1,0 +1,150 @@
+package io.lockstep.edge.api;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.lockstep.edge.http.Problem;
+import io.lockstep.edge.http.ProblemType;
+import io.lockstep.edge.model.Candle;
+import io.lockstep.edge.model.CandleVolume;
+import io.lockstep.edge.model.Decimal;
+import io.lockstep.edge.model.Envelope;
+import io.lockstep.edge.model.OrderBook;
+import io.lockstep.edge.model.PnlPoint;
+import io.lockstep.edge.people.Scope;
+import io.lockstep.edge.view.Bars;
+import io.lockstep.edge.view.CellHistory;
+import io.lockstep.edge.view.Quotes;
+import io.lockstep.edge.view.Replica;
+import io.lockstep.edge.view.Section;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.wire.Names;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Routes for order books and time series: candles, volumes and cumulative PnL. */
+public final class ChartRoutes {
+    private static final int DEFAULT_BARS = 300;
+    private static final int MAX_BARS = 1_000;
+    private static final QueryParameter LENGTH =
+            new QueryParameter("length", String.class, "Length of an interval, such as 5s, 1m (default) or 1h");
+
+    private final Replica replica;
+    private final CellHistory history;
+
+    public ChartRoutes(Replica replica, CellHistory history) {
+        this.replica = replica;
+        this.history = history;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/books/{instrument}", "Get the top of an order book")
+                        .requires(Scope.READ)
+                        .returns(new TypeReference<Envelope<OrderBook>>() {}, this::book),
+                series("/v1/bars/{instrument}", "List candles: start in ms, open, high, low, close")
+                        .returns(new TypeReference<Envelope<List<Candle>>>() {}, this::candles),
+                series("/v1/profit/{asset}", "List cumulative PnL in an asset: time in ms, PnL")
+                        .returns(new TypeReference<Envelope<List<PnlPoint>>>() {}, this::pnl),
+                series(
+                                "/v1/volumes/{instrument}",
+                                "List volume by candle: start in ms, market volume, quantity bought, quantity sold")
+                        .returns(new TypeReference<Envelope<List<CandleVolume>>>() {}, this::volumes));
+    }
+
+    private static Route.Builder series(String path, String summary) {
+        return Route.get(path, summary).requires(Scope.READ).query(LENGTH, QueryParameter.LIMIT);
+    }
+
+    private Envelope<OrderBook> book(Call call) {
+        final int id = instrument(call).instrumentId();
+        return replica.ask(host -> Envelope.of(host, Objects.requireNonNull(Quotes.book(host.state(), id))));
+    }
+
+    private Envelope<List<Candle>> candles(Call call) {
+        final Instrument i = instrument(call);
+        final Bars bars = history.market().bars(i.instrumentId());
+        if (bars == null) {
+            throw unknownInstrument(call);
+        }
+        return series(
+                call,
+                bars::latest,
+                bar -> new Candle(
+                        bar.startNs() / 1_000_000,
+                        Decimal.price(i, bar.open()),
+                        Decimal.price(i, bar.high()),
+                        Decimal.price(i, bar.low()),
+                        Decimal.price(i, bar.close())));
+    }
+
+    private Envelope<List<CandleVolume>> volumes(Call call) {
+        final Instrument i = instrument(call);
+        return series(
+                call,
+                history.market().volumes(i.instrumentId())::latest,
+                volume -> new CandleVolume(
+                        volume.startNs() / 1_000_000,
+                        Decimal.quantity(i, volume.marketLots()),
+                        Decimal.quantity(i, volume.boughtLots()),
+                        Decimal.quantity(i, volume.soldLots())));
+    }
+
+    private Envelope<List<PnlPoint>> pnl(Call call) {
+        final Bars bars = history.profits().curve(call.path("asset"));
+        if (bars == null) {
+            throw new Problem(ProblemType.NOT_FOUND, "there is no PnL in " + call.path("asset") + " yet")
+                    .withRemedy("GET /v1/profit lists the assets that have PnL.");
+        }
+        return series(call, bars::latest, bar -> new PnlPoint(bar.startNs() / 1_000_000, Decimal.money(bar.close())));
+    }
+
+    /** @param source returns the latest intervals of a length in nanoseconds, up to a number */
+    private <S, T> Envelope<List<T>> series(Call call, BiFunction<Long, Integer, List<S>> source, Function<S, T> row) {
+        final long lengthNs = lengthNs(call);
+        final int limit = call.limit(DEFAULT_BARS, MAX_BARS);
+        final Envelope<List<S>> read = replica.ask(host -> Envelope.of(host, source.apply(lengthNs, limit)));
+        return new Envelope<>(read.point(), read.data().stream().map(row).toList());
+    }
+
+    private static long lengthNs(Call call) {
+        final String given = Objects.requireNonNullElse(call.parameter(LENGTH.name()), "1m");
+        if (!given.matches("(?i)[1-9][0-9]{0,3}[smh]")) {
+            throw Problem.invalid(
+                    LENGTH.name(),
+                    "must be whole seconds, minutes or hours, but is \"" + given + '"',
+                    "Use a length such as 5s, 1m or 1h.");
+        }
+        return Duration.parse("PT" + given).toNanos();
+    }
+
+    /** The instrument in the path, by number or by name. */
+    private Instrument instrument(Call call) {
+        final String wanted = call.path("instrument");
+        return replica.ask(host -> {
+            final Names names = new Names(host.state());
+            final Book book = wanted.matches("[0-9]{1,9}")
+                    ? host.state().books().find(Integer.parseInt(wanted))
+                    : Section.all(host.state().shards()).stream()
+                            .map(Shard::book)
+                            .filter(each -> names.instrument(each.instrument().instrumentId())
+                                    .equalsIgnoreCase(wanted))
+                            .findFirst()
+                            .orElse(null);
+            if (book == null) {
+                throw unknownInstrument(call);
+            }
+            return book.instrument();
+        });
+    }
+
+    private static Problem unknownInstrument(Call call) {
+        return new Problem(
+                        ProblemType.NOT_FOUND,
+                        "instrument " + call.path("instrument") + " does not exist or is not traded")
+                .withRemedy("GET /v1/quotes lists the traded instruments.");
+    }
+}

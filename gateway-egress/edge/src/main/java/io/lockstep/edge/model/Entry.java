@@ -1,0 +1,8 @@
+package io.lockstep.edge.model;
+
+@Doc("An event with its cursor")
+public record Entry<T>(
+        @Doc("Cursor, for the parameter before and the stream's field after")
+        String at,
+
+        T data) {}

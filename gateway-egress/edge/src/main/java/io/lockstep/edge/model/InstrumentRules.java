@@ -1,0 +1,27 @@
+package io.lockstep.edge.model;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.lockstep.statemachine.engine.market.InstrumentKind;
+import io.lockstep.statemachine.engine.market.InstrumentStatus;
+import io.lockstep.statemachine.engine.market.Venue;
+
+@JsonTypeName("Instrument")
+@Doc("An instrument and its trading rules")
+public record InstrumentRules(
+        int id,
+        @Doc("Such as BTCUSDT.spot") String name,
+        Venue venue,
+        InstrumentKind kind,
+        String symbol,
+        String baseAsset,
+        String quoteAsset,
+        String settleAsset,
+        InstrumentStatus status,
+        Decimal priceStep,
+        Decimal quantityStep,
+        Decimal minQuantity,
+        Decimal maxQuantity,
+        @Doc("Minimum notional of an order") Decimal minValue,
+        @Doc("A ratio; 0 unless isFeeKnown") Decimal makerFee,
+        @Doc("A ratio; 0 unless isFeeKnown") Decimal takerFee,
+        boolean isFeeKnown) {}

@@ -1,0 +1,7 @@
+package io.lockstep.edge.model;
+
+import java.time.Instant;
+
+@Doc("A change of a trading state, limit, strategy, gateway, feed or leader")
+public record OperationalEvent(
+        Instant time, @Doc("Such as TradingStateChanged") String type, String text) {}

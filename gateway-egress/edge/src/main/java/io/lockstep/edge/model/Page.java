@@ -1,0 +1,14 @@
+package io.lockstep.edge.model;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+@Doc("One page of a list, newest first")
+public record Page<T>(
+        @JsonUnwrapped LogPoint point,
+
+        @Doc("URL of the following page; absent on the last one") @Nullable
+        String next,
+
+        List<T> data) {}

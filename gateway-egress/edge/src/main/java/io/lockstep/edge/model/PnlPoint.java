@@ -1,0 +1,7 @@
+package io.lockstep.edge.model;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+
+@JsonFormat(shape = JsonFormat.Shape.ARRAY)
+@Doc("Cumulative PnL at the end of an interval")
+public record PnlPoint(long startMillis, Decimal profit) {}

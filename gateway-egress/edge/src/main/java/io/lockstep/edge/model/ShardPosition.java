@@ -1,0 +1,30 @@
+package io.lockstep.edge.model;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+@JsonTypeName("Position")
+@Doc("The position and PnL of a shard")
+public record ShardPosition(
+        String shard,
+        int instrument,
+        int account,
+        @Doc("Negative for a short position") Decimal quantity,
+        String quantityAsset,
+
+        @Doc("Average entry price; absent without a position") @Nullable
+        Decimal averagePrice,
+
+        @Doc("Settlement asset, in which the following amounts are given")
+        String asset,
+
+        @Doc("Realised PnL before fees and funding") Decimal closed,
+        @Doc("Unrealised PnL at the mid price") Decimal open,
+        Decimal fees,
+
+        @Doc("Fees in third assets that have no price, and are not included in fees")
+        Map<String, Decimal> unpricedFees,
+
+        @Doc("Funding received") Decimal funding,
+        @Doc("Total PnL after fees and funding") Decimal profit) {}

@@ -1,0 +1,27 @@
+package io.lockstep.edge.model;
+
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
+import io.lockstep.statemachine.engine.risk.DiskSpace;
+import io.lockstep.statemachine.engine.risk.TradingState;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
+import java.util.List;
+
+@Doc("An overview of the cell")
+public record Summary(
+        @Doc("The most real environment of any account") VenueEnvironment mode,
+        @Doc("Trading state of the whole cell") TradingState trading,
+        @Doc("Free disk space of a majority of members") DiskSpace diskSpace,
+        int openOrders,
+        @Doc("Number of attempts in doubt") int inDoubt,
+        List<TotalPnl> profit,
+        List<ShardPosition> positions,
+        List<Quote> quotes,
+        List<Strategy> strategies,
+        @Doc("The scopes that are halted or reducing") List<Restriction> restricted,
+        List<Change> changes,
+        List<GatewayLease> gateways,
+        List<Member> members) {
+    public record Strategy(String name, StrategyState state) {}
+
+    public record Restriction(String scope, TradingState state) {}
+}
