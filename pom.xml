@@ -29,6 +29,7 @@
     <module>gateway-egress/edge</module>
     <module>gateway-egress/connect</module>
     <module>ops/backtest</module>
+    <module>ops/cli</module>
     <module>ops/cell</module>
     <module>chaos-tests</module>
     <module>chaos-tests/services</module>
@@ -98,6 +99,8 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
 
+    <!-- Most tests are too short for the optimising compiler to pay off. A module whose tests compute for long overrides this. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <rewrite>false</rewrite>
     <!-- What tests print is in target/surefire-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -127,6 +130,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>backtest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>edge</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>cell</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version></dependency>
@@ -331,7 +335,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${lockstep.jvm} -XX:+UseSerialGC -Xmx1g</argLine>
+          <argLine>${lockstep.jvm} -XX:+UseSerialGC -Xmx1g ${test.jit}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <junit.jupiter.execution.timeout.default>2 m</junit.jupiter.execution.timeout.default>

@@ -8,6 +8,11 @@
   <name>Lockstep state machine</name>
   <description>The engine as a library: no threads, no I/O, no clock.</description>
 
+  <properties>
+    <!-- The allocation tests measure the code of the optimising compiler. -->
+    <test.jit>-XX:+TieredCompilation</test.jit>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>strategy-api</artifactId></dependency>

@@ -8,6 +8,10 @@
   <name>Lockstep benchmarks</name>
   <description>What it takes and how long: engine, cluster, replay, venue, gateway, failover, durability.</description>
 
+  <properties>
+    <test.jit>-XX:+TieredCompilation</test.jit>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>

@@ -8,6 +8,10 @@
   <name>Lockstep simulation</name>
   <description>Engine, gateways and venue on one thread in virtual time, and beside a model of the engine.</description>
 
+  <properties>
+    <test.jit>-XX:+TieredCompilation</test.jit>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>

@@ -8,6 +8,10 @@
   <name>Lockstep backtest</name>
   <description>Plays market data through engine, gateway and paper venue, in one thread and in virtual time.</description>
 
+  <properties>
+    <test.jit>-XX:+TieredCompilation</test.jit>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>

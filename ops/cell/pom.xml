@@ -6,9 +6,16 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.1.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>cell</artifactId>
   <name>Lockstep cell</name>
-  <description>Starts a whole cell and its parts, and audits it: the class path of what runs in production.</description>
+  <description>Starts a whole cell and its parts, and audits it: the class path of the shipped tools.</description>
+
+  <properties>
+    <!-- A cell's tests mostly wait for the market, so two run at a time. In this order the browser tests do not overlap for long. -->
+    <forkCount>2</forkCount>
+    <surefire.runOrder>alphabetical</surefire.runOrder>
+  </properties>
 
   <dependencies>
+    <dependency><groupId>io.lockstep</groupId><artifactId>cli</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>

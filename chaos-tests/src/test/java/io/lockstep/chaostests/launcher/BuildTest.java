@@ -36,8 +36,14 @@ final class BuildTest {
                 ".mvn", "ops/launcher", "ops/config", "ops/cell/src/main", "codecs/src/main", "jdk/bin", "path")) {
             Files.createDirectories(home.resolve(directory));
         }
-        for (final String file :
-                List.of("lockstep", "pom.xml", "ops/launcher/kill-switch.sh", "ops/launcher/rehearsal.sh")) {
+        for (final String file : List.of(
+                "lockstep",
+                "pom.xml",
+                "ops/launcher/kill-switch.sh",
+                "ops/launcher/jvm.sh",
+                "ops/launcher/build.sh",
+                "ops/cli/src/main/resources/io/lockstep/cli/commands.txt")) {
+            Files.createDirectories(home.resolve(file).getParent());
             Files.copy(ROOT.resolve(file), home.resolve(file));
         }
         Files.createFile(home.resolve("codecs/pom.xml"));

@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.risk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.Release;
 import io.lockstep.process.RuntimeDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,11 +40,17 @@ final class KillFromLauncherTest {
 
     @BeforeEach
     void install() throws IOException {
-        for (final String directory : List.of("ops/launcher", "ops/config", "target", "jdk/bin", "a", "b")) {
+        for (final String directory : List.of("ops/cli/target", "ops/config", "target", "jdk/bin", "a", "b")) {
             Files.createDirectories(home.resolve(directory));
         }
-        for (final String file :
-                List.of("lockstep", "pom.xml", "ops/launcher/kill-switch.sh", "ops/launcher/rehearsal.sh")) {
+        for (final String file : List.of(
+                "lockstep",
+                "pom.xml",
+                "ops/launcher/kill-switch.sh",
+                "ops/launcher/jvm.sh",
+                "ops/launcher/build.sh",
+                "ops/cli/src/main/resources/io/lockstep/cli/commands.txt")) {
+            Files.createDirectories(home.resolve(file).getParent());
             Files.copy(PROJECT.resolve(file), home.resolve(file));
         }
         final String settings = Files.readString(PROJECT.resolve("ops/config/operator.conf"));
@@ -52,6 +59,7 @@ final class KillFromLauncherTest {
                 settings.replaceFirst(
                         "(?m)^  members = .*", "  members = [\"" + String.join("\", \"", DEFAULT) + "\"]"));
         Files.createFile(home.resolve("target/.built"));
+        Files.createFile(home.resolve("ops/cli/target/cli-" + Release.VERSION + ".jar"));
         Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
         for (final String tool : List.of("java", "javac")) {
             Files.writeString(

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One of the cell's processes: a JVM of its own with this JVM's class path, so that a kill is a real one. */
+/** A process of the cell in its own JVM, so that it can really be killed. */
 public final class ChildProcess implements PausableProcess {
-    /** With these the launcher lets a JVM read what was learnt in a rehearsal; a JVM that cannot says nothing of it. */
-    private static final List<String> REHEARSED = List.of("-XX:AOTCache=", "-Xlog:aot=");
+    /** The launcher's options for the AOT cache, which children inherit. */
+    private static final List<String> AOT_OPTIONS = List.of(CoreClassPath.AOT_CACHE_OPTION, "-Xlog:aot=");
 
     private final String name;
     private final List<String> command;
@@ -35,18 +35,23 @@ public final class ChildProcess implements PausableProcess {
         log = logs.resolve(name + ".log").toFile();
     }
 
-    /** What starts a JVM like the cell's: this one's class path and access to the JDK, and the heap given. */
+    /** The command line of a JVM with the cell's options and the given heap. */
     public static List<String> command(String heap, String mainClass, List<String> arguments) {
         return command(jvmArguments(heap), mainClass, arguments);
     }
 
-    /** What starts a JVM with this one's class path. */
+    /** The command line of a JVM with this one's class path, or the {@link CoreClassPath} for the programs that run on it. */
     public static List<String> command(List<String> jvmArguments, String mainClass, List<String> arguments) {
+        return command(CoreClassPath.CURRENT, jvmArguments, mainClass, arguments);
+    }
+
+    static List<String> command(
+            CoreClassPath core, List<String> jvmArguments, String mainClass, List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(jvmArguments);
+        command.addAll(CoreClassPath.runs(mainClass) ? core.withAotCache(jvmArguments) : jvmArguments);
         command.add("-cp");
-        command.add(System.getProperty("java.class.path"));
+        command.add(core.forProgram(mainClass));
         command.add(mainClass);
         command.addAll(arguments);
         return command;
@@ -57,21 +62,20 @@ public final class ChildProcess implements PausableProcess {
         return jvmArguments(List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", heap));
     }
 
-    /** This JVM's access to the JDK, what it knows from a rehearsal, and the options given. */
+    /** This JVM's access to the JDK, its AOT cache, and the given options. */
     public static List<String> jvmArguments(List<String> options) {
         final List<String> arguments = new ArrayList<>();
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(argument ->
-                        argument.startsWith("--") || REHEARSED.stream().anyMatch(argument::startsWith))
+                        argument.startsWith("--") || AOT_OPTIONS.stream().anyMatch(argument::startsWith))
                 .forEach(arguments::add);
         arguments.addAll(options);
         return arguments;
     }
 
-    /** Whether children know from a rehearsal which of their methods are worth compiling well. */
-    static boolean areRehearsed() {
+    static boolean hasAotCache() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .anyMatch(argument -> argument.startsWith(REHEARSED.getFirst()));
+                .anyMatch(argument -> argument.startsWith(AOT_OPTIONS.getFirst()));
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** All processes on this machine, on ports that nobody uses. */
 public record ThisMachine(Path logs, int basePort) implements Place {
-    /** Without a rehearsal the optimising compilers of nine JVMs would take the processor time that orders wait for. */
+    /** Without an AOT cache, the optimising compilers of nine JVMs would take the processor time that orders wait for. */
     private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
     /**
@@ -28,7 +28,7 @@ public record ThisMachine(Path logs, int basePort) implements Place {
     public CellProcess process(String name, String mainClass, String heap, List<String> arguments) {
         final List<String> options = new ArrayList<>(ChildProcess.jvmArguments(heap));
         options.addAll(POLITE_COMPILERS);
-        if (!ChildProcess.areRehearsed()) {
+        if (!ChildProcess.hasAotCache()) {
             options.add(QUICK_COMPILER);
         }
         return new ChildProcess(name, logs, ChildProcess.command(options, mainClass, arguments));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The class path that {@code ./lockstep node} and {@code gateway} start from, which hold exchange keys. */
+/** The class path of the shipped tools. It includes the core class path, on which members and gateways run. */
 final class ClassPathTest {
     /** Written by the build: this module's own dependencies as they are when it runs, and not when it is tested. */
     private static final Path CLASS_PATH = Path.of("target", "classpath.txt");

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
+import io.lockstep.cli.LockstepMain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +28,11 @@ final class ReferencePagesTest {
     private final StringBuilder page = new StringBuilder();
 
     @Test
-    void shouldListEveryCommandAsItsHelpDoes() throws IOException, ClassNotFoundException {
+    void shouldListEveryCommandAsItsHelpDoes() throws IOException {
         page.append("# Commands\n\nGenerated from `--help` by `ReferencePagesTest`. Do not edit it. ")
                 .append(
                         "[Testing](testing.md) and [installing](install.md) describe `test`, `fuzz`, `build` and `package`.\n");
+        usage(LockstepMain.tree().getCommandSpec());
         LauncherCommands.programs().forEach((name, spec) -> command("##", name, spec));
         check("commands.md");
     }
@@ -55,16 +57,21 @@ final class ReferencePagesTest {
     }
 
     private void command(String heading, String name, CommandSpec spec) {
+        page.append('\n').append(heading).append(' ').append(name).append('\n');
+        usage(spec);
+        for (final Map.Entry<String, CommandLine> each : spec.subcommands().entrySet()) {
+            command("###", name + " " + each.getKey(), each.getValue().getCommandSpec());
+        }
+    }
+
+    private void usage(CommandSpec spec) {
         spec.usageMessage().autoWidth(false).width(WIDTH);
-        page.append('\n').append(heading).append(' ').append(name).append("\n\n```text\n");
+        page.append("\n```text\n");
         spec.commandLine()
                 .getUsageMessage(Ansi.OFF)
                 .lines()
                 .forEach(line -> page.append(line.stripTrailing()).append('\n'));
         page.append("```\n");
-        for (final Map.Entry<String, CommandLine> each : spec.subcommands().entrySet()) {
-            command("###", name + " " + each.getKey(), each.getValue().getCommandSpec());
-        }
     }
 
     /** Adds a row per setting, in the file's order. Included files have their own section. */

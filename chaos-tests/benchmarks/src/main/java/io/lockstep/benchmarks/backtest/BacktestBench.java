@@ -95,7 +95,7 @@ final class BacktestBench {
             }
         }
         if (sum == 0) {
-            throw new IOException("there is nothing in " + file);
+            throw new IOException("no market data was found in " + file);
         }
     }
 
@@ -111,7 +111,7 @@ final class BacktestBench {
         final Result result = Backtest.play(market, List.of(plan), Backtest.Span.ALL, _ -> {}, (_, _, _) -> {})
                 .getFirst();
         if (result.dealing().fills() == 0) {
-            throw new IOException("the strategy did not trade");
+            throw new IOException("the strategy had no fills, so there is nothing to measure");
         }
     }
 }

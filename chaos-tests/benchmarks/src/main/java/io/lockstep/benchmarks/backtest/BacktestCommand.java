@@ -44,7 +44,7 @@ public final class BacktestCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
-        figures.say("method", "one thread, converted files, reading included; medians");
+        figures.say("method", "One thread on converted files, including the time to read them; medians.");
         final Path folder = Files.createTempDirectory("lockstep-bench-");
         try {
             final int rows = options.quick() ? 20_000 : 2_000_000;

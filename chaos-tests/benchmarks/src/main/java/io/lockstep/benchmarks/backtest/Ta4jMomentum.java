@@ -50,7 +50,7 @@ final class Ta4jMomentum {
                         new BaseStrategy(new OverIndicatorRule(signal, THRESHOLD), new UnderIndicatorRule(signal, 1)),
                         Trade.TradeType.BUY);
         if (record.getPositionCount() == 0) {
-            throw new IOException("ta4j did not trade");
+            throw new IOException("ta4j made no trades, so there is nothing to compare");
         }
     }
 

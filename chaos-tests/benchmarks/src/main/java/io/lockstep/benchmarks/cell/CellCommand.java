@@ -117,15 +117,19 @@ public final class CellCommand implements Callable<Integer> {
 
     private static void say(Figures figures, int length) {
         figures.say("machine", Machine.describe());
-        figures.say("load", "average of a minute, before: " + Machine.load());
-        figures.say("settings", "the demo's: three members, paper venue, feed and order gateway, a process each; the");
-        figures.say("", "synthetic market and the strategies of ops/config/cell.conf");
+        figures.say("load", "one-minute average before the run: " + Machine.load());
+        figures.say(
+                "settings",
+                "The demo's cell: three members, paper venue, feed and order gateway, each in its own"
+                        + " process; the synthetic market and the strategies of ops/config/cell.conf.");
         figures.say(
                 "method",
-                String.format("%d s after the warm-up. Tick to order: from the feed's receipt of a quote", length));
-        figures.say("", "to the arrival of its order at the venue. Hops: feed until the quote is in the leader's log,");
-        figures.say("", "cluster until the gateway has the order, gateway until it is at the venue, venue until it is");
-        figures.say("", "taken. Echo: " + ECHO_RATE + " messages a second. Desk is the process that watches");
+                String.format(
+                        "%d s after the warm-up. Tick to order: from the feed's receipt of a quote to the arrival of"
+                                + " its order at the venue. Each hop ends when: feed, the quote is in the leader's log; cluster,"
+                                + " the gateway has the order; gateway, the order reaches the venue; venue, it is accepted."
+                                + " Echo: %d messages a second. desk is the benchmark's own process.",
+                        length, ECHO_RATE));
     }
 
     private void add(Figures figures, Outcome outcome) {

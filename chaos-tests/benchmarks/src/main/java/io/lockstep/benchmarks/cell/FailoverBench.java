@@ -176,13 +176,13 @@ final class FailoverBench {
         for (int i = 0; i < killsNs.size(); i++) {
             final LeaderTerms.Term term = report.terms().after(killsNs.get(i));
             if (term == null) {
-                throw new IOException("kill " + (i + 1) + ": in the log, market data came to no leader after it");
+                throw new IOException("kill " + (i + 1) + ": the log has no market data after this kill");
             }
             takeovers.add(new Takeover(
                     killsNs.get(i),
                     missedNs.get(i),
                     term,
-                    gaps.get(i).orElseThrow(() -> new IOException("no order came to the venue after a kill"))));
+                    gaps.get(i).orElseThrow(() -> new IOException("no order reached the venue after a kill"))));
         }
         return new Outcome(takeovers, arrivalsNs, report);
     }

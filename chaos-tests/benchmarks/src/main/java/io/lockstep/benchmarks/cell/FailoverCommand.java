@@ -80,12 +80,12 @@ public final class FailoverCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         final int count = options.orDefault(kills, 100, 2);
         if (count < 1) {
-            throw new IOException("--kills: at least one");
+            throw new IOException("--kills must be at least 1, but is " + kills);
         }
         final Path directory = directory();
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
-        figures.say("load", "average of a minute, before: " + Machine.load());
+        figures.say("load", "one-minute average before the run: " + Machine.load());
         final Outcome outcome =
                 FailoverBench.run(new FailoverBench.Plan(directory, count, speed, seed, settings), System.err::println);
         figures.say("", "                          after: " + Machine.load());
@@ -110,7 +110,7 @@ public final class FailoverCommand implements Callable<Integer> {
         if (Files.exists(dataDir)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(dataDir)) {
                 if (files.iterator().hasNext()) {
-                    throw new IOException(dataDir + " is not empty");
+                    throw new IOException(dataDir + " is not empty: --data-dir must be a new or empty directory");
                 }
             }
         }
@@ -118,20 +118,23 @@ public final class FailoverCommand implements Callable<Integer> {
     }
 
     private void describe(Figures figures, int count) {
-        figures.say("settings", "three members, paper venue, feed and order gateway, a process each, on this machine;");
         figures.say(
-                "",
-                "members as in ops/config/node.conf"
-                        + (settings.isEmpty() ? "" : ", but " + String.join(", ", settings)));
-        figures.say("", "strategies of ops/config/cell.conf, market makers at most every 40 ms; synthetic market,");
-        figures.say("", "speed " + speed);
-        figures.say("method", count + " times kill -9 for the leader, each when the one killed before has caught up.");
-        figures.say("", "Millis: from the last order before at the venue to the first after, by the venue's clock.");
-        figures.say("", "heartbeat: from the kill until a member is seen to elect. election: from there until a");
-        figures.say("", "leader writes into the log. feed: from there until market data is in the log. order: from");
-        figures.say("", "the leader's first entry until an order is at the venue. Percentiles: nearest rank.");
-        figures.say("", "orderWait: how long the next order was away on average when nothing was dead; longestOther:");
-        figures.say("", "the longest time without one that no kill explains.");
+                "settings",
+                String.format(
+                        "Three members, paper venue, feed and order gateway, each in its own process on this machine."
+                                + " Members as in ops/config/node.conf%s. Strategies of ops/config/cell.conf, with market makers"
+                                + " that requote at most every 40 ms. Synthetic market at speed %s.",
+                        settings.isEmpty() ? "" : ", with " + String.join(", ", settings), speed));
+        figures.say(
+                "method",
+                String.format(
+                        "The leader is killed %d times (kill -9), each time after the previous one has caught up."
+                                + " Failover time: the gap between orders at the venue, by its clock. heartbeat: from the kill"
+                                + " to the start of the election. election: from there to the new leader's first log entry."
+                                + " feed: from that entry to the first market data in the log. order: from that entry to the"
+                                + " first order at the venue. orderWait: the mean wait for the next order without a failure."
+                                + " longestOther: the longest gap without a kill. Percentiles by nearest rank.",
+                        count));
     }
 
     private static void add(Figures figures, Outcome outcome) {

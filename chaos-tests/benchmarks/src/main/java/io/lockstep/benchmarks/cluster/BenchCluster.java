@@ -1,6 +1,7 @@
 package io.lockstep.benchmarks.cluster;
 
 import io.lockstep.cell.ChildProcess;
+import io.lockstep.cell.CoreClassPath;
 import io.lockstep.codecs.Principals;
 import io.lockstep.gatewayingress.command.PrincipalsMain;
 import io.lockstep.process.log.ClusterAddress;
@@ -45,9 +46,11 @@ public final class BenchCluster implements AutoCloseable {
         Files.createDirectories(directory);
         Principals.create(principals(), PrincipalsMain.STANDARD);
         Runtime.getRuntime().addShutdownHook(hook);
+        // Members that only echo get the same AOT cache as ours, for a fair comparison.
+        final List<String> options = CoreClassPath.CURRENT.withAotCache(ChildProcess.jvmArguments("-Xmx512m"));
         for (int id = 0; id < size; id++) {
-            final ChildProcess member =
-                    new ChildProcess("node-" + id, directory, mainClass, "-Xmx512m", settings(id, settings));
+            final ChildProcess member = new ChildProcess(
+                    "node-" + id, directory, ChildProcess.command(options, mainClass, settings(id, settings)));
             members.add(member);
             member.start();
         }
@@ -94,7 +97,7 @@ public final class BenchCluster implements AutoCloseable {
     public void requireAlive() throws IOException {
         for (ChildProcess member : members) {
             if (!member.isAlive()) {
-                throw new IOException("a member has ended: see " + member.log());
+                throw new IOException("a member exited: see " + member.log());
             }
         }
     }

@@ -70,20 +70,19 @@ public final class ClusterCommand implements Callable<Integer> {
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
         figures.say(
-                "settings", "three members, a process each, as in ops/config/node.conf: shared threads that back off,");
-        figures.say("", "replicated durability; 69-byte messages; client, driver and all members on this machine");
+                "settings",
+                "Three members as in ops/config/node.conf (shared threads with back-off, replicated"
+                        + " durability), each in its own process; 69-byte messages; client, driver and members on this"
+                        + " machine.");
         figures.say(
                 "method",
                 String.format(
-                        "%d runs each of %d s, in turns A B B A, each a new cluster, warmed up; medians.",
-                        runs, load.seconds()));
-        figures.say("", "Echo: the message comes back. Engine: a best quote to a running market maker, and back the");
-        figures.say(
-                "",
-                String.format(
-                        "acknowledgement that it asked for. Round trip: %,d/s, open loop, from when it was", rate));
-        figures.say(
-                "", "due. Saturation: 256 in flight. Both have three more sessions open, which say little or nothing.");
+                        "%d runs of %d s for each service, in the order A B B A, each on a new cluster after a"
+                                + " warm-up; medians. Echo: the cluster returns the message. Engine: a running market maker"
+                                + " processes a quote, and the cluster acknowledges it. Round trip: open loop at %,d/s, measured"
+                                + " from the scheduled send time. Saturation: 256 messages in flight. Both services have three"
+                                + " more sessions, which are almost idle.",
+                        runs, load.seconds(), rate));
         measure(load, runs);
         report(figures);
         return 0;

@@ -87,7 +87,7 @@ public final class ClusterLog implements InputLog, AutoCloseable {
         while (!condition.getAsBoolean()) {
             cluster.requireAlive();
             if (System.nanoTime() > untilNs) {
-                throw new IOException("the cluster does not answer");
+                throw new IOException("timed out waiting for a response from the cluster");
             }
             if (poll() == 0) {
                 LockSupport.parkNanos(PAUSE_NS);
@@ -98,7 +98,7 @@ public final class ClusterLog implements InputLog, AutoCloseable {
     private ClusterSession session(Role role) {
         final ClusterSession session = sessions.get(role);
         if (session == null) {
-            throw new IllegalArgumentException("no session of a " + role);
+            throw new IllegalArgumentException("there is no session with the role " + role);
         }
         return session;
     }

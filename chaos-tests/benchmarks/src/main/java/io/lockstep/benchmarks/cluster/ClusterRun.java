@@ -71,7 +71,8 @@ public final class ClusterRun {
      */
     public static Outcome run(Service service, Load load, List<String> settings, Path directory) throws IOException {
         if (Files.exists(directory)) {
-            throw new IOException(directory + " exists: what is in it would be deleted");
+            throw new IOException(
+                    directory + " already exists, and its contents would be deleted: choose a new directory");
         }
         final Outcome outcome = measure(service, load, settings, directory);
         IoUtil.delete(directory.toFile(), true);

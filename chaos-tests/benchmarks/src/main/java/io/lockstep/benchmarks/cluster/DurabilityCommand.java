@@ -111,27 +111,27 @@ public final class DurabilityCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         final int cutsEach = options.orDefault(cuts, 1, 0);
         if (cutsEach > 0 && !LoopDisk.arePossible()) {
-            throw new IOException("to cut the power it needs root, a loop device, e2fsprogs and xfsprogs;"
-                    + " --cuts 0 measures the price alone");
+            throw new IOException("power cuts need root, a loop device, e2fsprogs and xfsprogs;"
+                    + " --cuts 0 measures only the latency");
         }
         if (durability != null && !SETTINGS.contains(durability)) {
-            throw new IllegalArgumentException("--durability is replicated or forced, not " + durability);
+            throw new IllegalArgumentException("--durability must be replicated or forced, but is " + durability);
         }
         final Load load = new Load(RATE, options.orDefault(seconds, 10, 2));
         final int runs = options.orDefault(rounds, 4, 1);
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
-        figures.say("load", "average of a minute, before: " + Machine.load());
+        figures.say("load", "one-minute average before the run: " + Machine.load());
         figures.say(
                 "method",
-                "Cost: as ./lockstep bench cluster, engine only; medians of " + runs + " alternating runs each of");
-        figures.say(
-                "", "replicated, forced, and unsynced (replicated with sync-interval = 0). Loss: cells in containers;");
-        figures.say(
-                "", "each member's file system is shut down without a flush after " + trades + " s of trading. lost:");
-        figures.say(
-                "", "acknowledged commands that no member's log has afterwards. lostSeconds: age of the oldest one at");
-        figures.say("", "the cut; lostMillis: the worst of all cuts. isBack: the members formed a cluster again.");
+                String.format(
+                        "Cost: as ./lockstep bench cluster, engine only; medians of %d alternating runs each of"
+                                + " replicated, forced, and unsynced (replicated with sync-interval = 0). Loss: cells in"
+                                + " containers; each member's file system is shut down without a flush after %d s of trading."
+                                + " lost: acknowledged commands that no member's log has afterwards. lostSeconds: age of the"
+                                + " oldest one at the cut. lostMillis: the worst of all cuts. isBack: the members formed a"
+                                + " cluster again.",
+                        runs, trades));
         if (runs > 0) {
             price(figures, load, runs);
         }

@@ -69,7 +69,7 @@ final class LoadClient implements ClusterLink.Listener, AutoCloseable {
         while (!isGreeted) {
             cluster.requireAlive();
             if (System.nanoTime() > untilNs) {
-                throw new IOException("the cluster does not answer");
+                throw new IOException("timed out waiting for a response from the cluster");
             }
             if (isOpen) {
                 final SourceHelloEncoder hello = new SourceHelloEncoder();
@@ -154,7 +154,7 @@ final class LoadClient implements ClusterLink.Listener, AutoCloseable {
             LockSupport.parkNanos(PAUSE_NS);
         }
         if (answered < sent && nowNs - lastAnswerNs > ANSWER_TIMEOUT_NS) {
-            throw new IOException("answers got lost: " + answered + " of " + sent);
+            throw new IOException("responses are missing: received " + answered + " of " + sent);
         }
     }
 
@@ -179,7 +179,7 @@ final class LoadClient implements ClusterLink.Listener, AutoCloseable {
             return;
         }
         if (sequence != answered + 1) {
-            throw new IllegalStateException("answer " + sequence + " behind answer " + answered);
+            throw new IllegalStateException("response " + sequence + " is out of order, after " + answered);
         }
         answered = sequence;
         lastAnswerNs = System.nanoTime();
@@ -195,7 +195,7 @@ final class LoadClient implements ClusterLink.Listener, AutoCloseable {
 
     @Override
     public void onSessionLost() {
-        throw new IllegalStateException("the session was lost");
+        throw new IllegalStateException("the cluster session was closed");
     }
 
     @Override

@@ -23,16 +23,16 @@ final class PowerCutVerdict {
         final int before = wrong.size() + unknown.size();
         if (loss.acknowledged() < LEAST_ACKNOWLEDGED) {
             unknown.add(which + ": " + loss.acknowledged() + " commands were acknowledged before the cut, fewer than "
-                    + LEAST_ACKNOWLEDGED + ": this says nothing");
+                    + LEAST_ACKNOWLEDGED + ": the result is inconclusive");
         }
         if (isForced && loss.lost() > 0) {
-            wrong.add(which + ": forced, and " + loss.lost() + " acknowledged commands are lost");
+            wrong.add(which + ": " + loss.lost() + " acknowledged commands were lost despite forced durability");
         }
         if (!loss.isBack()) {
-            wrong.add(which + ": the members did not come together again");
+            wrong.add(which + ": the members did not form a cluster again");
         }
         if (loss.failure() != null && loss.lost() == 0) { // one that was told of what is lost since must stop
-            wrong.add(which + ": an operator has failed though nothing is lost: " + loss.failure());
+            wrong.add(which + ": an operator's session failed, although no command was lost: " + loss.failure());
         }
         loss.violations().forEach(violation -> wrong.add(which + ": " + violation));
         return wrong.size() + unknown.size() == before;

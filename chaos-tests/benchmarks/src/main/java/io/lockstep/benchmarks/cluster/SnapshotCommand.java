@@ -57,7 +57,7 @@ public final class SnapshotCommand implements Callable<Integer> {
         final int snapshots = options.orDefault(rounds, 9, 1);
         if (open < 0 || snapshots < 1 || (size != 1 && size != 3)) {
             throw new ParameterException(
-                    spec.commandLine(), "--orders is 0 at least, --rounds 1 at least, and --members 1 or 3");
+                    spec.commandLine(), "--orders must be at least 0, --rounds at least 1, and --members 1 or 3");
         }
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
@@ -66,8 +66,12 @@ public final class SnapshotCommand implements Callable<Integer> {
                 String.format(
                         "members: %d, as in ops/config/node.conf; %,d open orders on %,d instruments",
                         size, open, SnapshotPause.INSTRUMENTS));
-        figures.say("method", "a feed sends a quote whenever its last one is acknowledged. Its longest wait during a");
-        figures.say("", "snapshot, and in the second before it; medians of " + snapshots);
+        figures.say(
+                "method",
+                String.format(
+                        "A feed sends a quote whenever its previous one is acknowledged. The figures are its longest"
+                                + " wait during a snapshot, and in the second before it; medians of %d snapshots.",
+                        snapshots));
         final Path directory = Files.createTempDirectory("lockstep-bench-");
         final AcceptingVenue venue = new AcceptingVenue();
         try (BenchCluster cluster = new BenchCluster(directory, size, NodeMain.class.getName(), List.of());

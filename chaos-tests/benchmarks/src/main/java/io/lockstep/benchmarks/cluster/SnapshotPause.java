@@ -54,7 +54,7 @@ final class SnapshotPause {
         log.settle();
         log.requireNothingRejected();
         if (!awaitAll("openOrders", orders)) {
-            throw new IOException("not all orders are open");
+            throw new IOException("the engine has fewer open orders than the benchmark submitted");
         }
     }
 

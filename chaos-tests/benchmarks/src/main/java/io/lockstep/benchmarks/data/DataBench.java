@@ -143,7 +143,7 @@ final class DataBench {
             }
         }
         if (counter.sum == 0) {
-            throw new IOException("there is nothing in " + files);
+            throw new IOException("no market data was found in " + files);
         }
     }
 

@@ -48,7 +48,7 @@ public final class DataCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
-        figures.say("method", "one thread; events and levels are counted, and nothing else is done; medians");
+        figures.say("method", "One thread that only counts events and book levels; medians.");
         final Path folder = Files.createTempDirectory("lockstep-bench-");
         try {
             final DataBench bench = new DataBench(folder, options.orDefault(rounds, 5, 1));

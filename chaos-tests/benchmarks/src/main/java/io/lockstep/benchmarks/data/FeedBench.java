@@ -116,7 +116,7 @@ final class FeedBench {
             nowNs = ProcessClock.epochNs();
         }
         if (market.conflated() > 0 || protocol.status().stream().noneMatch(book -> book.gaps() == 0)) {
-            throw new IOException("not all was told");
+            throw new IOException("the feed did not publish all messages");
         }
         return (nowNs - beganNs) / NS_PER_SECOND;
     }

@@ -54,7 +54,8 @@ public final class FeedCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
-        figures.say("method", "one thread, messages in memory; both in turn in the same process; medians");
+        figures.say(
+                "method", "One thread, with the messages in memory; both decoders alternate in one process; medians.");
         new FeedBench(source, options.orDefault(frames, 300_000, 20_000)).run(figures, options.orDefault(rounds, 7, 1));
         figures.print();
         return 0;

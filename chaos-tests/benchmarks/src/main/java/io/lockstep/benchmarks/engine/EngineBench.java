@@ -87,7 +87,7 @@ public class EngineBench {
         public void check() {
             super.check();
             if (venue.placed() < 10) {
-                throw new IllegalStateException("the market makers placed " + venue.placed() + " orders only");
+                throw new IllegalStateException("the market makers placed only " + venue.placed() + " orders");
             }
         }
     }
@@ -223,7 +223,7 @@ public class EngineBench {
         public void check() {
             super.check();
             if (host.state().orders().openCount() > 0 || venue.placed() != lives) {
-                throw new IllegalStateException("not every order lived to its end");
+                throw new IllegalStateException("some orders did not reach a final state");
             }
         }
     }

@@ -49,13 +49,15 @@ public final class EngineCommand implements Callable<Integer> {
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
         figures.say("settings", "one thread, one fork, serial collector, " + MEMBER_HEAP);
-        figures.say("method", "JMH from encoded input to encoded output, hash chain and checkpoints included.");
-        figures.say("", "bestQuote: 4 instruments with a running market maker each, which prices at every quote and");
-        figures.say("", "moves its orders when the price does, through risk: an order every 100 inputs, say. The");
-        figures.say("", "venue's answers go in as well and are not counted. bestQuoteOf1000: 996 more instruments.");
-        figures.say("", "depthUpdate: 20 levels. executionReport: fills of one lot of two large orders.");
-        figures.say("", "orderLife: wish, risk, attempt, acknowledgement, two fills with fees, ledger.");
-        figures.say("", "timer: a heartbeat that brings a strategy's timer due, among 200.");
+        figures.say(
+                "method",
+                "JMH, from encoded input to encoded output, including hash chain and checkpoints. bestQuote:"
+                        + " 4 instruments, each with a market maker that reprices on every quote and sends an order"
+                        + " through the risk checks about every 100 inputs; the venue's responses are processed but not"
+                        + " counted. bestQuoteOf1000: 996 more instruments. depthUpdate: 20 levels. executionReport:"
+                        + " one-lot fills of two large orders. orderLife: proposal, risk checks, attempt,"
+                        + " acknowledgement, two fills with fees, and ledger postings. timer: a heartbeat that fires one"
+                        + " of 200 strategy timers.");
         runInputs(figures);
         runSnapshot(figures);
         runManyOrders(figures);

@@ -49,7 +49,9 @@ final class SnapshotBench {
             }
         }
         venue.requireNothingRejected();
-        require(host.state().orders().openCount() == orders, "not all orders are open");
+        require(
+                host.state().orders().openCount() == orders,
+                "the engine has fewer open orders than the benchmark submitted");
     }
 
     private static EngineHost newHost(AcceptingVenue venue) {
@@ -78,7 +80,9 @@ final class SnapshotBench {
             offset += pieces.getInt(i);
         }
         final double millis = (System.nanoTime() - beganNs) / NS_PER_MILLI;
-        require(reader.isComplete() && loaded.hash() == host.hash(), "the snapshot does not load to the same engine");
+        require(
+                reader.isComplete() && loaded.hash() == host.hash(),
+                "the engine's hash differs after loading its snapshot");
         return millis;
     }
 

@@ -6,10 +6,13 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Collects what was measured and prints it: for people a heading and a table, for programs one JSON object a line. */
+/** Collects a benchmark's results, and prints them as a table with a heading or as JSON Lines. */
 public final class Figures {
     private static final MathContext SIX_DIGITS = new MathContext(6);
+    private static final Pattern LINE = Pattern.compile("\\S.{0,99}(?=\\s|$)|\\S+");
 
     private record Figure(String name, String value, String unit) {}
 
@@ -22,10 +25,14 @@ public final class Figures {
         this.json = json;
     }
 
-    /** A line of the heading. */
+    /** A paragraph of the heading, wrapped to the width of a terminal. */
     public void say(String what, String text) {
-        if (!json) {
-            out.printf("%-9s %s%n", what, text);
+        if (json) {
+            return;
+        }
+        final Matcher line = LINE.matcher(text);
+        for (String label = what; line.find(); label = "") {
+            out.printf("%-9s %s%n", label, line.group().strip());
         }
     }
 

@@ -77,7 +77,7 @@ final class ArchiveReplay implements AutoCloseable {
                     }
                 });
         if (recordingId < 0 || stopPosition <= startPosition) {
-            throw new IOException("the archive holds no log that has ended");
+            throw new IOException("the archive has no stopped log recording: stop the cell first");
         }
     }
 
@@ -94,7 +94,7 @@ final class ArchiveReplay implements AutoCloseable {
             while (image.position() < stopPosition) {
                 idle.idle(image.poll(handler, FRAGMENTS));
                 if (image.isClosed()) {
-                    throw new IllegalStateException("the replay ended early, at " + image.position());
+                    throw new IllegalStateException("the replay ended early, at position " + image.position());
                 }
             }
         }

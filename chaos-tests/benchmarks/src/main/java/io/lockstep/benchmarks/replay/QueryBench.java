@@ -43,9 +43,11 @@ final class QueryBench {
                 history.at(history.end(), new Watcher() {}).state().orders().nextOrderId() - 1;
         figures.say(
                 "questions",
-                "at " + places + " places of the log; the longest counts. Cold: in a new process, as it is typed.");
-        figures.say("", "Warm: in one that has answered before, as the dashboard asks. order: of market makers, which");
-        figures.say("", "move their few orders as long as the log lasts.");
+                String.format(
+                        "Maximum over %s log positions. Cold: in a new process, as on the command line. Warm: in a"
+                                + " process that has answered a query before, as in the dashboard. order: a market maker's"
+                                + " order, which is amended throughout the log.",
+                        places));
         final Map<String, Double> longest = new TreeMap<>();
         for (int i = 1; i <= places; i++) {
             final String position = Long.toString(history.end() / places * i);

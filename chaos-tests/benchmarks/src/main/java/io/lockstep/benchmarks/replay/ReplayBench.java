@@ -26,9 +26,11 @@ final class ReplayBench {
     void run(Figures figures, @Nullable ArchiveReplay archiveReplay) throws IOException {
         figures.say(
                 "method",
-                "in turns, " + rounds + " rounds each after one that does not count; medians. Raw: LogReader");
-        figures.say("", "hands over every frame, checked, and nobody looks. Replay: the same into an engine.");
-        figures.say("", "Archive: Aeron's own replay of the log over IPC, and nobody looks.");
+                String.format(
+                        "%d alternating rounds after one warm-up round; medians. Raw: LogReader verifies every frame"
+                                + " without decoding it. Replay: the same frames are applied to an engine. Archive: Aeron's own"
+                                + " replay over IPC, without decoding.",
+                        rounds));
         final double[] raw = new double[rounds];
         final double[] checked = new double[rounds];
         final double[] replay = new double[rounds];

@@ -34,7 +34,7 @@ public final class ReplayCommand implements Callable<Integer> {
             names = "--rate",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Inputs a second while recording; 0 is as many as the cluster takes, and the default.")
+            description = "Inputs a second while recording (default: 0, the cluster's maximum).")
     private long rate;
 
     @Option(names = "--seconds", paramLabel = "N", description = "How long to record (default: 30; 3 with --quick).")
@@ -88,8 +88,9 @@ public final class ReplayCommand implements Callable<Integer> {
         figures.say(
                 "settings",
                 String.format(
-                        "a log of one member, %,d inputs in %d s: 7 quotes, 2 trades, 1 update of", inputs, length));
-        figures.say("", "20 levels in ten, 4 instruments with a market maker each, which trades");
+                        "The log of one member: %,d inputs in %d s; 70%% quotes, 20%% trades and 10%% updates of 20"
+                                + " levels, on 4 instruments with a market maker each.",
+                        inputs, length));
     }
 
     private static Path archive(Path data) throws IOException {

@@ -48,7 +48,7 @@ final class BenchVenue implements AutoCloseable {
             requireAlive();
             if (System.nanoTime() > untilNs) {
                 close();
-                throw new IOException("the venue does not listen: see " + process.log());
+                throw new IOException("the paper venue did not start listening: see " + process.log());
             }
             LockSupport.parkNanos(PAUSE_NS);
         }
@@ -97,7 +97,7 @@ final class BenchVenue implements AutoCloseable {
     /** @throws IOException where it has ended, with where to look */
     void requireAlive() throws IOException {
         if (!process.isAlive()) {
-            throw new IOException("the venue has ended: see " + process.log());
+            throw new IOException("the paper venue exited: see " + process.log());
         }
     }
 

@@ -131,8 +131,7 @@ final class GatewayBench implements AutoCloseable {
             Thread.onSpinWait();
             if (System.nanoTime() > untilNs) {
                 bench.close();
-                throw new IOException(
-                        "the gateway does not begin to trade; the venue's log is in " + bench.venue.log());
+                throw new IOException("the gateway did not start trading; the venue's log is in " + bench.venue.log());
             }
         }
         return bench;

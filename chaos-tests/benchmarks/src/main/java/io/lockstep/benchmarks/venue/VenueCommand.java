@@ -53,11 +53,22 @@ public final class VenueCommand implements Callable<Integer> {
         final int length = options.orDefault(seconds, 20, 2);
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
-        figures.say("settings", "the venue a process of -Xmx512m, without latency and limits; " + length + " s each");
-        figures.say("orders", "one web socket, HMAC; each order is placed, acknowledged and cancelled; " + window);
-        figures.say("", "at a time; the account's events come over the same web socket, and are counted");
-        figures.say("updates", "the synthetic market as fast as it is read: depth and best quotes of four");
-        figures.say("", "instruments into the books, and the same bytes to one client");
+        figures.say(
+                "settings",
+                String.format(
+                        "The venue runs in its own process with -Xmx512m, without latency and rate limits; %d s for"
+                                + " each measurement.",
+                        length));
+        figures.say(
+                "orders",
+                String.format(
+                        "One WebSocket, signed with HMAC, with %d orders in flight. Each order is placed,"
+                                + " acknowledged and cancelled. The account's events arrive on the same WebSocket.",
+                        window));
+        figures.say(
+                "updates",
+                "The synthetic market at maximum speed: depth and quotes of four instruments update the"
+                        + " books, and are streamed to one client.");
         final Path directory = Files.createTempDirectory("lockstep-bench-");
         orders(figures, directory.resolve("orders"), length);
         updates(figures, directory.resolve("updates"), length);

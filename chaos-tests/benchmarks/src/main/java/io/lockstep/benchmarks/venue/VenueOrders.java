@@ -66,7 +66,7 @@ final class VenueOrders implements WebSocketLink.Listener, AutoCloseable {
         try {
             signer = RequestSigner.hmac(BenchVenue.SECRET.getBytes(StandardCharsets.US_ASCII));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK knows no HMAC", e);
+            throw new IllegalStateException("this JDK does not support HMAC", e);
         }
         link = new WebSocketLink(group, venue.webSocket("/ws-api/v3"), mailbox, this);
         final long untilNs = System.nanoTime() + PATIENCE_NS;
@@ -143,7 +143,8 @@ final class VenueOrders implements WebSocketLink.Listener, AutoCloseable {
             venue.requireAlive();
         }
         if (isClosed || System.nanoTime() > untilNs) {
-            throw new IOException("answers got lost: " + ended + " orders of " + placed + ", " + reports + " reports");
+            throw new IOException("responses are missing: " + ended + " of " + placed + " orders completed, with "
+                    + reports + " reports");
         }
     }
 

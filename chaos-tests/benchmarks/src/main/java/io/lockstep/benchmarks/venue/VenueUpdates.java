@@ -76,7 +76,7 @@ final class VenueUpdates implements AutoCloseable {
                 venue.requireAlive();
             }
             if (isClosed || (updates == 0 && System.nanoTime() > beganNs + PATIENCE_NS)) {
-                throw new IOException("the venue sends nothing, or has closed the connection");
+                throw new IOException("the paper venue sent no data, or closed the connection");
             }
         }
         final double heard = updates - updatesBefore;

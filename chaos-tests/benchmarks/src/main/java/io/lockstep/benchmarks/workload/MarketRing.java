@@ -46,7 +46,8 @@ public final class MarketRing {
             market.accept(encoder);
             lengths[i] = BODY + encoder.encodedLength();
             if (lengths[i] > SLOT) {
-                throw new IllegalStateException("a message of " + lengths[i] + " bytes does not fit");
+                throw new IllegalStateException(
+                        "a message of " + lengths[i] + " bytes is too long for the ring's slots");
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.lockstep.chaostests.chaos.containers;
 
+import io.lockstep.cell.CoreClassPath;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ final class Builds {
         final boolean isOfRelease = !ofRelease.remove(process) && ofRelease.add(process);
         Files.writeString(
                 Files.createDirectories(directory).resolve(process),
-                "-cp \"" + (isOfRelease ? released.classPath() : ClassPath.text()) + "\"\n");
+                "-cp \"" + (isOfRelease ? released.classPath() : ClassPath.text(CoreClassPath.CURRENT.entries()))
+                        + "\"\n");
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.chaostests.chaos.containers;
 
+import io.lockstep.cell.CoreClassPath;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +17,9 @@ final class ClassPath {
     /** A folder that is as near to the root as this is nobody's own. */
     private static final int OWN_DEPTH = 3;
 
-    /** The JDK, the folders of the class path, and the few below which all its jars are. */
-    static Set<Path> folders(Path cell) {
-        return folders(System.getProperty("java.class.path"), cell);
+    /** The JDK, and the folders that contain a program's class path. */
+    static Set<Path> foldersOf(String mainClass, Path cell) {
+        return folders(CoreClassPath.CURRENT.forProgram(mainClass), cell);
     }
 
     /**
@@ -33,7 +34,9 @@ final class ClassPath {
         final List<Path> jars = new ArrayList<>();
         for (String entry : classPath.split(File.pathSeparator)) {
             final Path path = Path.of(entry).toAbsolutePath().normalize();
-            if (Files.isDirectory(path)) {
+            if (path.endsWith("*")) {
+                folders.add(path.resolve("..").normalize());
+            } else if (Files.isDirectory(path)) {
                 folders.add(path);
             } else if (Files.exists(path)) {
                 jars.add(path);
@@ -43,11 +46,11 @@ final class ClassPath {
         return folders;
     }
 
-    /** The same class path, whose entries are all absolute. */
-    static String text() {
+    /** Makes the entries of a class path absolute. */
+    static String text(String classPath) {
         return String.join(
                 File.pathSeparator,
-                Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                Arrays.stream(classPath.split(File.pathSeparator))
                         .map(entry -> entry.endsWith("*")
                                 ? entry
                                 : Path.of(entry).toAbsolutePath().normalize().toString())

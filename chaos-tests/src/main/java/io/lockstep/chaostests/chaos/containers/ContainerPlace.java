@@ -7,6 +7,7 @@ import com.github.dockerjava.api.model.Volume;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.ChildProcess;
+import io.lockstep.cell.CoreClassPath;
 import io.lockstep.cell.Place;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import java.io.IOException;
@@ -91,6 +92,7 @@ public final class ContainerPlace implements Place, AutoCloseable {
         final List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >>\"$0\" 2>&1", log.toString()));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ChildProcess.jvmArguments(heap));
+        command.removeIf(option -> option.startsWith(CoreClassPath.AOT_CACHE_OPTION)); // the cache is not mounted
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dlockstep.log=INFO"));
         command.addAll(classPath(name, mainClass));
         command.add(mainClass);
@@ -105,7 +107,7 @@ public final class ContainerPlace implements Place, AutoCloseable {
         // Testcontainers' own way to bind files tries it first, with an image from a registry.
         container.withCreateContainerCmdModifier(create -> Objects.requireNonNull(
                         create.withIpv4Address(host(name)).getHostConfig())
-                .withBinds(binds(name))
+                .withBinds(binds(name, mainClass))
                 .withCapAdd(Capability.NET_ADMIN, Capability.SYS_PTRACE));
         final ContainerProcess process = new ContainerProcess(name, host(name), log, container);
         processes.put(name, process);
@@ -116,7 +118,7 @@ public final class ContainerPlace implements Place, AutoCloseable {
         try {
             return builds != null && ReleasedBuild.isUpgraded(mainClass)
                     ? List.of(builds.begin(name))
-                    : List.of("-cp", ClassPath.text());
+                    : List.of("-cp", ClassPath.text(CoreClassPath.CURRENT.forProgram(mainClass)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -134,9 +136,9 @@ public final class ContainerPlace implements Place, AutoCloseable {
         return directory.resolve("cold");
     }
 
-    private List<Bind> binds(String name) {
+    private List<Bind> binds(String name, String mainClass) {
         final List<Bind> binds = new ArrayList<>();
-        ClassPath.folders(directory).forEach(folder -> binds.add(bind(folder, AccessMode.ro)));
+        ClassPath.foldersOf(mainClass, directory).forEach(folder -> binds.add(bind(folder, AccessMode.ro)));
         try {
             binds.add(bind(Files.createDirectories(directory.resolve(name)), AccessMode.rw));
             binds.add(bind(Cell.logs(directory), AccessMode.rw));

@@ -1,4 +1,4 @@
-package io.lockstep.cell.rehearsal;
+package io.lockstep.cell.training;
 
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.ThisMachine;
@@ -10,27 +10,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Lets a cell trade for a while, in a hurry: what a process does often is then done often enough for the optimising
- * compiler. With {@code -XX:AOTCacheOutput} this JVM keeps that when it ends; ops/launcher/rehearsal.sh starts it.
+ * Lets a cell trade at high speed until its hot methods have been profiled. With {@code -XX:AOTCacheOutput}, the JVM stores the
+ * profiles when it exits. {@code ops/launcher/jvm.sh} starts it.
  */
-public final class RehearsalMain {
+public final class TrainingMain {
     private static final String SPEED = "8";
 
-    /** On a machine that is busy with other things it takes longer, and the last orders may be missing. */
-    private static final long LONGEST_NS = TimeUnit.MINUTES.toNanos(2);
+    /** A busy machine may not reach the number of orders. */
+    private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
 
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int SOURCE = 200;
 
-    private RehearsalMain() {}
+    private TrainingMain() {}
 
-    /**
-     * Ends by itself.
-     *
-     * @param args a directory for the cell's files, which somebody deletes afterwards; after how many orders it ends
-     */
+    /** @param args a temporary directory for the cell's files, and the number of orders after which to exit */
     public static void main(String[] args) {
-        System.exit(run(Path.of(args[0]), Long.parseLong(args[1])));
+        final int exitCode = run(Path.of(args[0]), Long.parseLong(args[1]));
+        System.out.close(); // ends the TrainingHost now, so that both JVMs write their caches at the same time
+        System.exit(exitCode);
     }
 
     private static int run(Path directory, long orders) {
@@ -38,12 +36,12 @@ public final class RehearsalMain {
             final Cell cell = new Cell(
                     directory,
                     new Cell.Plan(new Cell.Market("synthetic", SPEED, 1), null, 2),
-                    new ThisJvm(ThisMachine.withFreePorts(directory).basePort()),
+                    new TrainingPlace(ThisMachine.withFreePorts(directory).basePort()),
                     null);
-            // All that it holds is closed by the shutdown hooks, as in processes that are told to stop.
+            // The shutdown hooks close everything, as in a process that is terminated.
             final TradingCell trading = new TradingCell(
                     cell, System.out::println, true, new CellHistory(SOURCE), (observer, aeronDirectory) -> {});
-            final long untilNs = System.nanoTime() + LONGEST_NS;
+            final long untilNs = System.nanoTime() + TIMEOUT_NS;
             while (trading.ledger().orders() < orders && System.nanoTime() < untilNs) {
                 trading.poll();
                 LockSupport.parkNanos(ROUND_NS);
@@ -51,7 +49,7 @@ public final class RehearsalMain {
             System.out.println("orders: " + trading.ledger().orders());
             return 0;
         } catch (IOException | RuntimeException e) {
-            System.err.println("no rehearsal: " + e);
+            System.err.println("the training run failed: " + e);
             return 1;
         }
     }

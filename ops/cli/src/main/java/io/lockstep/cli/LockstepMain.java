@@ -1,0 +1,105 @@
+package io.lockstep.cli;
+
+import io.lockstep.codecs.Release;
+import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The root command. A subcommand is loaded only when it runs, and parses its own arguments. */
+@Command(
+        name = "lockstep",
+        mixinStandardHelpOptions = true,
+        version = Release.NAME,
+        description = "A deterministic, replicated trading engine.",
+        synopsisSubcommandLabel = "COMMAND [OPTIONS]",
+        commandListHeading = "",
+        footer = {"", "Run lockstep COMMAND --help for the options of a command."})
+public final class LockstepMain implements Runnable {
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    private LockstepMain() {}
+
+    public static void main(String[] args) throws Throwable {
+        for (final Subcommand each : Subcommand.all()) {
+            if (args.length > 0 && each.name().equals(args[0]) && each.mainClass() != null) {
+                Programs.run(each.mainClass(), List.of(args).subList(1, args.length));
+                return;
+            }
+        }
+        System.exit(commandLine().execute(args));
+    }
+
+    /** The root with the names and summaries of its subcommands, none of which is loaded. */
+    static CommandLine commandLine() {
+        return root(LockstepMain::summary);
+    }
+
+    /** The whole command tree with all options, for completion and the reference. Commands that are not installed are summaries. */
+    public static CommandLine tree() {
+        return root(LockstepMain::load);
+    }
+
+    private static CommandLine root(Function<Subcommand, CommandLine> describe) {
+        final CommandLine root = new CommandLine(new LockstepMain());
+        Subcommand.all().forEach(each -> root.addSubcommand(each.name(), describe.apply(each)));
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> commandList());
+        return root.setParameterExceptionHandler(LockstepMain::onWrongArgument);
+    }
+
+    private static CommandLine summary(Subcommand command) {
+        final CommandSpec summary = CommandSpec.create().name(command.name());
+        summary.usageMessage().description(command.summary());
+        return new CommandLine(summary);
+    }
+
+    private static CommandLine load(Subcommand command) {
+        if (command.mainClass() == null) {
+            return summary(command);
+        }
+        try {
+            final CommandLine loaded = new CommandLine(Class.forName(command.mainClass()));
+            return loaded.setCommandName(command.name());
+        } catch (ClassNotFoundException e) {
+            return summary(command);
+        }
+    }
+
+    private static String commandList() {
+        final StringBuilder list = new StringBuilder();
+        String group = "";
+        for (final Subcommand each : Subcommand.all()) {
+            if (!each.group().equals(group)) {
+                group = each.group();
+                list.append("%n%s:%n".formatted(group));
+            }
+            list.append("  %-17s%s%n".formatted(each.name(), each.summary()));
+        }
+        return list.toString();
+    }
+
+    private static int onWrongArgument(ParameterException wrong, String[] args) {
+        final CommandLine command = wrong.getCommandLine();
+        command.getErr()
+                .println("lockstep: "
+                        + (wrong instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()
+                                ? "there is no command "
+                                        + unmatched.getUnmatched().getFirst()
+                                : wrong.getMessage()));
+        UnmatchedArgumentException.printSuggestions(wrong, command.getErr());
+        command.getErr().println("Run lockstep --help for the list of commands.");
+        return CommandLine.ExitCode.USAGE;
+    }
+
+    @Override
+    public void run() {
+        spec.commandLine().usage(spec.commandLine().getOut());
+    }
+}

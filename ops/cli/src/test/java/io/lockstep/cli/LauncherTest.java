@@ -1,0 +1,162 @@
+package io.lockstep.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.codecs.Release;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The class paths and options that the launcher selects. Scripts that print their arguments replace the JVM and Maven. */
+final class LauncherTest {
+    private static final Path ROOT = Path.of(System.getProperty("lockstep.root", "../.."));
+    private static final String TABLE = "ops/cli/src/main/resources/io/lockstep/cli/commands.txt";
+
+    @TempDir
+    private Path directory;
+
+    private Path home = Path.of("");
+    private Path launcher = Path.of("");
+
+    @BeforeEach
+    void installTools() throws IOException {
+        home = directory.resolve("with space");
+        write("jdk/release", "JAVA_VERSION=\"25\"\n");
+        script("jdk/bin/javac", "");
+        script(
+                "jdk/bin/java",
+                "IFS=:; printf '['; for jar in $CLASSPATH; do printf ' %s' \"${jar##*/}\"; done; echo ' ]' \"$@\"");
+        script("jdk/bin/mvn", "echo \"$@\"");
+        try (Stream<Path> scripts = Files.list(ROOT.resolve("ops/launcher"))) {
+            for (final Path each : scripts.toList()) {
+                write("ops/launcher/" + each.getFileName(), Files.readString(each));
+            }
+        }
+    }
+
+    private Path write(String file, String text) throws IOException {
+        Files.createDirectories(home.resolve(file).getParent());
+        return Files.writeString(home.resolve(file), text);
+    }
+
+    private void script(String file, String text) throws IOException {
+        Files.setPosixFilePermissions(
+                write(file, "#!/usr/bin/env bash\n" + text + "\n"), PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private void touch(String... files) throws IOException {
+        for (final String file : files) {
+            write(file.replace("VERSION", Release.VERSION), "");
+        }
+    }
+
+    private void installSourceTree() throws IOException {
+        launcher = write("lockstep", Files.readString(ROOT.resolve("lockstep")));
+        write("pom.xml", Files.readString(ROOT.resolve("pom.xml")));
+        write(TABLE, Files.readString(ROOT.resolve(TABLE)));
+        touch(
+                ".mvn/jvm.config",
+                "ops/config/node.conf",
+                "ops/cli/pom.xml",
+                "codecs/pom.xml",
+                "codecs/src/main/Old.java");
+        touch("ops/cli/target/cli-VERSION.jar", "ops/cli/target/lib/aeron.jar");
+        touch("ops/cell/target/cell-VERSION.jar", "ops/cell/target/lib/aeron.jar", "ops/cell/target/lib/edge.jar");
+    }
+
+    private void installPackage() throws IOException {
+        launcher = write("bin/lockstep", Files.readString(ROOT.resolve("lockstep")));
+        write("ops/launcher/commands.txt", Files.readString(ROOT.resolve(TABLE)));
+        touch("lib/aeron.jar", "lib/cli.jar", "lib/cell/edge.jar", "lib/benchmarks/jmh.jar");
+    }
+
+    private String lockstep(int exitCode, String... arguments) throws IOException, InterruptedException {
+        final List<String> command = new ArrayList<>(List.of("bash", launcher.toString()));
+        command.addAll(List.of(arguments));
+        return run(exitCode, command);
+    }
+
+    private String run(int exitCode, List<String> command) throws IOException, InterruptedException {
+        final ProcessBuilder builder =
+                new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true);
+        builder.environment().keySet().removeIf(name -> name.startsWith("LOCKSTEP_"));
+        builder.environment().put("JAVA_HOME", home.resolve("jdk").toString());
+        builder.environment().merge("PATH", home.resolve("jdk/bin").toString(), (old, ours) -> ours + ":" + old);
+        final Process process = builder.start();
+        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(process.exitValue()).as(output).isEqualTo(exitCode);
+        return output;
+    }
+
+    @Test
+    void shouldStartMembersAndGatewaysOnTheCoreClassPathInTheSourceTree() throws Exception {
+        installSourceTree();
+        final String core = "[ cli-" + Release.VERSION + ".jar aeron.jar";
+
+        assertThat(lockstep(0, "node", "--id", "0"))
+                .contains(core + " ]", "ExitOnOutOfMemory", "LockstepMain node --id 0");
+        assertThat(lockstep(0, "gateway")).contains(core + " ]");
+        assertThat(lockstep(0, "edge")).contains(core + " cell-" + Release.VERSION + ".jar edge.jar ]");
+    }
+
+    @Test
+    void shouldStartMembersAndGatewaysOnTheCoreClassPathInAPackage() throws Exception {
+        installPackage();
+
+        assertThat(lockstep(0, "node")).contains("[ aeron.jar cli.jar ]");
+        assertThat(lockstep(0, "gateway")).contains("[ aeron.jar cli.jar ]");
+        assertThat(lockstep(0, "bench")).contains("[ aeron.jar cli.jar edge.jar jmh.jar ]", "-Xmx2g");
+        assertThat(lockstep(0, "completion")).contains("[ aeron.jar cli.jar edge.jar jmh.jar ]");
+        assertThat(lockstep(0, "help", "demo")).contains("LockstepMain demo --help");
+        assertThat(lockstep(2, "simulate")).contains("simulate is not part of the packages");
+        assertThat(lockstep(2, "test")).contains("test is not part of the packages");
+    }
+
+    @Test
+    void shouldSelectTheAotCacheOfTheClassPath() throws Exception {
+        installPackage();
+        assertThat(lockstep(0, "node")).doesNotContain("AOTCache");
+
+        for (final String cache : List.of("lib/lockstep-core.aot", "lib/lockstep-cell.aot")) {
+            touch(cache);
+            Files.copy(home.resolve("jdk/release"), home.resolve(cache + ".jdk"));
+        }
+        assertThat(lockstep(0, "node")).contains("lockstep-core.aot");
+        assertThat(lockstep(0, "bench")).contains("lockstep-cell.aot");
+
+        write("jdk/release", "JAVA_VERSION=\"26\"\n");
+        assertThat(lockstep(0, "node")).doesNotContain("AOTCache");
+    }
+
+    @Test
+    void shouldLintChangedFilesInAQuickTestAndAllInTheNextFullOne() throws Exception {
+        installSourceTree();
+        run(
+                0,
+                List.of(
+                        "bash",
+                        "-c",
+                        "git init -q && git add codecs ops && git -c user.name=a -c user.email=a@a.test commit -qm a"));
+        assertThat(lockstep(0, "test", "--quick")).contains("-DexcludedGroups=slow", "-XDunchecked");
+
+        touch("codecs/src/main/New.java", "codecs/target/classes/io/New.class", "ops/cli/target/classes/io/Cli.class");
+        assertThat(lockstep(0, "test", "-pl", "codecs", "--quick"))
+                .contains("-pl codecs", "-Xplugin:ErrorProne", "-XepExcludedPaths:(?!.*/(codecs/src/main/New.java)).*")
+                .doesNotContain("-XDunchecked");
+        assertThat(home.resolve("codecs/target/classes/io")).doesNotExist();
+        assertThat(home.resolve("ops/cli/target/classes/io")).exists();
+
+        assertThat(lockstep(0, "test")).doesNotContain("-D");
+        assertThat(home.resolve("ops/cli/target/classes/io")).doesNotExist();
+    }
+}

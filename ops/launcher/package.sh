@@ -1,0 +1,40 @@
+# shellcheck shell=bash
+# ./lockstep package. Sourced by the launcher.
+# shellcheck disable=SC2154
+
+package_command() {
+    case "${1:-}" in
+        '') build_packages ;;
+        --install) install_libraries ;;
+        --help | -h)
+            cat <<EOF
+Usage: lockstep package [--install]
+Creates archives and a Debian package in target/. See ops/docs/install.md.
+
+  --install   Instead, installs the libraries for strategy projects in the local Maven repository.
+EOF
+            ;;
+        *) fail "package has no option $1. See ./lockstep package --help" ;;
+    esac
+}
+
+build_packages() {
+    build
+    maven -q org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom >>"$home/target/build.log" 2>&1 ||
+        fail "the software bill of materials could not be generated. See $home/target/build.log"
+    JAVA_HOME="$jdk" "$home/ops/package/build"
+}
+
+# Installs the libraries that strategy projects compile and test against; the engine with sources and Javadoc.
+install_libraries() {
+    local stamp="$home/target/.installed" now
+    now="$(fingerprint) $version"
+    if [ "$(cat "$stamp" 2>/dev/null)" != "$now" ] || [ ! -d "$HOME/.m2/repository/io/lockstep/backtest/$version" ]; then
+        echo "lockstep: installing into the local Maven repository (a minute or two) …" >&2
+        maven -q install -pl ops/backtest -am -DskipTests -Dmaven.test.skip=true
+        maven -q install -Pwith-sources -pl state-machine,state-machine/strategy-api -DskipTests -Dmaven.test.skip=true
+        mkdir -p "$home/target"
+        echo "$now" >"$stamp"
+    fi
+    echo "installed: io.lockstep:state-machine:$version, io.lockstep:backtest:$version"
+}
