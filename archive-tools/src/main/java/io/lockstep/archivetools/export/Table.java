@@ -1,33 +1,33 @@
 package io.lockstep.archivetools.export;
 
+import io.lockstep.events.EventKind;
 import java.math.BigDecimal;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What can be exported: each has a row for each event, with these columns. Amounts are decimal numbers, exact; null and empty text is
- * what there is none of.
- */
+/** The tables that can be exported, with their columns. Amounts are exact decimals; a missing value is null or empty. */
 public enum Table {
     ORDERS(
-            Order.class,
-            "orders in their final state; an order that a late fill changed appears again, and its last"
-                    + " row counts"),
-    FILLS(Fill.class, "trades of our orders, and trades that the venue made for us"),
-    LEDGER(Posting.class, "postings: those of one position of the log sum to zero for each asset"),
-    POSITIONS(Holding.class, "positions of shards, after each change"),
-    MARKET(Quote.class, "best quotes, after each change of a book"),
-    DECISIONS(Decision.class, "orders proposed by strategies and operators, with the engine's decision");
+            EventKind.ORDER_UPDATED, Order.class,
+            "orders in their final state; an order that a late fill changed appears again, and its last" + " row is valid"),
+    FILLS(EventKind.FILL, Fill.class, "fills, including liquidations and settlements by the venue"),
+    LEDGER(EventKind.POSTING, Posting.class, "ledger postings; those of one log position sum to zero for each asset"),
+    POSITIONS(EventKind.POSITION_UPDATED, Holding.class, "positions of shards, after each change"),
+    MARKET(EventKind.QUOTE, Quote.class, "best quotes, after each change of a book"),
+    DECISIONS(EventKind.DECISION, Decision.class, "orders proposed by strategies and operators, with the engine's decision");
 
-    private final Class<? extends Record> row;
+    private final EventKind kind;
+private final Class<? extends Record> row;
     private final String meaning;
 
-    Table(Class<? extends Record> row, String meaning) {
+    Table(EventKind kind, Class<? extends Record> row, String meaning) { this.kind = kind;
         this.row = row;
         this.meaning = meaning;
     }
 
-    Class<? extends Record> row() {
+    EventKind kind() { return kind; }
+
+Class<? extends Record> row() {
         return row;
     }
 
@@ -35,14 +35,9 @@ public enum Table {
         return meaning;
     }
 
-    /** Each row tells where in the log it is from. */
+    /** The time selects the day's file. */
     interface Row {
         Instant time();
-    }
-
-    /** An amount as it is shown; "" is none. */
-    static @Nullable BigDecimal number(String text) {
-        return text.isEmpty() ? null : new BigDecimal(text);
     }
 
     record Order(

@@ -1,5 +1,16 @@
 package io.lockstep.archivetools.profit;
 
+import io.lockstep.events.Event;
+import io.lockstep.events.pnl.Pnl;
+import java.util.Set;
+import io.lockstep.archivetools.history.History;
+import io.lockstep.events.stream.EventStream;
+import io.lockstep.events.pnl.PnlAttribution;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.events.stream.EventListener;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.pnl.PnlKey;
+import io.lockstep.archivetools.history.FileEventStream;
 import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.archivetools.MemberDirectories;
 import io.lockstep.archivetools.log.CellLogs;
@@ -25,7 +36,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code ./lockstep pnl}: who earned what. */
+/** {@code ./lockstep pnl}: PnL by strategy, shard, account and day. */
 @Command(
         name = "lockstep pnl",
         mixinStandardHelpOptions = true,
@@ -78,7 +89,7 @@ public final class PnlMain implements Callable<Integer> {
         } catch (IOException e) {
             err.println("lockstep pnl: " + FileErrors.text(e));
             return 2;
-        } catch (MissingStrategyError e) {
+        } catch (MissingStrategyError | IllegalArgumentException e) {
             err.println("lockstep pnl: " + e.getMessage());
             return 2;
         }
@@ -87,13 +98,15 @@ public final class PnlMain implements Callable<Integer> {
     private void print() throws IOException {
         final CellLogs cell = new CellLogs(MemberDirectories.find(dataDir));
         final MemberLog log = cell.require(null);
-        final ProfitBook book = new ProfitBook(new KeptStrategies(log.directory()));
-        new LogReader(log.directory().resolve("archive"), true).read(cell.readableEnd(log), new LogFrames(book));
-        final Map<ProfitBook.Owner, Profit> profits = book.finish().entrySet().stream()
+        final History history = new History(log.directory().resolve("archive"), cell.readableEnd(log));
+        final PnlAttribution pnl = new PnlAttribution();
+        final Period period = new Period();
+        try (EventStream stream = new FileEventStream(history, StreamStart.BEGINNING)) { stream.run(period.and(pnl)); }
+        final Map<PnlKey, Pnl> profits = pnl.totals().entrySet().stream()
                 .filter(each -> isWanted(each.getKey().day()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         final PrintWriter out = spec.commandLine().getOut();
-        final ProfitTables tables = new ProfitTables(profits, book.firstNs(), book.lastNs());
+        final ProfitTables tables = new ProfitTables(profits, period.firstNs, period.lastNs);
         if (isJson) {
             out.println(tables.json());
         } else {
@@ -102,7 +115,30 @@ public final class PnlMain implements Callable<Integer> {
         out.flush();
     }
 
-    private boolean isWanted(LocalDate day) {
+    /** The times of the first and last entry. */
+private static final class Period implements EventListener {
+    private long firstNs;
+    private long lastNs;
+
+    @Override
+    public Set<EventKind> kinds() { return Set.of(); }
+
+    @Override
+    public void onEvent(Event event) {}
+
+    @Override
+    public void onGap(long from, long to) {
+        throw new IllegalArgumentException("the log begins at position " + to + ", but PnL by day needs the whole log: pass a member's directory with its cold storage");
+    }
+
+    @Override
+    public void onEntryStart(long position, long timeNs) {
+        firstNs = firstNs == 0 ? timeNs : firstNs;
+        lastNs = Math.max(lastNs, timeNs);
+    }
+}
+
+private boolean isWanted(LocalDate day) {
         return (from == null || !day.isBefore(from)) && (to == null || !day.isAfter(to));
     }
 }

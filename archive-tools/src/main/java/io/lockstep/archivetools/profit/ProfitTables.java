@@ -1,5 +1,7 @@
 package io.lockstep.archivetools.profit;
 
+import io.lockstep.events.pnl.Pnl;
+import io.lockstep.events.pnl.PnlKey;
 import io.lockstep.archivetools.JsonText;
 import io.lockstep.codecs.Decimals;
 import java.io.PrintWriter;
@@ -13,24 +15,24 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** The same profits by strategy, by shard, by account and by day. Assets are not added up: each has its own rows. */
+/** PnL by strategy, shard, account and day. Each asset has its own rows. */
 final class ProfitTables {
     private static final int UNITS = -8;
     private static final long HUNDREDTH = 1_000_000;
-    private static final Map<String, Function<ProfitBook.Owner, String>> GROUPS = new LinkedHashMap<>();
+    private static final Map<String, Function<PnlKey, String>> GROUPS = new LinkedHashMap<>();
 
     static {
-        GROUPS.put("strategy", ProfitBook.Owner::strategy);
-        GROUPS.put("shard", ProfitBook.Owner::shard);
+        GROUPS.put("strategy", PnlKey::strategy);
+        GROUPS.put("shard", PnlKey::shard);
         GROUPS.put("account", owner -> Integer.toString(owner.account()));
         GROUPS.put("day", owner -> owner.day().toString());
     }
 
-    private final Map<ProfitBook.Owner, Profit> profits;
+    private final Map<PnlKey, Pnl> profits;
     private final String from;
     private final String to;
 
-    ProfitTables(Map<ProfitBook.Owner, Profit> profits, long firstNs, long lastNs) {
+    ProfitTables(Map<PnlKey, Pnl> profits, long firstNs, long lastNs) {
         this.profits = profits;
         from = minute(firstNs);
         to = minute(lastNs);
@@ -44,29 +46,29 @@ final class ProfitTables {
     }
 
     /** By asset and name. */
-    private Map<List<String>, Profit> rows(Function<ProfitBook.Owner, String> name) {
-        final Map<List<String>, Profit> rows =
+    private Map<List<String>, Pnl> rows(Function<PnlKey, String> name) {
+        final Map<List<String>, Pnl> rows =
                 new TreeMap<>((a, b) -> (a.get(1) + '\0' + a.get(0)).compareTo(b.get(1) + '\0' + b.get(0)));
-        profits.forEach((owner, profit) -> rows.merge(List.of(name.apply(owner), owner.asset()), profit, Profit::plus));
+        profits.forEach((owner, profit) -> rows.merge(List.of(name.apply(owner), owner.asset()), profit, Pnl::plus));
         return rows;
     }
 
     void print(PrintWriter out) {
-        out.println("The log from " + from + " to " + to + " UTC");
+        out.println("PnL from " + from + " to " + to + " UTC");
         if (profits.isEmpty()) {
             out.println("Nothing was traded.");
             return;
         }
         GROUPS.forEach((group, name) -> {
             final List<List<String>> table = new ArrayList<>();
-            table.add(List.of(group, "profit", "", "closed", "open", "fees", "funding"));
+            table.add(List.of(group, "net PnL", "", "realised", "unrealised", "fees", "funding"));
             rows(name)
                     .forEach((row, profit) -> table.add(List.of(
                             row.get(0),
                             money(profit.totalUnits()),
                             row.get(1),
                             money(profit.realisedUnits()),
-                            money(profit.openUnits()),
+                            money(profit.unrealisedUnits()),
                             money(-profit.feesUnits()),
                             money(profit.fundingUnits()))));
             out.println();
@@ -106,13 +108,13 @@ final class ProfitTables {
         return JsonText.object(json -> {
             json.writeStringField("from", from);
             json.writeStringField("to", to);
-            for (final Map.Entry<String, Function<ProfitBook.Owner, String>> group : GROUPS.entrySet()) {
+            for (final Map.Entry<String, Function<PnlKey, String>> group : GROUPS.entrySet()) {
                 json.writeArrayFieldStart(
                         "by" + Character.toUpperCase(group.getKey().charAt(0))
                                 + group.getKey().substring(1));
-                for (final Map.Entry<List<String>, Profit> row :
+                for (final Map.Entry<List<String>, Pnl> row :
                         rows(group.getValue()).entrySet()) {
-                    final Profit profit = row.getValue();
+                    final Pnl profit = row.getValue();
                     json.writeStartObject();
                     json.writeStringField(group.getKey(), row.getKey().get(0));
                     json.writeStringField("asset", row.getKey().get(1));
@@ -121,7 +123,7 @@ final class ProfitTables {
                     json.writeFieldName("closed");
                     json.writeNumber(exact(profit.realisedUnits()));
                     json.writeFieldName("open");
-                    json.writeNumber(exact(profit.openUnits()));
+                    json.writeNumber(exact(profit.unrealisedUnits()));
                     json.writeFieldName("fees");
                     json.writeNumber(exact(profit.feesUnits()));
                     json.writeFieldName("funding");

@@ -1,5 +1,6 @@
 package io.lockstep.archivetools.why;
 
+import io.lockstep.archivetools.history.DecodingWatcher;
 import io.lockstep.archivetools.UnitWords;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
@@ -46,7 +47,7 @@ final class Collector implements Watcher, RiskTrace, StrategyTrace {
     private final Set<StoryBuilder> touched = new LinkedHashSet<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutionReportDecoder report = new ExecutionReportDecoder();
-    private @Nullable OutputNotes outputs;
+    private final Watcher events = new DecodingWatcher(new StoryEvents(this));
     private @Nullable Playhead playhead;
     private @Nullable Shard checkedShard;
     private long lastConcerned;
@@ -70,15 +71,14 @@ final class Collector implements Watcher, RiskTrace, StrategyTrace {
     @Override
     public void onBegin(Playhead at) {
         playhead = at;
-        outputs = new OutputNotes(this, at);
+        events.onBegin(at);
         at.host().attach((RiskTrace) this);
         at.host().attach((StrategyTrace) this);
     }
 
     @Override
     public void onEntry(Playhead at) {
-        reviews.clear();
-        said.clear();
+        events.onEntry(at); reviews.clear(); said.clear();
         touched.clear();
         if (at.length() < MessageHeaderDecoder.ENCODED_LENGTH) {
             return;
@@ -105,10 +105,10 @@ final class Collector implements Watcher, RiskTrace, StrategyTrace {
 
     @Override
     public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        if (outputs != null) {
-            outputs.onOutput(buffer, offset);
-        }
-    }
+        events.onOutput(sessionId, buffer, offset, length); }
+
+@Override
+public void onApplied(Playhead at) { events.onApplied(at); }
 
     /** Null where it is not one of those that are wanted. */
     @Nullable

@@ -1,105 +1,90 @@
 package io.lockstep.archivetools.why;
 
+import io.lockstep.archivetools.history.DecodingWatcher;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.why.Holding.Change;
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
-import io.lockstep.codecs.outbox.PositionChangedDecoder;
-import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.wire.OutputText;
+import io.lockstep.events.Event;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.Fill;
+import io.lockstep.events.PositionUpdated;
+import io.lockstep.events.stream.EventContext;
+import io.lockstep.events.stream.EventListener;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import org.agrona.DirectBuffer;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the position of a shard since there was none. */
-final class Holdings implements Watcher {
-    private static final int MOST = 200;
+/** Collects the changes of a shard's position since it was last flat. */
+final class Holdings implements EventListener {
+    private static final int MAX_CHANGES = 200;
 
     private final int shardId;
     private final Deque<Change> changes = new ArrayDeque<>();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final FillAppliedDecoder fill = new FillAppliedDecoder();
-    private final PositionChangedDecoder position = new PositionChangedDecoder();
+    private @Nullable EventContext context;
     private @Nullable Playhead playhead;
-    private @Nullable OutputText outputs;
-    private String cause = "";
-    private long left;
+    private String fillText = "";
+    private long omitted;
     private boolean isFlat;
 
-    private Holdings(int shardId) {
-        this.shardId = shardId;
-    }
+    private Holdings(int shardId) { this.shardId = shardId; }
 
-    /** @throws IllegalArgumentException that names all shards, where there is none of the name */
+    /** @throws IllegalArgumentException if the log has no such shard */
     static Holding find(History history, String shard) throws IOException {
         final Playhead end = history.at(history.end(), new Watcher() {});
         final List<String> known = new ArrayList<>();
         for (int id = 0; id < end.state().shards().end(); id++) {
-            final Shard each = end.state().shards().find(id);
-            if (each != null) {
+            if (end.state().shards().find(id) != null) {
                 final String name = end.names().shard(id);
                 known.add(name);
-                if (shard.equalsIgnoreCase(name) || shard.equals(Integer.toString(id))) {
-                    final Holdings holdings = new Holdings(id);
-                    history.before(0, holdings).moveTo(history.end());
-                    final String held = holdings.changes.isEmpty()
-                            ? "nothing was ever traded"
-                            : holdings.changes.getLast().position();
-                    return new Holding(name, held, List.copyOf(holdings.changes), holdings.left);
-                }
+                if (shard.equalsIgnoreCase(name) || shard.equals(Integer.toString(id))) { return new Holdings(id).collect(history, name); }
             }
         }
-        throw new IllegalArgumentException("there is no shard " + shard + ", only " + known);
+        throw new IllegalArgumentException("unknown shard " + shard + ": the log has " + known);
+    }
+
+    private Holding collect(History history, String name) throws IOException {
+        playhead = history.before(0, new DecodingWatcher(this));
+        playhead.moveTo(history.end());
+        final String held = changes.isEmpty() ? name + " has never had a position" : changes.getLast().position();
+        return new Holding(name, held, List.copyOf(changes), omitted);
     }
 
     @Override
-    public void onBegin(Playhead at) {
-        playhead = at;
-        outputs = new OutputText(at.names());
-    }
+    public Set<EventKind> kinds() { return Set.of(EventKind.FILL, EventKind.POSITION_UPDATED); }
 
     @Override
-    public void onEntry(Playhead at) {
-        cause = "";
-    }
+    public void onStart(EventContext started) { context = started; }
 
     @Override
-    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        if (playhead == null || outputs == null) {
-            return;
-        }
-        header.wrap(buffer, offset);
-        if (header.templateId() == FillAppliedDecoder.TEMPLATE_ID) {
-            if (fill.wrapAndApplyHeader(buffer, offset, header).shardId() == shardId) {
-                cause = outputs.of(buffer, offset).text();
-            }
-        } else if (header.templateId() == PositionChangedDecoder.TEMPLATE_ID
-                && position.wrapAndApplyHeader(buffer, offset, header).shardId() == shardId) {
-            add(new Change(
-                    playhead.position(),
-                    playhead.timeNs(),
-                    cause.isEmpty() ? playhead.line().text() : cause,
-                    outputs.of(buffer, offset).text()));
+    public void onEntryStart(long position, long timeNs) { fillText = ""; }
+
+    @Override
+    public void onEvent(Event event) {
+        final EventContext source = Objects.requireNonNull(context);
+        if (event instanceof Fill fill && fill.shard().id() == shardId) {
+            fillText = source.outputText();
+        } else if (event instanceof PositionUpdated position && position.shard().id() == shardId) {
+            final String cause = fillText.isEmpty() ? Objects.requireNonNull(playhead).line().text() : fillText;
+            add(new Change(event.position(), event.timeNs(), cause, source.outputText()));
+            isFlat = position.quantity().signum() == 0;
         }
     }
 
-    /** What was held before there was nothing does not matter any more. */
     private void add(Change change) {
         if (isFlat) {
             changes.clear();
-            left = 0;
+            omitted = 0;
         }
         changes.add(change);
-        if (changes.size() > MOST) {
+        if (changes.size() > MAX_CHANGES) {
             changes.removeFirst();
-            left++;
+            omitted++;
         }
-        isFlat = position.positionUnits() == 0;
     }
 }

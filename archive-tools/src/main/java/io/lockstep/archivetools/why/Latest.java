@@ -1,14 +1,19 @@
 package io.lockstep.archivetools.why;
 
+import io.lockstep.events.Event;
+import java.util.Set;
+import io.lockstep.archivetools.history.DecodingWatcher;
+import io.lockstep.events.AttemptSent;
+import io.lockstep.events.stream.EventListener;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.AttemptUpdated;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.events.OrderRejected;
+import io.lockstep.events.EpochNanos;
+import io.lockstep.events.Fill;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
-import io.lockstep.codecs.outbox.AttemptChangedDecoder;
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
-import io.lockstep.codecs.outbox.OrderState;
-import io.lockstep.codecs.outbox.PlaceOrderDecoder;
-import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -16,32 +21,26 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds orders by what became of them, for people who do not know their numbers. */
-public final class Latest implements Watcher {
-    /** Which one is wanted. */
+/** Finds an order by its outcome, for users who do not know its id. */
+public final class Latest implements EventListener {
+    /** The order to find. */
     public enum Kind {
-        /** The last that was sent. */
+        /** The last one that was sent. */
         ORDER,
-        /** The last that risk refused. */
+        /** The last one that the risk checks rejected. */
         REFUSAL,
-        /** The last that the venue refused. */
+        /** The last one that the venue rejected. */
         REJECTION,
-        /** The last that was filled. */
+        /** The last one that was filled. */
         FILL,
-        /** The last of which nobody knew for a while whether the venue had it. */
+        /** The last one that was in doubt. */
         DOUBT,
-        /** The one that waited longest for its answer. */
+        /** The one that waited longest for the venue's response. */
         SLOWEST
     }
 
     private final Map<Kind, Long> found = new EnumMap<>(Kind.class);
     private final Map<Long, Long> waiting = new HashMap<>();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final PlaceOrderDecoder place = new PlaceOrderDecoder();
-    private final AttemptChangedDecoder attempt = new AttemptChangedDecoder();
-    private final ProposalRejectedDecoder refused = new ProposalRejectedDecoder();
-    private final FillAppliedDecoder fill = new FillAppliedDecoder();
-    private @Nullable Playhead playhead;
     private long longestNs;
 
     private Latest() {}
@@ -55,7 +54,7 @@ public final class Latest implements Watcher {
         long to = history.end();
         while (to > 0) {
             final Latest latest = new Latest();
-            final Playhead part = history.before(kind == Kind.SLOWEST ? 0 : to - 1, latest);
+            final Playhead part = history.before(kind == Kind.SLOWEST ? 0 : to - 1, new DecodingWatcher(latest));
             final long from = part.position();
             if (from >= to) {
                 return null; // the log that is here begins there
@@ -70,45 +69,33 @@ public final class Latest implements Watcher {
     }
 
     @Override
-    public void onBegin(Playhead at) {
-        playhead = at;
-    }
+    public Set<EventKind> kinds() { return Set.of(EventKind.ATTEMPT_SENT, EventKind.ORDER_REJECTED, EventKind.FILL, EventKind.ATTEMPT_UPDATED); }
 
     @Override
-    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        header.wrap(buffer, offset);
-        switch (header.templateId()) {
-            case PlaceOrderDecoder.TEMPLATE_ID -> {
-                place.wrapAndApplyHeader(buffer, offset, header);
-                found.put(Kind.ORDER, place.orderId());
-                waiting.putIfAbsent(place.orderId(), place.committedTimeNs());
+    public void onEvent(Event event) {
+        switch (event) {
+            case AttemptSent sent -> {
+                found.put(Kind.ORDER, sent.orderId());
+                waiting.putIfAbsent(sent.orderId(), EpochNanos.of(sent.committedTime()));
             }
-            case ProposalRejectedDecoder.TEMPLATE_ID ->
-                found.put(
-                        Kind.REFUSAL,
-                        refused.wrapAndApplyHeader(buffer, offset, header).orderId());
-            case FillAppliedDecoder.TEMPLATE_ID -> {
-                fill.wrapAndApplyHeader(buffer, offset, header);
-                if (fill.orderId() != 0) {
-                    found.put(Kind.FILL, fill.orderId());
-                }
-            }
-            case AttemptChangedDecoder.TEMPLATE_ID -> changed(attempt.wrapAndApplyHeader(buffer, offset, header));
-            default -> {} // says nothing of orders
+            case OrderRejected rejected -> found.put(Kind.REFUSAL, rejected.orderId());
+            case Fill fill when fill.orderId() != 0 -> found.put(Kind.FILL, fill.orderId());
+            case AttemptUpdated attempt -> onAttempt(attempt);
+            default -> {}
         }
     }
 
-    private void changed(AttemptChangedDecoder to) {
-        if (to.state() == OrderState.IN_DOUBT) {
-            found.put(Kind.DOUBT, to.orderId());
-            return; // it waits on
-        } else if (to.state() == OrderState.REJECTED) {
-            found.put(Kind.REJECTION, to.orderId());
+    private void onAttempt(AttemptUpdated attempt) {
+        if (attempt.state() == OrderState.IN_DOUBT) {
+            found.put(Kind.DOUBT, attempt.orderId());
+            return; // it is still waiting
+        } else if (attempt.state() == OrderState.REJECTED) {
+            found.put(Kind.REJECTION, attempt.orderId());
         }
-        final Long sinceNs = waiting.remove(to.orderId());
-        if (sinceNs != null && playhead != null && playhead.timeNs() - sinceNs > longestNs) {
-            longestNs = playhead.timeNs() - sinceNs;
-            found.put(Kind.SLOWEST, to.orderId());
+        final Long sinceNs = waiting.remove(attempt.orderId());
+        if (sinceNs != null && attempt.timeNs() - sinceNs > longestNs) {
+            longestNs = attempt.timeNs() - sinceNs;
+            found.put(Kind.SLOWEST, attempt.orderId());
         }
     }
 }

@@ -78,7 +78,7 @@ public final class Why {
      */
     public Map<String, Long> ordersOfTrade(long tradeId) throws IOException {
         final Map<String, Long> orders = new LinkedHashMap<>();
-        Trades.find(history, tradeId).forEach(trade -> orders.put(trade.shard(), trade.orderId()));
+        Trades.find(history, tradeId).forEach(fill -> orders.put(fill.shard().name(), fill.orderId()));
         return orders;
     }
 

@@ -1,5 +1,13 @@
 package io.lockstep.backtest;
 
+import io.lockstep.events.Event;
+import java.util.Set;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.events.stream.EventListener;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.decode.EngineUnits;
+import io.lockstep.backtest.cell.EventTap;
+import io.lockstep.events.Fill;
 import io.lockstep.archivetools.UnitWords;
 import io.lockstep.backtest.cell.EventSink;
 import io.lockstep.backtest.cell.PaperCell;
@@ -8,8 +16,6 @@ import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Side;
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.Instrument;
@@ -99,7 +105,7 @@ public final class PaperMarket {
             throw new UncheckedIOException(e);
         }
         final Listener listener = new Listener();
-        cell.attach(listener, listener);
+        cell.with(new EventTap(listener, StreamStart.BEGINNING)).attach((_, _, _) -> {}, listener);
         instruments.forEach(each -> cell.market().feedState(each.instrumentId(), FeedState.SYNCED));
     }
 
@@ -250,22 +256,15 @@ public final class PaperMarket {
         }
     }
 
-    private final class Listener implements EventSink, StrategyTrace {
-        private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        private final FillAppliedDecoder fill = new FillAppliedDecoder();
+    private final class Listener implements EventListener, StrategyTrace {
+        @Override
+        public Set<EventKind> kinds() { return Set.of(EventKind.FILL); }
 
         @Override
-        public void onEvent(int templateId, DirectBuffer buffer, int offset) {
-            if (templateId == FillAppliedDecoder.TEMPLATE_ID) {
-                fill.wrapAndApplyHeader(buffer, offset, header);
-                final Instrument instrument =
-                        cell.engine().shards().get(fill.shardId()).instrument();
-                add(
-                        instrument,
-                        fill.side().name(),
-                        fill.quantityLots(),
-                        "at " + UnitWords.plain(fill.priceTicks(), instrument.priceExponent()));
-            }
+        public void onEvent(Event event) {
+            final Fill fill = (Fill) event;
+            final Instrument instrument = cell.engine().shards().get(fill.shard().id()).instrument();
+            add(instrument, fill.side().name(), EngineUnits.lots(instrument, fill.quantity()), "at " + UnitWords.plain(EngineUnits.ticks(instrument, fill.price()), instrument.priceExponent()));
         }
 
         private void add(Instrument instrument, String side, long lots, String outcome) {

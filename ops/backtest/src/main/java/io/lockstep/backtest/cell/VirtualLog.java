@@ -1,5 +1,7 @@
 package io.lockstep.backtest.cell;
 
+import io.lockstep.statemachine.engine.strategy.StrategyTrace;
+import org.jspecify.annotations.Nullable;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.Engine;
@@ -41,7 +43,8 @@ final class VirtualLog implements OutputSink {
     private EventSink events = (_, _, _) -> {};
     private final EngineHost host;
     private final Engine engine;
-    private long outputCount;
+    private @Nullable EventTap tap;
+private long outputCount;
     private int saidBytes;
     private long position;
     private long nowNs;
@@ -58,15 +61,23 @@ final class VirtualLog implements OutputSink {
         events = listener;
     }
 
-    /**
-     * Opens a session.
+    void tap(EventTap newTap) { tap = newTap; }
+
+void attach(StrategyTrace trace) {
+    if (tap == null) { host.attach(trace); } else { tap.attach(host, trace); }
+}
+
+private void onInput() { if (tap != null) { tap.onInput(nowNs); } }
+
+/**
+ * Opens a session.
      *
      * @param principal role and name, as {@code FEED:feed}
      */
     LogWriter.Ingress open(String principal, Session session) {
         sessions.add(session);
         final long id = sessions.size();
-        position++;
+        position++; onInput();
         host.onSessionOpened(position, nowNs, id, principal.getBytes(StandardCharsets.US_ASCII));
         return (buffer, offset, length) -> {
             append(id, buffer, offset, length);
@@ -75,7 +86,7 @@ final class VirtualLog implements OutputSink {
     }
 
     void append(long session, DirectBuffer buffer, int offset, int length) {
-        position += length;
+        position += length; onInput();
         host.onMessage(position, nowNs, session, buffer, offset, length);
     }
 
@@ -86,7 +97,7 @@ final class VirtualLog implements OutputSink {
 
     /** Advances the engine's clock, as the timestamp of a log entry does. */
     void beginDirectInput() {
-        engine.onTime(nowNs);
+        onInput(); engine.onTime(nowNs);
     }
 
     /** Carries out what strategies have proposed, and delivers the outputs. */
@@ -130,7 +141,8 @@ final class VirtualLog implements OutputSink {
 
     @Override
     public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        header.wrap(buffer, offset);
+        if (tap != null) { tap.onOutput(sessionId, buffer, offset, length); }
+header.wrap(buffer, offset);
         if (header.templateId() >= FIRST_OF_ORDERS) {
             outputCount++;
             events.onEvent(header.templateId(), buffer, offset);

@@ -1,15 +1,11 @@
 package io.lockstep.backtest.result;
 
+import io.lockstep.events.decode.ExecutionListener;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.Liquidity;
+import io.lockstep.statemachine.engine.order.FillOrigin;
+import io.lockstep.events.decode.ExecutionDecoder;
 import io.lockstep.backtest.cell.EventSink;
-import io.lockstep.codecs.outbox.AttemptChangedDecoder;
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import io.lockstep.codecs.outbox.FillOrigin;
-import io.lockstep.codecs.outbox.Liquidity;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
-import io.lockstep.codecs.outbox.OrderState;
-import io.lockstep.codecs.outbox.PlaceOrderDecoder;
-import io.lockstep.codecs.outbox.PositionChangedDecoder;
-import io.lockstep.codecs.outbox.Side;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
@@ -25,7 +21,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /** Records the engine's decisions and outputs: the order funnel, fills and trades. */
-final class Recorder implements EventSink, StrategyTrace {
+final class Recorder implements EventSink, ExecutionListener, StrategyTrace {
     private static final double UNITS = 1e8;
 
     /** An attempt that was sent to the venue. */
@@ -48,11 +44,7 @@ final class Recorder implements EventSink, StrategyTrace {
     private final Latest<String> reasons = new Latest<>();
     private final Slots<Explanation> explanations = new Slots<>();
     private final Map<Integer, Booked> booked = new HashMap<>();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final PlaceOrderDecoder place = new PlaceOrderDecoder();
-    private final AttemptChangedDecoder attempt = new AttemptChangedDecoder();
-    private final FillAppliedDecoder fill = new FillAppliedDecoder();
-    private final PositionChangedDecoder position = new PositionChangedDecoder();
+    private final ExecutionDecoder decoder = new ExecutionDecoder(this);
     private final EngineState engine;
     private final Valuation valuation;
     private final Days days;
@@ -138,24 +130,19 @@ final class Recorder implements EventSink, StrategyTrace {
 
     @Override
     public void onEvent(int templateId, DirectBuffer buffer, int offset) {
-        switch (templateId) {
-            case PlaceOrderDecoder.TEMPLATE_ID -> onSent(place.wrapAndApplyHeader(buffer, offset, header));
-            case AttemptChangedDecoder.TEMPLATE_ID -> onAttempt(attempt.wrapAndApplyHeader(buffer, offset, header));
-            case FillAppliedDecoder.TEMPLATE_ID -> onFill(fill.wrapAndApplyHeader(buffer, offset, header));
-            case PositionChangedDecoder.TEMPLATE_ID -> onPosition(position.wrapAndApplyHeader(buffer, offset, header));
-            default -> {} // not part of the result
-        }
+        decoder.onOutput(templateId, buffer, offset);
     }
 
-    private void onSent(PlaceOrderDecoder order) {
-        final Shard shard = engine.shards().get(order.shardId());
+    @Override
+    public void onAttemptSent(int shardId, long orderId, int attempt, long priceTicks, long quantityLots) {
+        final Shard shard = engine.shards().get(shardId);
         final Sent now = new Sent();
-        now.attempt = order.attempt();
+        now.attempt = attempt;
         now.twiceMidTicks = shard.book().twiceMidTicks();
-        sent.put(order.orderId(), now);
+        sent.put(orderId, now);
         funnel.onSent();
-        final long priceTicks = order.priceTicks() > 0 ? order.priceTicks() : now.twiceMidTicks / 2;
-        dealing.onSent(value(order.shardId(), priceTicks, order.quantityLots()));
+        
+        dealing.onSent(value(shardId, priceTicks > 0 ? priceTicks : now.twiceMidTicks / 2, quantityLots));
     }
 
     /** In the reporting asset. */
@@ -164,28 +151,28 @@ final class Recorder implements EventSink, StrategyTrace {
         return valuation.convert(shardId, units) / UNITS;
     }
 
-    private void onAttempt(AttemptChangedDecoder changed) {
-        final Sent of = sent.get(changed.orderId());
-        if (of == null || of.attempt != changed.attempt()) {
+    @Override public void onAttemptUpdated(long orderId, int attempt, OrderState state, long filledLots, int venueCode) {
+        final Sent of = sent.get(orderId);
+        if (of == null || of.attempt != attempt) {
             return;
         }
-        final OrderState state = changed.state();
+        
         if (state == OrderState.REJECTED) {
-            funnel.onVenueRefusal(nowNs(), changed.venueCode());
+            funnel.onVenueRefusal(nowNs(), venueCode);
         } else if (state == OrderState.NOT_SENT) {
             funnel.onNotSent(nowNs());
         } else if (state != OrderState.PENDING && !of.isAccepted) {
             of.isAccepted = true;
             funnel.onAccepted();
         }
-        if (changed.filledLots() > 0 && !of.isFilled) {
+        if (filledLots > 0 && !of.isFilled) {
             of.isFilled = true;
             funnel.onFilled();
         }
-        if (state == OrderState.FILLED && isComplete(changed.orderId())) {
+        if (state == OrderState.FILLED && isComplete(orderId)) {
             // Entries that outlive their orders would be copied by every garbage collection.
-            sent.remove(changed.orderId());
-            reasons.remove(changed.orderId());
+            sent.remove(orderId);
+            reasons.remove(orderId);
         }
     }
 
@@ -194,18 +181,17 @@ final class Recorder implements EventSink, StrategyTrace {
         return order == null || (order.leavesLots() <= 0 && order.goal() != SyntheticOrder.Goal.REPLACE);
     }
 
-    private void onFill(FillAppliedDecoder applied) {
-        fillLots = applied.side() == Side.BUY ? applied.quantityLots() : -applied.quantityLots();
-        fillTicks = applied.priceTicks();
-        fillOrderId = applied.orderId();
-        isFillMaker = applied.liquidity() == Liquidity.MAKER;
-        isFillForced = applied.fillOrigin() != FillOrigin.ORDER;
+    @Override public void onFill(int shardId, long orderId, long signedLots, long priceTicks, Liquidity liquidity, FillOrigin origin) {
+        fillLots = signedLots;
+        fillTicks = priceTicks;
+        fillOrderId = orderId;
+        isFillMaker = liquidity == Liquidity.MAKER;
+        isFillForced = origin != FillOrigin.ORDER;
     }
 
     /** The engine reports the position after each fill and each funding payment. */
-    private void onPosition(PositionChangedDecoder changed) {
-        final int shardId = changed.shardId();
-        final Booked now = new Booked(changed.realisedUnits(), changed.feesUnits(), changed.fundingUnits());
+    @Override public void onPositionUpdated(int shardId, long positionLots, long realisedUnits, long feesUnits, long fundingUnits) {
+        final Booked now = new Booked(realisedUnits, feesUnits, fundingUnits);
         final Booked before = booked.getOrDefault(shardId, Booked.NOTHING);
         booked.put(shardId, now);
         trades.onFunding(shardId, now.fundingUnits - before.fundingUnits);
@@ -219,7 +205,7 @@ final class Recorder implements EventSink, StrategyTrace {
                     isFillMaker,
                     now.feesUnits - before.feesUnits,
                     now.realisedUnits - before.realisedUnits,
-                    changed.positionLots(),
+                    positionLots,
                     exitType(),
                     reasons.getOrDefault(fillOrderId, "")));
             fillLots = 0;

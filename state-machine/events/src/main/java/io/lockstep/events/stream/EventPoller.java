@@ -24,10 +24,11 @@ public final class EventPoller implements AutoCloseable {
      *
      * @param cell the cell's identity, to be stored with the cursor
      * @param cursor follows these events; it also advances over entries without events
+     * @param timeNs the log time at the cursor; 0 before the first entry
      * @param isCaughtUp whether the batch reaches the current end of the log
      * @param isLast whether the stream has ended
      */
-    public record Batch(List<Event> events, String cell, Cursor cursor, boolean isCaughtUp, boolean isLast) {}
+    public record Batch(List<Event> events, String cell, Cursor cursor, long timeNs, boolean isCaughtUp, boolean isLast) {}
 
     private final EventStream stream;
     private final Set<EventKind> kinds;
@@ -36,7 +37,9 @@ public final class EventPoller implements AutoCloseable {
     private final Deque<Event> buffer = new ArrayDeque<>();
     private String cell;
     private long completedPosition;
-    private Cursor cursor;
+    private long completedTimeNs;
+private Cursor cursor;
+private long cursorTimeNs;
     private boolean isCaughtUp;
     private boolean hasEnded;
     private @Nullable Throwable failure;
@@ -108,13 +111,13 @@ public final class EventPoller implements AutoCloseable {
         }
         lock.notifyAll();
         if (!events.isEmpty()) {
-            cursor = events.getLast().cursor();
+            cursor = events.getLast().cursor(); cursorTimeNs = events.getLast().timeNs();
         }
         final boolean isDrained = buffer.isEmpty();
         if (isDrained && completedPosition >= cursor.position()) {
-            cursor = Cursor.endOf(completedPosition);
+            cursor = Cursor.endOf(completedPosition); cursorTimeNs = completedTimeNs;
         }
-        return new Batch(events, cell, cursor, isDrained && isCaughtUp, isDrained && hasEnded && failure == null);
+        return new Batch(events, cell, cursor, cursorTimeNs, isDrained && isCaughtUp, isDrained && hasEnded && failure == null);
     }
 
     /** See {@link EventStream#acknowledge}. */
@@ -164,7 +167,7 @@ public final class EventPoller implements AutoCloseable {
         public void onEntryEnd(long position, long timeNs) {
             synchronized (lock) {
                 if (!hasEnded) {
-                    completedPosition = position;
+                    completedPosition = position; completedTimeNs = timeNs;
                     cell = Objects.requireNonNull(context).cell();
                     isCaughtUp = false;
                 }
