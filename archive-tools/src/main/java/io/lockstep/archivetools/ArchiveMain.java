@@ -1,5 +1,16 @@
 package io.lockstep.archivetools;
 
+import io.lockstep.archivetools.cli.BisectCommand;
+import io.lockstep.archivetools.cli.CapsuleCommand;
+import io.lockstep.archivetools.cli.ExportCommand;
+import io.lockstep.archivetools.cli.LogCommand;
+import io.lockstep.archivetools.cli.ReplayCommand;
+import io.lockstep.archivetools.cli.StateCommand;
+import io.lockstep.archivetools.cli.VerifyCommand;
+import io.lockstep.archivetools.cli.WhatIfCommand;
+import io.lockstep.archivetools.cli.WhyCommand;
+import io.lockstep.archivetools.cli.WhyNotCommand;
+import io.lockstep.archivetools.cli.WireCommand;
 import io.lockstep.codecs.Release;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -36,7 +47,7 @@ public final class ArchiveMain {
         System.exit(commandLine().execute(args));
     }
 
-    static CommandLine commandLine() {
+    public static CommandLine commandLine() {
         return handled(new CommandLine(new ArchiveMain()).setCaseInsensitiveEnumValuesAllowed(true));
     }
 

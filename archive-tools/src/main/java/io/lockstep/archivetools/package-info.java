@@ -1,4 +1,4 @@
-/** {@code ./lockstep archive}: prints and checks logs and wire journals; nothing here writes to a data directory. */
+/** The main classes of the read-only tools for log and wire journal files. */
 @NullMarked
 package io.lockstep.archivetools;
 

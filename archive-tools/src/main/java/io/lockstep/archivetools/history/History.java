@@ -1,7 +1,6 @@
 package io.lockstep.archivetools.history;
 
-import io.lockstep.archivetools.MemberDirectories;
-import io.lockstep.archivetools.Replay;
+import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.history.Waypoints.Waypoint;
 import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.LogReader;

@@ -1,7 +1,6 @@
 package io.lockstep.archivetools.history;
 
-import io.lockstep.archivetools.LogTypes;
-import io.lockstep.archivetools.Replay;
+import io.lockstep.archivetools.log.LogTypes;
 import io.lockstep.archivetools.history.Waypoints.Waypoint;
 import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogListener;

@@ -5,7 +5,6 @@ import io.aeron.cluster.codecs.ClusterActionRequestDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.lockstep.archivetools.Replay;
 import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.archivetools.log.SegmentFiles;

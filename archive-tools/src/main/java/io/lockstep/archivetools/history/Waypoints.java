@@ -1,6 +1,5 @@
 package io.lockstep.archivetools.history;
 
-import io.lockstep.archivetools.Replay;
 import io.lockstep.archivetools.log.SegmentFiles;
 import io.lockstep.archivetools.log.SegmentFiles.Segment;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.lockstep.events.EventKind;
 import io.lockstep.events.pnl.PnlKey;
 import io.lockstep.archivetools.history.FileEventStream;
 import io.lockstep.archivetools.ArchiveMain;
-import io.lockstep.archivetools.MemberDirectories;
+import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.log.LogFrames;

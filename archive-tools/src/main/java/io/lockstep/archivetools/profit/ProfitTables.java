@@ -2,7 +2,7 @@ package io.lockstep.archivetools.profit;
 
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.events.pnl.PnlKey;
-import io.lockstep.archivetools.JsonText;
+import io.lockstep.archivetools.text.JsonText;
 import io.lockstep.codecs.Decimals;
 import java.io.PrintWriter;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.lockstep.archivetools.silence;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.time.Instant;
 import java.time.ZoneOffset;

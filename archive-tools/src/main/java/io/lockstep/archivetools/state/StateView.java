@@ -1,6 +1,6 @@
 package io.lockstep.archivetools.state;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;

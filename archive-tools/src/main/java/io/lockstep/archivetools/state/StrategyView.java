@@ -1,6 +1,6 @@
 package io.lockstep.archivetools.state;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.strategy.Parameter;

@@ -1,6 +1,6 @@
 package io.lockstep.archivetools.verify;
 
-import io.lockstep.archivetools.Replay;
+import io.lockstep.archivetools.history.Replay;
 import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.log.DelegatingListener;
 import io.lockstep.archivetools.log.LogFrames;

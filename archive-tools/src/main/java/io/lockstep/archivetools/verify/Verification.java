@@ -1,6 +1,6 @@
 package io.lockstep.archivetools.verify;
 
-import io.lockstep.archivetools.MemberDirectories;
+import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.log.MemberLog;

@@ -1,6 +1,6 @@
 package io.lockstep.archivetools.whatif;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.why.CheckWords;
 import io.lockstep.archivetools.why.Story.Checked;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;

@@ -1,6 +1,6 @@
 package io.lockstep.archivetools.whatif;
 
-import io.lockstep.archivetools.Replay;
+import io.lockstep.archivetools.history.Replay;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.statemachine.wire.InputFamily;

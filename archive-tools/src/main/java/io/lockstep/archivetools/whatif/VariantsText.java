@@ -1,6 +1,6 @@
 package io.lockstep.archivetools.whatif;
 
-import io.lockstep.archivetools.TextTable;
+import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.archivetools.grid.Grid;
 import io.lockstep.archivetools.page.GridMap;
 import io.lockstep.archivetools.page.Html;

@@ -1,6 +1,6 @@
 package io.lockstep.archivetools.why;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.why.Story.Checked;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;

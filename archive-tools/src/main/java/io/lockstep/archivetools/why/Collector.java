@@ -1,7 +1,7 @@
 package io.lockstep.archivetools.why;
 
 import io.lockstep.archivetools.history.DecodingWatcher;
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.why.Story.Because;

@@ -2,7 +2,6 @@ package io.lockstep.archivetools.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.archivetools.MemberDirectories;
 import io.lockstep.archivetools.recorded.HourlyLog;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.lockstep.archivetools.whatif;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.grid.Grid;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Watcher;

@@ -1,7 +1,7 @@
 package io.lockstep.chaostests.upkeep;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.archivetools.JsonText;
+import io.lockstep.archivetools.text.JsonText;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.audit.OrderAudit;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.lockstep.chaostests.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.archivetools.Replay;
+import io.lockstep.archivetools.history.Replay;
 import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.archivetools.verify.Verification;

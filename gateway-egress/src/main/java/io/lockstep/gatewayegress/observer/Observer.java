@@ -6,7 +6,7 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.exceptions.AeronException;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.NullCredentialsSupplier;
-import io.lockstep.archivetools.Replay;
+import io.lockstep.archivetools.history.Replay;
 import io.lockstep.archivetools.log.LogListener;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;

@@ -7,7 +7,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ReplayParams;
 import io.aeron.cluster.codecs.ClientSessionDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
-import io.lockstep.archivetools.Replay;
+import io.lockstep.archivetools.history.Replay;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.statemachine.wire.SnapshotReader;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.lockstep.gatewayegress.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.driver.MediaDriver;
-import io.lockstep.archivetools.WireCommand;
+import io.lockstep.archivetools.cli.WireCommand;
 import io.lockstep.archivetools.wire.WireEntry;
 import io.lockstep.archivetools.wire.WireReader;
 import io.lockstep.codecs.wire.WireChannel;

@@ -8,7 +8,7 @@ import io.lockstep.events.EventKind;
 import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.backtest.cell.EventTap;
 import io.lockstep.events.Fill;
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.cell.EventSink;
 import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.backtest.run.TrialCell;

@@ -1,6 +1,6 @@
 package io.lockstep.benchmarks.replay;
 
-import io.lockstep.archivetools.Replay;
+import io.lockstep.archivetools.history.Replay;
 import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.benchmarks.measure.Figures;

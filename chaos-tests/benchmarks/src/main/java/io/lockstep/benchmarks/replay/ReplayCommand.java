@@ -1,6 +1,6 @@
 package io.lockstep.benchmarks.replay;
 
-import io.lockstep.archivetools.MemberDirectories;
+import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.benchmarks.measure.BenchOptions;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;

@@ -1,6 +1,6 @@
 package io.lockstep.backtest.cell;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.Side;

@@ -1,6 +1,6 @@
 package io.lockstep.backtest.data;
 
-import io.lockstep.archivetools.LogTimes;
+import io.lockstep.archivetools.range.LogTimes;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;

@@ -1,6 +1,6 @@
 package io.lockstep.backtest.data;
 
-import io.lockstep.archivetools.MemberDirectories;
+import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.gatewayingress.feed.file.RecordingName;
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.text.TextOptions;

@@ -2,7 +2,7 @@ package io.lockstep.backtest.page;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.page.HtmlView;
 import io.lockstep.archivetools.page.Templates;
 import io.lockstep.backtest.report.Words;

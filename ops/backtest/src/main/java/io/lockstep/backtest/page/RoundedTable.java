@@ -1,6 +1,6 @@
 package io.lockstep.backtest.page;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.page.HtmlTable;
 import io.lockstep.archivetools.page.HtmlTable.Cell;
 import io.lockstep.backtest.report.Table;

@@ -1,6 +1,6 @@
 package io.lockstep.backtest.report;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.result.Dealing;
 import io.lockstep.backtest.result.Equity;
 import io.lockstep.backtest.result.Exposure;

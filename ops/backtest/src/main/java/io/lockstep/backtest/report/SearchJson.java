@@ -2,7 +2,7 @@ package io.lockstep.backtest.report;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.search.Chance;
 import io.lockstep.backtest.search.Search;

@@ -1,6 +1,6 @@
 package io.lockstep.backtest.report;
 
-import io.lockstep.archivetools.TextTable;
+import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.archivetools.grid.Grid;
 import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.search.Chance;

@@ -1,6 +1,6 @@
 package io.lockstep.backtest.report;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.cell.Faults;
 import io.lockstep.backtest.result.Funnel;
 import io.lockstep.backtest.result.Reason;

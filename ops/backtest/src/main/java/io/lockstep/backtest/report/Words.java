@@ -1,6 +1,6 @@
 package io.lockstep.backtest.report;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.result.Returns;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.lockstep.backtest.run;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import java.util.ArrayList;
 import java.util.List;

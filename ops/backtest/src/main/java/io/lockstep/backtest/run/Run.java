@@ -1,6 +1,6 @@
 package io.lockstep.backtest.run;
 
-import io.lockstep.archivetools.UnitWords;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.cell.CandleStep;
 import io.lockstep.backtest.cell.Cell;
 import io.lockstep.backtest.cell.PaperCell;

@@ -1,0 +1,48 @@
+package io.lockstep.archivetools.cli;
+
+import io.lockstep.archivetools.range.LogPoint;
+import io.lockstep.archivetools.range.LogPointParser;
+import io.lockstep.archivetools.range.LogRange;
+import io.lockstep.archivetools.history.History;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Which part of a log a command is about: all of it, unless somebody says otherwise. */
+final class LogRangeOptions {
+    @Option(
+            names = "--from",
+            paramLabel = "POINT",
+            converter = LogPointParser.class,
+            preprocessor = DateAndTime.class,
+            description = {
+                "Start, as a log position (344000), a time (2026-12-17 23:56, 2026-12-17T23:56+09:00), a time"
+                        + " of day (23:56, its last occurrence in the log), or an offset from the end (-10m). Times"
+                        + " without a zone are UTC. Default: the beginning."
+            })
+    private @Nullable LogPoint from;
+
+    @Option(
+            names = "--to",
+            paramLabel = "POINT",
+            converter = LogPointParser.class,
+            preprocessor = DateAndTime.class,
+            description = "End, inclusive of the whole day, minute or second given. Default: the end of the log.")
+    private @Nullable LogPoint to;
+
+    boolean isAll() {
+        return from == null && to == null;
+    }
+
+    /** Where it is in the log, as far as that can be read. */
+    LogRange of(History history) throws IOException {
+        return of(history.archive(), history.end());
+    }
+
+    /** @param end up to where the log can be read */
+    LogRange of(Path archive, long end) throws IOException {
+        final LogRange range = LogRange.find(from, to, archive, end);
+        return new LogRange(range.from(), Math.min(range.to(), end));
+    }
+}

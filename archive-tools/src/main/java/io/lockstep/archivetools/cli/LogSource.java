@@ -1,0 +1,69 @@
+package io.lockstep.archivetools.cli;
+
+import io.lockstep.archivetools.range.LogPoint;
+import io.lockstep.archivetools.range.LogRange;
+import io.lockstep.archivetools.history.History;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Whose log a command reads. */
+final class LogSource {
+    @Option(
+            names = "--data-dir",
+            defaultValue = "data",
+            paramLabel = "DIR",
+            description =
+                    "A member's directory, or the directory that contains node-0, node-1, … (default: ${DEFAULT-VALUE}).")
+    private Path dataDir = Path.of("data");
+
+    @Option(
+            names = "--member",
+            paramLabel = "N",
+            description = "Id of the member whose log is read (default: the first that is up to date).")
+    private @Nullable Integer member;
+
+    Path dataDir() {
+        return dataDir;
+    }
+
+    /** Null is the first that is not behind. */
+    @Nullable
+    Integer member() {
+        return member;
+    }
+
+    /** The same for another build's commands. */
+    List<String> options() {
+        final List<String> options =
+                new ArrayList<>(List.of("--data-dir", dataDir.toAbsolutePath().toString()));
+        if (member != null) {
+            options.addAll(List.of("--member", member.toString()));
+        }
+        return options;
+    }
+
+    History open() throws IOException {
+        return Progress.of(History.open(dataDir, member));
+    }
+
+    /**
+     * Where a point is in a log: just behind an entry.
+     *
+     * @param point null is the end
+     * @throws IllegalArgumentException where the log does not go so far, or begins later
+     */
+    static long position(@Nullable LogPoint point, History history) throws IOException {
+        if (point == null) {
+            return history.end();
+        }
+        if (point instanceof LogPoint.Position position && position.position() > history.end()) {
+            throw new IllegalArgumentException("position " + position.position()
+                    + " is not committed: the log can be read up to position " + history.end());
+        }
+        return LogRange.at(point, history.archive(), history.end());
+    }
+}

@@ -1,0 +1,5 @@
+/** Prints and filters log entries for {@code archive log}. */
+@NullMarked
+package io.lockstep.archivetools.print;
+
+import org.jspecify.annotations.NullMarked;
