@@ -66,7 +66,7 @@ public final class CertifyMain implements Callable<Integer> {
         }
         if (verification.liveReportsCompared() == 0) {
             System.out.println(
-                    "The log has no reports of its members yet: ask for one with ./lockstep command checkpoint.");
+                    "The log has no state hashes to compare yet: request them with ./lockstep command checkpoint.");
             return 1;
         }
         final long inputs = verification.members().values().stream()
@@ -74,8 +74,8 @@ public final class CertifyMain implements Callable<Integer> {
                 .max()
                 .orElse(0);
         System.out.printf(
-                "This build decides as the cell did: %,d inputs, %,d reports of members. It knows behaviour levels up"
-                        + " to %d.%n",
+                "This build reproduces the cell's decisions: %,d inputs, %,d reported hashes. It supports behaviour"
+                        + " levels up to %d.%n",
                 inputs, verification.liveReportsCompared(), Levels.NEWEST);
         return 0;
     }

@@ -57,7 +57,7 @@ public record Build(String name, List<String> command) {
     void awaitEnd(Process process) throws IOException {
         try {
             if (process.waitFor() != 0) {
-                throw new IOException(name + " could not read the log: it says why above");
+                throw new IOException(name + " could not read the log: see its error above");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -76,7 +76,7 @@ public record Build(String name, List<String> command) {
         try {
             awaitEnd(process);
         } catch (IOException e) {
-            throw new IOException(name + " has no answer to archive " + question.getFirst(), e);
+            throw new IOException(name + " does not support archive " + question.getFirst(), e);
         }
         return answer;
     }

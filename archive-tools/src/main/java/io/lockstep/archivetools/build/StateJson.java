@@ -20,7 +20,7 @@ final class StateJson {
     static Part read(String text) throws IOException {
         try (JsonParser json = JSON.createParser(text)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw new IOException("a state is an object, and not "
+                throw new IOException("the build's state must be a JSON object, but is "
                         + text.lines().findFirst().orElse("nothing"));
             }
             return part("", json);

@@ -1,9 +1,9 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.build.Build;
 import io.lockstep.archivetools.build.TwoBuilds;
 import io.lockstep.archivetools.state.Difference;
+import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.whatif.Deviation;
 import io.lockstep.archivetools.whatif.Outcome;
 import io.lockstep.archivetools.why.StoryText;
@@ -40,7 +40,7 @@ public final class BisectCommand implements Callable<Integer> {
             description = "Path of a build: a clone or an unpacked package.")
     private Path good = Path.of("");
 
-    @Option(names = "--bad", required = true, paramLabel = "DIR", description = "The other one.")
+    @Option(names = "--bad", required = true, paramLabel = "DIR", description = "Path of the build to compare it with.")
     private Path bad = Path.of("");
 
     @Mixin
@@ -63,12 +63,12 @@ public final class BisectCommand implements Callable<Integer> {
                 Build.in(good), Build.in(bad), source.options(), source.open().end());
         final Outcome outcome = builds.compare();
         if (outcome.deviations().isEmpty()) {
-            out.println("no difference in " + outcome.inputs() + " inputs on which something was decided");
+            out.println("no difference in " + outcome.inputs() + " inputs that led to outputs");
             return;
         }
         isDifferent = true;
         final Deviation first = outcome.deviations().getFirst();
-        out.println("the first difference: " + StoryText.time(first.timeNs()) + "  position " + first.position() + "  "
+        out.println("first difference: " + StoryText.time(first.timeNs()) + "  position " + first.position() + "  "
                 + first.entry());
         print("good", first.original(), out);
         print("bad", first.changed(), out);
@@ -86,10 +86,10 @@ public final class BisectCommand implements Callable<Integer> {
         try {
             final List<Difference> states = builds.states(position);
             return states.isEmpty()
-                    ? List.of("the same: the difference is in how they decide")
+                    ? List.of("identical: the builds differ only in their outputs")
                     : states.stream().map(Difference::text).toList();
         } catch (IOException e) {
-            return List.of("not known: " + e.getMessage());
+            return List.of("not available: " + e.getMessage());
         }
     }
 }

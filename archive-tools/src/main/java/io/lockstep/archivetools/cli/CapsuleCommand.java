@@ -1,8 +1,8 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.range.LogRange;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Slice;
+import io.lockstep.archivetools.range.LogRange;
 import io.lockstep.archivetools.why.Why;
 import io.lockstep.codecs.Release;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ public final class CapsuleCommand {
             @Mixin LogRangeOptions part) {
         return CommandRunner.run(spec, out -> {
             if (Files.exists(file)) {
-                throw new IllegalArgumentException(file + " is there already");
+                throw new IllegalArgumentException(file + " already exists: choose another file name");
             }
             final History history = source.open();
             final LogRange range = part.of(history);
@@ -68,7 +68,7 @@ public final class CapsuleCommand {
             @Parameters(paramLabel = "DIR", description = "Destination, which must not exist yet.") Path directory) {
         return CommandRunner.run(spec, out -> {
             out.println(Slice.open(file, directory).strip());
-            out.println("look at it: ./lockstep archive why --data-dir " + directory);
+            out.println("To inspect it: ./lockstep archive why --data-dir " + directory);
         });
     }
 }

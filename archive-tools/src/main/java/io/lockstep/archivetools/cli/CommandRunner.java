@@ -1,7 +1,7 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.log.DamagedLogException;
+import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.strategies.MissingStrategyError;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Runs a command that reads a log. Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read, or the query has no result. */
 final class CommandRunner {
     /** The command's work. */
-interface Action {
+    interface Action {
         void print(LineOutput out) throws IOException;
     }
 
@@ -28,8 +28,9 @@ interface Action {
         } catch (LineOutput.ClosedException e) {
             return 0;
         } catch (DamagedLogException e) {
-            err.println(name + ": " + e.getMessage() + ". Another member may have it whole: --member N asks one, and"
-                    + " ./lockstep archive verify compares all");
+            err.println(name + ": " + e.getMessage()
+                    + ". Another member may have an intact copy: select it with --member N, or"
+                    + " compare all with ./lockstep archive verify");
             return 1;
         } catch (IOException e) {
             err.println(name + ": " + FileErrors.text(e));

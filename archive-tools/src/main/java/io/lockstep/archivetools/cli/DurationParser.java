@@ -18,6 +18,6 @@ final class DurationParser implements ITypeConverter<Duration> {
         } catch (IllegalArgumentException _) {
             // said below
         }
-        throw new TypeConversionException("'" + text + "' is no length of time: 10s, 1m or 2h are");
+        throw new TypeConversionException("'" + text + "' is not a positive duration: write it as 10s, 1m or 2h");
     }
 }

@@ -1,11 +1,11 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.range.LogRange;
-import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.export.Export;
 import io.lockstep.archivetools.export.Format;
 import io.lockstep.archivetools.export.Table;
 import io.lockstep.archivetools.history.History;
+import io.lockstep.archivetools.range.LogRange;
+import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,17 +1,17 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.range.LogRange;
-import io.lockstep.archivetools.print.LogPrinter;
-import io.lockstep.archivetools.print.LogFilter;
-import io.lockstep.archivetools.print.ShardFilter;
-import io.lockstep.archivetools.text.LineOutput;
-import io.lockstep.archivetools.log.MemberDirectories;
-import io.lockstep.archivetools.log.LogTypes;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.DamagedLogException;
+import io.lockstep.archivetools.log.LogTypes;
+import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.MemberLog;
+import io.lockstep.archivetools.print.LogFilter;
+import io.lockstep.archivetools.print.LogPrinter;
+import io.lockstep.archivetools.print.ShardFilter;
+import io.lockstep.archivetools.range.LogRange;
+import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
 import io.lockstep.strategies.MissingStrategyError;
@@ -114,7 +114,8 @@ public final class LogCommand implements Callable<Integer> {
     private int print(Set<String> wantedTypes, PrintWriter err) throws IOException {
         final Map<Integer, Path> directories = MemberDirectories.find(dataDir);
         if (member != null && !directories.containsKey(member)) {
-            throw new IOException("no member " + member + " in " + dataDir + ", only " + directories.keySet());
+            throw new IOException(
+                    "no member " + member + " in " + dataDir + ": it contains the members " + directories.keySet());
         }
         final CellLogs cell = new CellLogs(directories);
         final MemberLog log = cell.require(member);

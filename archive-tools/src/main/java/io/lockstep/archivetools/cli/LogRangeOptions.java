@@ -1,9 +1,9 @@
 package io.lockstep.archivetools.cli;
 
+import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.range.LogPoint;
 import io.lockstep.archivetools.range.LogPointParser;
 import io.lockstep.archivetools.range.LogRange;
-import io.lockstep.archivetools.history.History;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.lockstep.archivetools.cli;
 
+import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.range.LogPoint;
 import io.lockstep.archivetools.range.LogPointParser;
-import io.lockstep.archivetools.text.LineOutput;
-import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.state.StateText;
 import io.lockstep.archivetools.state.StateView;
+import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.why.Moment;
 import io.lockstep.archivetools.why.Stepper;
 import io.lockstep.codecs.Release;

@@ -1,18 +1,18 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.range.LogPoint;
-import io.lockstep.archivetools.range.LogPointParser;
-import io.lockstep.archivetools.text.JsonText;
-import io.lockstep.archivetools.text.JsonValue;
-import io.lockstep.archivetools.text.LineOutput;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
+import io.lockstep.archivetools.range.LogPoint;
+import io.lockstep.archivetools.range.LogPointParser;
 import io.lockstep.archivetools.state.Difference;
 import io.lockstep.archivetools.state.Part;
 import io.lockstep.archivetools.state.StateText;
 import io.lockstep.archivetools.state.StateView;
+import io.lockstep.archivetools.text.JsonText;
+import io.lockstep.archivetools.text.JsonValue;
+import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -109,7 +109,7 @@ public final class StateCommand implements Callable<Integer> {
         for (final String name : only) {
             final Part part = state.part(name.toLowerCase(Locale.ROOT).strip());
             if (part == null) {
-                throw new IllegalArgumentException("there is no part " + name + ", only "
+                throw new IllegalArgumentException("unknown part " + name + ": --only accepts "
                         + String.join(
                                 ", ", state.parts().stream().map(Part::name).toList()));
             }

@@ -85,7 +85,7 @@ public final class VerifyCommand implements Callable<Integer> {
         if (!member.isRunning()) {
             return "";
         }
-        return member.endPosition() < committed ? "  running, still copies the log" : "  running";
+        return member.endPosition() < committed ? "  running, still catching up" : "  running";
     }
 
     /** What is to be done about several is said once, under the last of them. */

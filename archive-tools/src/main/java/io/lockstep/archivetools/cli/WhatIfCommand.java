@@ -1,15 +1,15 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.range.LogRange;
-import io.lockstep.archivetools.text.JsonText;
-import io.lockstep.archivetools.text.JsonValue;
-import io.lockstep.archivetools.text.LineOutput;
-import io.lockstep.archivetools.text.CountLine;
 import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.archivetools.build.Build;
 import io.lockstep.archivetools.build.TwoBuilds;
 import io.lockstep.archivetools.grid.Grid;
 import io.lockstep.archivetools.history.History;
+import io.lockstep.archivetools.range.LogRange;
+import io.lockstep.archivetools.text.CountLine;
+import io.lockstep.archivetools.text.JsonText;
+import io.lockstep.archivetools.text.JsonValue;
+import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.whatif.Changes;
 import io.lockstep.archivetools.whatif.Deviation;
 import io.lockstep.archivetools.whatif.NewVersion;
@@ -120,13 +120,13 @@ public final class WhatIfCommand implements Callable<Integer> {
 
     private void print(LineOutput out) throws IOException {
         if (page != null && grid.isEmpty()) {
-            throw new IllegalArgumentException("--html writes a grid: --grid STRATEGY.PARAMETER=10,20,40");
+            throw new IllegalArgumentException("--html needs a grid: add --grid STRATEGY.PARAMETER=10,20,40");
         }
         if (jar != null || build != null) {
             final boolean isAlone = parameters.isEmpty() && limits.isEmpty() && grid.isEmpty() && part.isAll();
             if (!isAlone || (jar != null && build != null)) {
                 throw new IllegalArgumentException((jar != null ? "--strategy-jar" : "--build")
-                        + " is compared alone, and from the beginning of the log: leave the other options out");
+                        + " compares the whole log, and cannot be combined with other changes, --from or --to");
             }
         }
         if (build != null) {
@@ -154,9 +154,9 @@ public final class WhatIfCommand implements Callable<Integer> {
 
     private void print(Grid all, History history, LogRange range, LineOutput out) throws IOException {
         if (all.axes().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "--grid tries several values: " + grid.keySet().iterator().next()
-                            + "=10,20,40 or 10..50..10. One value is set with --set or --limit");
+            throw new IllegalArgumentException("--grid needs several values, such as "
+                    + grid.keySet().iterator().next()
+                    + "=10,20,40 or 10..50..10. For a single value, use --set or --limit");
         }
         final Variants variants;
         try (CountLine line = new CountLine("variants")) {
@@ -188,14 +188,14 @@ public final class WhatIfCommand implements Callable<Integer> {
         for (final Deviation deviation : outcome.deviations()) {
             out.println(StoryText.time(deviation.timeNs()) + "  position " + deviation.position() + "  "
                     + deviation.entry());
-            print("was", deviation.original(), out);
-            print("would have been", deviation.changed(), out);
+            print("recorded", deviation.original(), out);
+            print("with the change", deviation.changed(), out);
         }
         out.println(String.format(
-                "%,d of %,d inputs would have been answered otherwise%s",
+                "%,d of %,d inputs would have had different outputs%s",
                 outcome.different(), outcome.inputs(), outcome.isCut() ? "; the rest was not compared" : ""));
-        print("was", outcome.original(), out);
-        print("would have been", outcome.changed(), out);
+        print("recorded", outcome.original(), out);
+        print("with the change", outcome.changed(), out);
     }
 
     private static void print(String which, Deviation.Decision decision, LineOutput out) {
@@ -203,13 +203,13 @@ public final class WhatIfCommand implements Callable<Integer> {
         decision.said().forEach(line -> out.println("    > " + line));
         decision.refusing()
                 .forEach(check -> out.println(
-                        "    refused by " + check.check() + ": " + check.observed() + ", allowed " + check.allowed()));
+                        "    rejected by " + check.check() + ": " + check.observed() + ", allowed " + check.allowed()));
         decision.because().forEach(line -> out.println("    " + line));
     }
 
     private static void print(String which, Outcome.Totals totals, LineOutput out) {
         out.println(String.format(
-                "  %-16s %,d sent, %,d cancels, %,d refused by risk",
+                "  %-16s %,d sent, %,d cancels, %,d rejected by risk checks",
                 which, totals.placed(), totals.cancelled(), totals.refused()));
     }
 }

@@ -105,7 +105,8 @@ public final class WhyCommand implements Callable<Integer> {
             case WhyQuery.OfLatest latest -> {
                 final Long orderId = why.latest(latest.kind());
                 if (orderId == null) {
-                    throw new IllegalArgumentException("there was none");
+                    throw new IllegalArgumentException(
+                            "the log has no order that matches '" + String.join(" ", what) + "'");
                 }
                 tell(orderId, why, out);
             }
@@ -124,8 +125,8 @@ public final class WhyCommand implements Callable<Integer> {
                 .map(attempt -> attempt.name().replace('X', '-'))
                 .toList();
         if (!names.contains("") && !names.contains(order.name())) {
-            throw new IllegalArgumentException("order " + order.name() + " is none of this cell's: its order "
-                    + order.orderId() + " is called " + String.join(", ", names));
+            throw new IllegalArgumentException("order " + order.name() + " does not belong to this cell, whose order "
+                    + order.orderId() + " has the client order id " + String.join(", ", names));
         }
     }
 
@@ -133,7 +134,7 @@ public final class WhyCommand implements Callable<Integer> {
         final Story story = why.order(orderId);
         if (story == null) {
             throw new IllegalArgumentException("there is no order " + orderId + " up to position "
-                    + why.history().end() + ". A position of the log is asked for with: at " + orderId);
+                    + why.history().end() + ". To explain a log position, use: why at " + orderId);
         }
         if (page != null) {
             Files.writeString(page, StoryPage.of(story));
@@ -153,15 +154,15 @@ public final class WhyCommand implements Callable<Integer> {
                 .toList();
         if (meant.isEmpty()) {
             throw new IllegalArgumentException("there is no trade " + trade.tradeId()
-                    + (orders.isEmpty() ? "" : " there, only on " + orders.keySet()));
+                    + (orders.isEmpty() ? "" : " on that shard, only on " + orders.keySet()));
         } else if (meant.size() > 1) {
-            throw new IllegalArgumentException("trade " + trade.tradeId() + " is one of each of " + meant
-                    + ". Say which: fill " + meant.getFirst() + " " + trade.tradeId());
+            throw new IllegalArgumentException("trade " + trade.tradeId() + " exists on several shards: " + meant
+                    + ". Name one, as in: why fill " + meant.getFirst() + " " + trade.tradeId());
         }
         final long orderId = orders.getOrDefault(meant.getFirst(), 0L);
         if (orderId == 0) {
             throw new IllegalArgumentException("trade " + trade.tradeId()
-                    + " was of an order that is none of this cell's: why position " + meant.getFirst() + " shows it");
+                    + " filled an order that this cell did not place. See: why position " + meant.getFirst());
         }
         tell(orderId, why, out);
     }
@@ -173,7 +174,7 @@ public final class WhyCommand implements Callable<Integer> {
         }
         out.println(holding.position());
         if (holding.left() > 0) {
-            out.println("  … " + holding.left() + " changes before");
+            out.println("  … " + holding.left() + " earlier changes");
         }
         for (final Holding.Change change : holding.changes()) {
             out.println("  " + StoryText.time(change.timeNs()) + "  " + change.cause());
@@ -183,7 +184,7 @@ public final class WhyCommand implements Callable<Integer> {
 
     private void tell(@Nullable Moment moment, LineOutput out) {
         if (moment == null) {
-            throw new IllegalArgumentException("the log has no entry there");
+            throw new IllegalArgumentException("the log has no entry at that position or time");
         }
         if (isJson) {
             out.println(JsonText.object(json -> JsonValue.writeFields(moment, json)));
@@ -196,9 +197,9 @@ public final class WhyCommand implements Callable<Integer> {
         out.println(StoryText.time(moment.timeNs()) + "  position " + moment.position() + "  " + moment.entry());
         moment.because()
                 .forEach((strategy, reasons) -> reasons.forEach(because -> out.println("  " + strategy + ": "
-                        + because.name() + " was " + because.value() + ", and had to reach " + because.threshold())));
+                        + because.name() + " was " + because.value() + ", threshold " + because.threshold())));
         moment.said().forEach(line -> out.println("  > " + line));
-        moment.orders().forEach(orderId -> out.println("  ./lockstep archive why " + orderId + " tells more"));
+        moment.orders().forEach(orderId -> out.println("  details: ./lockstep archive why " + orderId));
     }
 
     /** In a line, or with JSON whole. */

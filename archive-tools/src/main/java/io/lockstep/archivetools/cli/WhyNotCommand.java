@@ -1,14 +1,14 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.range.LogRange;
-import io.lockstep.archivetools.text.JsonText;
-import io.lockstep.archivetools.text.JsonValue;
-import io.lockstep.archivetools.text.UnitWords;
-import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.history.History;
+import io.lockstep.archivetools.range.LogRange;
 import io.lockstep.archivetools.silence.Activity;
 import io.lockstep.archivetools.silence.Silence;
 import io.lockstep.archivetools.silence.WhyNot;
+import io.lockstep.archivetools.text.JsonText;
+import io.lockstep.archivetools.text.JsonValue;
+import io.lockstep.archivetools.text.LineOutput;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.time.Duration;
@@ -86,11 +86,11 @@ public final class WhyNotCommand implements Callable<Integer> {
         final List<String> known = activities.stream().map(Activity::strategy).toList();
         for (final String name : names) {
             if (!known.contains(name)) {
-                throw new IllegalArgumentException("there is no strategy " + name + " in that time, only " + known);
+                throw new IllegalArgumentException("unknown strategy " + name + ": the selected period has " + known);
             }
         }
         if (known.isEmpty()) {
-            throw new IllegalArgumentException("there are no strategies in that time");
+            throw new IllegalArgumentException("no strategy is defined in the selected period: check --from and --to");
         }
         activities.stream()
                 .filter(activity -> names.isEmpty() || names.contains(activity.strategy()))
@@ -102,7 +102,7 @@ public final class WhyNotCommand implements Callable<Integer> {
             out.println(JsonText.object(json -> JsonValue.writeFields(activity, json)));
             return;
         }
-        out.println(activity.strategy() + ": " + activity.decisions() + " decisions carried out, silent in "
+        out.println(activity.strategy() + ": " + activity.decisions() + " accepted proposals; none in "
                 + activity.silent() + " of " + activity.periods() + " periods of "
                 + UnitWords.duration(period.toNanos()));
         for (final Silence silence : activity.silences()) {

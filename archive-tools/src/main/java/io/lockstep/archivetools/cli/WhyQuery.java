@@ -73,8 +73,9 @@ sealed interface WhyQuery {
         if (shard.matches()) {
             return new OfShard(shard.group(1) == null ? shard.group(2) : shard.group(1));
         }
-        throw new IllegalArgumentException("'" + text + "' is nothing that can be asked about. Possible: an order or a"
-                + " refusal (17, or L-1-0-h-1 as at the venue), fill 601, position BTCUSDT.spot#0,"
-                + " at 344032 or at 23:56, the last order, refusal, rejection, fill or doubt, the slowest");
+        throw new IllegalArgumentException(
+                "'" + text + "' is not a valid query. Use an order id (17), a client order id (L-1-0-h-1), fill 601,"
+                        + " position BTCUSDT.spot#0, at 344032, at 23:56, last order (or refusal, rejection, fill, doubt),"
+                        + " or slowest");
     }
 }

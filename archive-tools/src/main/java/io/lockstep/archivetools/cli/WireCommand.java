@@ -1,8 +1,8 @@
 package io.lockstep.archivetools.cli;
 
+import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.text.JsonText;
 import io.lockstep.archivetools.text.LineOutput;
-import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.wire.WireEntry;
 import io.lockstep.archivetools.wire.WireReader;
 import io.lockstep.codecs.FileErrors;
@@ -71,17 +71,17 @@ public final class WireCommand implements Callable<Integer> {
             return 1;
         } catch (NoSuchFileException e) {
             err.println(
-                    "lockstep archive wire: cannot be read: the gateway has just deleted its oldest part. Repeat the"
-                            + " command");
+                    "lockstep archive wire: the gateway deleted the oldest part of its journal while it was being read. Run the command again");
             return 2;
         } catch (IOException e) {
-            err.println("lockstep archive wire: cannot be read: " + FileErrors.text(e));
+            err.println("lockstep archive wire: cannot read the journal: " + FileErrors.text(e));
             return 2;
         } finally {
             spec.commandLine().getOut().flush();
         }
         if (account != null && !accounts.contains(account)) {
-            err.println("lockstep archive wire: nothing of account " + account + ", only of " + accounts);
+            err.println("lockstep archive wire: no records of account " + account + ": the journal has accounts "
+                    + accounts);
         }
         return 0;
     }

@@ -38,7 +38,8 @@ public final class Export implements EventListener {
      *
      * @return the number of rows
      */
-    public static long write(History history, Table table, long from, long to, Path directory, Format format) throws IOException {
+    public static long write(History history, Table table, long from, long to, Path directory, Format format)
+            throws IOException {
         try (DayFiles files = new DayFiles(directory, table, format);
                 EventStream stream = new FileEventStream(history, StreamStart.after(Cursor.endOf(from)), to)) {
             stream.run(new Export(table, files));
@@ -48,7 +49,9 @@ public final class Export implements EventListener {
     }
 
     @Override
-    public Set<EventKind> kinds() { return Set.of(table.kind()); }
+    public Set<EventKind> kinds() {
+        return Set.of(table.kind());
+    }
 
     /** A capsule holds only a part of its log, and that part is exported. */
     @Override
@@ -66,7 +69,9 @@ public final class Export implements EventListener {
     public void onEvent(Event event) {
         switch (event) {
             case OrderUpdated order -> {
-                if (order.ended()) { files.write(row(order)); }
+                if (order.ended()) {
+                    files.write(row(order));
+                }
             }
             case Fill fill -> files.write(row(fill));
             case Posting posting -> posting.entries().forEach(entry -> files.write(row(posting, entry)));
@@ -78,31 +83,91 @@ public final class Export implements EventListener {
     }
 
     private static Table.Row row(OrderUpdated order) {
-        return new Table.Order(order.time(), order.position(), order.orderId(), order.shard().name(), owner(order.strategy()), order.side().name(), order.quantity(), order.price(),
-                order.type().name(), order.timeInForce().name(), order.state().name(), order.filled(), order.attempt(), Objects.toString(order.reason(), ""));
+        return new Table.Order(
+                order.time(),
+                order.position(),
+                order.orderId(),
+                order.shard().name(),
+                owner(order.strategy()),
+                order.side().name(),
+                order.quantity(),
+                order.price(),
+                order.type().name(),
+                order.timeInForce().name(),
+                order.state().name(),
+                order.filled(),
+                order.attempt(),
+                Objects.toString(order.reason(), ""));
     }
 
     private static Table.Row row(Fill fill) {
-        return new Table.Fill(fill.time(), fill.position(), fill.orderId(), fill.attempt(), fill.shard().name(), fill.side().name(), fill.quantity(), fill.price(),
-                fill.liquidity().name(), fill.fee(), fill.feeAsset(), fill.tradeId(), fill.origin().name());
+        return new Table.Fill(
+                fill.time(),
+                fill.position(),
+                fill.orderId(),
+                fill.attempt(),
+                fill.shard().name(),
+                fill.side().name(),
+                fill.quantity(),
+                fill.price(),
+                fill.liquidity().name(),
+                fill.fee(),
+                fill.feeAsset(),
+                fill.tradeId(),
+                fill.origin().name());
     }
 
     private static Table.Row row(Posting posting, Posting.Entry entry) {
-        return new Table.Posting(posting.time(), posting.position(), posting.reason().name(), posting.reference(), entry.kind().name(), entry.owner(), entry.asset(), entry.amount());
+        return new Table.Posting(
+                posting.time(),
+                posting.position(),
+                posting.reason().name(),
+                posting.reference(),
+                entry.kind().name(),
+                entry.owner(),
+                entry.asset(),
+                entry.amount());
     }
 
     private static Table.Row row(PositionUpdated held) {
-        return new Table.Holding(held.time(), held.position(), held.shard().name(), held.quantity(), held.cost(), held.realisedPnl(), held.fees(), held.funding(), held.shard().instrument().settleAsset());
+        return new Table.Holding(
+                held.time(),
+                held.position(),
+                held.shard().name(),
+                held.quantity(),
+                held.cost(),
+                held.realisedPnl(),
+                held.fees(),
+                held.funding(),
+                held.shard().instrument().settleAsset());
     }
 
     private static Table.Row row(Quote quote) {
-        return new Table.Quote(quote.time(), quote.position(), quote.instrument().name(), quote.bid(), quote.bidQuantity(), quote.ask(), quote.askQuantity());
+        return new Table.Quote(
+                quote.time(),
+                quote.position(),
+                quote.instrument().name(),
+                quote.bid(),
+                quote.bidQuantity(),
+                quote.ask(),
+                quote.askQuantity());
     }
 
     private static Table.Row row(Decision decision) {
-        return new Table.Decision(decision.time(), decision.position(), owner(decision.strategy()), decision.action().name(), decision.orderId(), decision.shard().name(),
-                decision.side().name(), decision.quantity(), decision.price(), Objects.toString(decision.reason(), "CARRIED_OUT"));
+        return new Table.Decision(
+                decision.time(),
+                decision.position(),
+                owner(decision.strategy()),
+                decision.action().name(),
+                decision.orderId(),
+                decision.shard().name(),
+                decision.side().name(),
+                decision.quantity(),
+                decision.price(),
+                Objects.toString(decision.reason(), "CARRIED_OUT"));
     }
 
-    private static String owner(@Nullable StrategyRef strategy) { return strategy == null ? "operator" : strategy.name(); }
+    private static String owner(@Nullable StrategyRef strategy) {
+        return strategy == null ? "operator" : strategy.name();
+    }
 }

@@ -8,26 +8,34 @@ import org.jspecify.annotations.Nullable;
 /** The tables that can be exported, with their columns. Amounts are exact decimals; a missing value is null or empty. */
 public enum Table {
     ORDERS(
-            EventKind.ORDER_UPDATED, Order.class,
-            "orders in their final state; an order that a late fill changed appears again, and its last" + " row is valid"),
+            EventKind.ORDER_UPDATED,
+            Order.class,
+            "orders in their final state; an order that a late fill changed appears again, and its last"
+                    + " row is valid"),
     FILLS(EventKind.FILL, Fill.class, "fills, including liquidations and settlements by the venue"),
     LEDGER(EventKind.POSTING, Posting.class, "ledger postings; those of one log position sum to zero for each asset"),
     POSITIONS(EventKind.POSITION_UPDATED, Holding.class, "positions of shards, after each change"),
     MARKET(EventKind.QUOTE, Quote.class, "best quotes, after each change of a book"),
-    DECISIONS(EventKind.DECISION, Decision.class, "orders proposed by strategies and operators, with the engine's decision");
+    DECISIONS(
+            EventKind.DECISION,
+            Decision.class,
+            "orders proposed by strategies and operators, with the engine's decision");
 
     private final EventKind kind;
-private final Class<? extends Record> row;
+    private final Class<? extends Record> row;
     private final String meaning;
 
-    Table(EventKind kind, Class<? extends Record> row, String meaning) { this.kind = kind;
+    Table(EventKind kind, Class<? extends Record> row, String meaning) {
+        this.kind = kind;
         this.row = row;
         this.meaning = meaning;
     }
 
-    EventKind kind() { return kind; }
+    EventKind kind() {
+        return kind;
+    }
 
-Class<? extends Record> row() {
+    Class<? extends Record> row() {
         return row;
     }
 

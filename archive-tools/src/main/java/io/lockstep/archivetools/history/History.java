@@ -1,9 +1,9 @@
 package io.lockstep.archivetools.history;
 
-import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.history.Waypoints.Waypoint;
 import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.LogReader;
+import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.MemberLog;
 import io.lockstep.archivetools.log.SegmentFiles;
 import io.lockstep.strategies.KeptStrategies;
@@ -51,7 +51,8 @@ public final class History {
     public static History open(Path dataDir, @Nullable Integer member) throws IOException {
         final Map<Integer, Path> directories = MemberDirectories.find(dataDir);
         if (member != null && !directories.containsKey(member)) {
-            throw new IOException("no member " + member + " in " + dataDir + ", only " + directories.keySet());
+            throw new IOException(
+                    "no member " + member + " in " + dataDir + ": it contains the members " + directories.keySet());
         }
         final CellLogs cell = new CellLogs(directories);
         final MemberLog log = cell.require(member);

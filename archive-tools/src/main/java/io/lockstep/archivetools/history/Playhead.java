@@ -1,10 +1,10 @@
 package io.lockstep.archivetools.history;
 
-import io.lockstep.archivetools.log.LogTypes;
 import io.lockstep.archivetools.history.Waypoints.Waypoint;
 import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogListener;
 import io.lockstep.archivetools.log.LogReader;
+import io.lockstep.archivetools.log.LogTypes;
 import io.lockstep.codecs.Principals;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;

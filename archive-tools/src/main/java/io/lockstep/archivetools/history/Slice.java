@@ -123,14 +123,14 @@ public final class Slice {
      */
     public static String open(Path file, Path directory) throws IOException {
         if (Files.exists(directory)) {
-            throw new IOException(directory + " is there already: name a new directory");
+            throw new IOException(directory + " already exists: choose a new directory");
         }
         String about = null;
         try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 final Path target = directory.resolve(entry.getName()).normalize();
                 if (!target.startsWith(directory.normalize())) {
-                    throw new IOException(file + " is no capsule: it would write outside of " + directory);
+                    throw new IOException(file + " is not a valid capsule: it would write outside of " + directory);
                 }
                 Files.createDirectories(target.resolveSibling(""));
                 unpack(zip, target);
@@ -144,7 +144,7 @@ public final class Slice {
 
     private static String require(@Nullable String about, Path file) throws IOException {
         if (about == null) {
-            throw new IOException(file + " is no capsule");
+            throw new IOException(file + " is not a capsule: create one with ./lockstep archive capsule save");
         }
         return about;
     }

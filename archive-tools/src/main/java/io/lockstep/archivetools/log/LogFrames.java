@@ -67,7 +67,7 @@ public final class LogFrames implements LogReader.FrameHandler {
 
     private static void check(long position, boolean isPossible) {
         if (!isPossible) {
-            throw new DamagedLogException(position, "the entry that ends here is not one of the cluster's");
+            throw new DamagedLogException(position, "the entry that ends here is not a valid cluster log entry");
         }
     }
 

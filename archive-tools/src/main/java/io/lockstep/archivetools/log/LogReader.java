@@ -84,7 +84,7 @@ public final class LogReader {
     private void goTo(long from) throws IOException {
         if (from < position) {
             throw new IOException("the log in " + segments.getFirst().file().getParent() + " begins at position "
-                    + position + ": what was before is not there");
+                    + position + ": the earlier entries are missing");
         }
         position = from;
     }
@@ -188,10 +188,11 @@ public final class LogReader {
     private void checkMessage(SegmentFiles.Segment segment, byte flags) {
         final boolean begins = (flags & FrameDescriptor.BEGIN_FRAG_FLAG) != 0;
         if (begins && isInMessage) {
-            throw new DamagedLogException(lastFramePosition, segment.file(), "the message has no end");
+            throw new DamagedLogException(
+                    lastFramePosition, segment.file(), "a fragmented message lacks its last fragment");
         }
         if (!begins && !isInMessage && !isFirst) {
-            throw new DamagedLogException(position, segment.file(), "the message has no beginning");
+            throw new DamagedLogException(position, segment.file(), "a fragmented message lacks its first fragment");
         }
         isInMessage = (flags & FrameDescriptor.END_FRAG_FLAG) == 0;
     }
@@ -200,22 +201,22 @@ public final class LogReader {
     private @Nullable String wrongIn(
             UnsafeBuffer buffer, int offset, int frameLength, int alignedLength, int type, boolean isPadding) {
         if (frameLength >= HEADER && alignedLength > buffer.capacity() - offset && isCutOff(buffer)) {
-            return "the file is cut off behind " + buffer.capacity() + " bytes";
+            return "the file is cut off after " + buffer.capacity() + " bytes";
         }
         if (frameLength < HEADER || alignedLength < HEADER || alignedLength > buffer.capacity() - offset) {
-            return "a frame of " + frameLength + " bytes is not possible";
+            return "a frame of " + frameLength + " bytes is invalid";
         }
         if (type != HeaderFlyweight.HDR_TYPE_DATA && !isPadding) {
-            return "a frame of type " + type + " is not possible";
+            return "a frame of type " + type + " is invalid";
         }
         if (buffer.getByte(offset + HeaderFlyweight.VERSION_FIELD_OFFSET) != HeaderFlyweight.CURRENT_VERSION) {
-            return "the frame's version is not the one in use";
+            return "the frame has an unsupported version";
         }
         if ((buffer.getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET) & ~KNOWN_FLAGS & 0xFF) != 0) {
-            return "the frame's flags are not possible";
+            return "the frame has invalid flags";
         }
         if (buffer.getInt(offset + DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET) != streamId) {
-            return "the frame is of another stream";
+            return "the frame belongs to another stream";
         }
         if (buffer.getLong(offset + DataHeaderFlyweight.RESERVED_VALUE_OFFSET) != 0) {
             return "the frame's reserved field is not empty";
@@ -259,6 +260,6 @@ public final class LogReader {
 
     private DamagedLogException cutOff(SegmentFiles.Segment segment, UnsafeBuffer buffer) {
         return new DamagedLogException(
-                position, segment.file(), "the file is cut off behind " + buffer.capacity() + " bytes");
+                position, segment.file(), "the file is cut off after " + buffer.capacity() + " bytes");
     }
 }

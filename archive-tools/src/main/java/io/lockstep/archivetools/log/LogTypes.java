@@ -50,7 +50,7 @@ public final class LogTypes {
         }
     }
 
-    Set<String> names() {
+    public Set<String> names() {
         return names;
     }
 

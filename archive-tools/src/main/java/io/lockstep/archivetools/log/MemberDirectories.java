@@ -22,8 +22,8 @@ public final class MemberDirectories {
     public static Map<Integer, Path> find(Path dataDir) throws IOException {
         final Map<Integer, Path> members = search(dataDir);
         if (members.isEmpty()) {
-            throw new IOException(
-                    "no member's data in " + dataDir + ": expected directories node-0, node-1, … with an archive each");
+            throw new IOException("no member data in " + dataDir
+                    + ": expected directories node-0, node-1, … that each contain an archive");
         }
         return members;
     }

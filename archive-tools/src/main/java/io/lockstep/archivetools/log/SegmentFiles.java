@@ -90,9 +90,8 @@ public final class SegmentFiles {
         final Path cold = Path.of(Files.exists(place) ? Files.readString(place).strip() : "cold");
         if (!Files.isDirectory(cold)) {
             throw new IOException("the log in " + archive + " begins at position "
-                    + here.getFirst().position() + ". What was before is in " + cold
-                    + ", which is not here: mount it, or"
-                    + " write into " + place + " where it is");
+                    + here.getFirst().position() + ". The earlier entries are in " + cold
+                    + ", which is not accessible: mount it, or write its path into " + place);
         }
         final List<Segment> all = new ArrayList<>();
         for (Segment segment : byNumber(cold, LOG_STREAM).getOrDefault(number, List.of())) {

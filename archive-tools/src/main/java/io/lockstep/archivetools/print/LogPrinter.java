@@ -1,8 +1,8 @@
 package io.lockstep.archivetools.print;
 
-import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
+import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.wire.CheckText;
 import io.lockstep.statemachine.wire.LogLine;

@@ -1,32 +1,29 @@
 package io.lockstep.archivetools.profit;
 
-import io.lockstep.events.Event;
-import io.lockstep.events.pnl.Pnl;
-import java.util.Set;
-import io.lockstep.archivetools.history.History;
-import io.lockstep.events.stream.EventStream;
-import io.lockstep.events.pnl.PnlAttribution;
-import io.lockstep.events.stream.StreamStart;
-import io.lockstep.events.stream.EventListener;
-import io.lockstep.events.EventKind;
-import io.lockstep.events.pnl.PnlKey;
-import io.lockstep.archivetools.history.FileEventStream;
 import io.lockstep.archivetools.ArchiveMain;
-import io.lockstep.archivetools.log.MemberDirectories;
+import io.lockstep.archivetools.history.FileEventStream;
+import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.DamagedLogException;
-import io.lockstep.archivetools.log.LogFrames;
-import io.lockstep.archivetools.log.LogReader;
+import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.MemberLog;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
-import io.lockstep.strategies.KeptStrategies;
+import io.lockstep.events.Event;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.pnl.Pnl;
+import io.lockstep.events.pnl.PnlAttribution;
+import io.lockstep.events.pnl.PnlKey;
+import io.lockstep.events.stream.EventListener;
+import io.lockstep.events.stream.EventStream;
+import io.lockstep.events.stream.StreamStart;
 import io.lockstep.strategies.MissingStrategyError;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +98,9 @@ public final class PnlMain implements Callable<Integer> {
         final History history = new History(log.directory().resolve("archive"), cell.readableEnd(log));
         final PnlAttribution pnl = new PnlAttribution();
         final Period period = new Period();
-        try (EventStream stream = new FileEventStream(history, StreamStart.BEGINNING)) { stream.run(period.and(pnl)); }
+        try (EventStream stream = new FileEventStream(history, StreamStart.BEGINNING)) {
+            stream.run(period.and(pnl));
+        }
         final Map<PnlKey, Pnl> profits = pnl.totals().entrySet().stream()
                 .filter(each -> isWanted(each.getKey().day()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -116,29 +115,32 @@ public final class PnlMain implements Callable<Integer> {
     }
 
     /** The times of the first and last entry. */
-private static final class Period implements EventListener {
-    private long firstNs;
-    private long lastNs;
+    private static final class Period implements EventListener {
+        private long firstNs;
+        private long lastNs;
 
-    @Override
-    public Set<EventKind> kinds() { return Set.of(); }
+        @Override
+        public Set<EventKind> kinds() {
+            return Set.of();
+        }
 
-    @Override
-    public void onEvent(Event event) {}
+        @Override
+        public void onEvent(Event event) {}
 
-    @Override
-    public void onGap(long from, long to) {
-        throw new IllegalArgumentException("the log begins at position " + to + ", but PnL by day needs the whole log: pass a member's directory with its cold storage");
+        @Override
+        public void onGap(long from, long to) {
+            throw new IllegalArgumentException("the log begins at position " + to
+                    + ", but PnL by day needs the whole log: pass a member's directory with its cold storage");
+        }
+
+        @Override
+        public void onEntryStart(long position, long timeNs) {
+            firstNs = firstNs == 0 ? timeNs : firstNs;
+            lastNs = Math.max(lastNs, timeNs);
+        }
     }
 
-    @Override
-    public void onEntryStart(long position, long timeNs) {
-        firstNs = firstNs == 0 ? timeNs : firstNs;
-        lastNs = Math.max(lastNs, timeNs);
-    }
-}
-
-private boolean isWanted(LocalDate day) {
+    private boolean isWanted(LocalDate day) {
         return (from == null || !day.isBefore(from)) && (to == null || !day.isAfter(to));
     }
 }

@@ -1,9 +1,9 @@
 package io.lockstep.archivetools.profit;
 
-import io.lockstep.events.pnl.Pnl;
-import io.lockstep.events.pnl.PnlKey;
 import io.lockstep.archivetools.text.JsonText;
 import io.lockstep.codecs.Decimals;
+import io.lockstep.events.pnl.Pnl;
+import io.lockstep.events.pnl.PnlKey;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;

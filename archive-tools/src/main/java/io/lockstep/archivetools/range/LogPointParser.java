@@ -62,9 +62,8 @@ public final class LogPointParser implements ITypeConverter<LogPoint> {
         } catch (DateTimeException | NumberFormatException e) {
             throw new IllegalArgumentException(
                     "'" + text
-                            + "' is neither a position nor a time. Possible: a position (344000), a date (2026-11-21),"
-                            + " a date and time (2026-11-21T07:35 is UTC, 2026-11-21T07:35+09:00 is elsewhere), a time"
-                            + " alone (07:35: the last one in the log), or -10m, before the log's end",
+                            + "' is neither a position nor a time. Write a position (344000), a date (2026-11-21),"
+                            + " a date and time (2026-11-21T07:35 is UTC, 2026-11-21T07:35+09:00 has a zone), a time of day (07:35, its last occurrence in the log), or an offset from the log's end (-10m)",
                     e);
         }
     }

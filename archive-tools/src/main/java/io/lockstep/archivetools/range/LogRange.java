@@ -30,7 +30,8 @@ public record LogRange(long from, long to) {
      * @param to null is its end
      * @param end up to where the log can be read
      */
-    public static LogRange find(@Nullable LogPoint from, @Nullable LogPoint to, Path archive, long end) throws IOException {
+    public static LogRange find(@Nullable LogPoint from, @Nullable LogPoint to, Path archive, long end)
+            throws IOException {
         final long fromPosition = from instanceof LogPoint.Position position ? position.position() : 0;
         final long toPosition = to instanceof LogPoint.Position position ? Math.min(position.position(), end) : end;
         if (isPosition(from) && isPosition(to)) {
@@ -82,14 +83,14 @@ public record LogRange(long from, long to) {
         }
         final Instant last = Times.read(archive, end, Instant.MAX, Instant.MAX).latest;
         if (point instanceof LogPoint.Time time && time.begin(day(time, last)).isAfter(last) && time.day() != null) {
-            throw new IllegalArgumentException("the log goes up to " + last + " only");
+            throw new IllegalArgumentException("the time is after the log's last entry, at " + last);
         }
         final long position = find(point, null, archive, end).from;
         final Instant first = Times.first(archive);
         if (position == 0
                 && point instanceof LogPoint.Time time
                 && time.begin(day(time, last)).plus(Duration.ofDays(1)).isBefore(first)) {
-            throw new IllegalArgumentException("the log begins later, at " + first);
+            throw new IllegalArgumentException("the time is before the log's first entry, at " + first);
         }
         return position;
     }

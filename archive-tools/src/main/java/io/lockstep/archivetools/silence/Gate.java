@@ -71,7 +71,7 @@ final class Gate {
 
     String why(Instrument instrument) {
         return isThreshold
-                ? name + " had to reach " + UnitWords.of(name, threshold, instrument) + ", and was "
+                ? name + " missed its threshold of " + UnitWords.of(name, threshold, instrument) + ": it was "
                         + UnitWords.of(name, value, instrument) + " at best, " + UnitWords.of(name, shortBy, instrument)
                         + " short, at " + TIME.format(Instant.ofEpochSecond(0, timeNs))
                 : why;

@@ -72,7 +72,7 @@ final class Watched {
             hasActed = true;
         } else {
             refusal = reason.name();
-            gate(refusal, "it wanted to, and was refused: " + reason.meaning() + numbers)
+            gate(refusal, "its proposal was rejected: " + reason.meaning() + numbers)
                     .refuse();
         }
     }
@@ -80,7 +80,7 @@ final class Watched {
     /** It is stopped for it: that holds it from now on. */
     void threw(RuntimeException e) {
         final StackTraceElement[] stack = e.getStackTrace();
-        thrown = "it was stopped, because it threw " + e + (stack.length == 0 ? "" : " at " + stack[0]);
+        thrown = "the strategy was stopped, because it threw " + e + (stack.length == 0 ? "" : " at " + stack[0]);
     }
 
     private Gate gate(String name, String why) {
@@ -104,23 +104,23 @@ final class Watched {
         } else if (state != StrategyState.RUNNING && state != StrategyState.EXITING) {
             return notRunning(state);
         } else if (closed != RejectReason.NONE) {
-            return gate(closed.name(), "any order would have been refused: " + closed.meaning());
+            return gate(closed.name(), "any order would have been rejected: " + closed.meaning());
         } else if (missed != null) {
             final Gate gate = gate(missed, "");
             gate.missed(value, threshold, nowNs);
             return gate;
         } else if (hasOpenOrder) {
-            return gate("OPEN_ORDERS", "it left its open orders as they were");
+            return gate("OPEN_ORDERS", "the strategy left its open orders unchanged");
         }
         return hasSaid
-                ? gate("UNSAID", "all that it named was reached, and it wanted nothing")
+                ? gate("UNSAID", "all recorded thresholds were reached, but the strategy proposed no order")
                 : gate(
                         "UNSAID",
-                        "it wanted nothing, and did not say why: context.because(name, value, threshold) does");
+                        "the strategy proposed no order and recorded no reason: call context.because(name, value, threshold) to record one");
     }
 
     private Gate notRunning(StrategyState why) {
-        return gate(why.name(), why == StrategyState.FAULTED && thrown != null ? thrown : "it was " + why);
+        return gate(why.name(), why == StrategyState.FAULTED && thrown != null ? thrown : "the strategy was " + why);
     }
 
     private boolean hasOpenOrder(SyntheticOrders orders) {
@@ -143,7 +143,7 @@ final class Watched {
             final Gate gate = gates.values().stream()
                     .max(Comparator.comparing(Gate::isRefusal).thenComparingLong(Gate::times))
                     .orElseGet(() -> slot.state() == StrategyState.RUNNING
-                            ? new Gate("NO_MARKET_DATA", "no market data came")
+                            ? new Gate("NO_MARKET_DATA", "no market data arrived")
                             : notRunning(slot.state()));
             if (last != null && last.name().equals(gate.name())) {
                 last.join(gate);

@@ -1,7 +1,7 @@
 package io.lockstep.archivetools.state;
 
-import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.history.Playhead;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;

@@ -17,8 +17,8 @@ final class LiveHashCheck {
             "keep all data directories unchanged. This build probably decides differently from the one that wrote the"
                     + " log: start the cell with the previous build (ops/runbooks/damaged-log.md)";
     static final String ODD_MEMBER =
-            "keep all data directories: this member's state was not what its log says. Its memory may be faulty; the"
-                    + " other members can trade on without it (ops/runbooks/damaged-log.md)";
+            "keep all data directories: this member's live state differed from its log. Its memory may be faulty; the"
+                    + " other members can continue without it (ops/runbooks/damaged-log.md)";
 
     private record Contradiction(MemberReplay.LiveReport live, int logOf, long replayed) {
         Contradiction earlier(Contradiction other) {
@@ -62,7 +62,7 @@ final class LiveHashCheck {
                 member,
                 first.live.position(),
                 String.format(
-                        "had %016x live, and the log of member %d replays to %016x",
+                        "reported the hash %016x live, but the log of member %d replays to %016x",
                         first.live.hash(), first.logOf, first.replayed),
                 whatToDo)));
         return findings;

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  */
 final class Repair {
     static final String NOBODY_KNOWS =
-            "do not move or delete anything: nobody can tell which of them is right. Copy all data directories, then"
+            "do not move or delete anything: there is no majority that shows which log is correct. Copy all data directories, then"
                     + " follow ops/runbooks/damaged-log.md";
 
     private final Collection<MemberReplay> members;

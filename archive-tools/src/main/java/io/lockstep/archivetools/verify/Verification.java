@@ -1,8 +1,8 @@
 package io.lockstep.archivetools.verify;
 
-import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.DamagedLogException;
+import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.MemberLog;
 import io.lockstep.codecs.FileErrors;
 import java.io.IOException;
@@ -131,8 +131,8 @@ public final class Verification {
         missing.forEach(id -> findings.add(new Finding(
                 id,
                 0,
-                "its log is not here, and the others know of it",
-                "give its directory too, as " + dataDir.resolve("node-" + id) + "; or verify a single member with"
+                "its log is not here, although the other logs list this member",
+                "provide its directory too, as " + dataDir.resolve("node-" + id) + "; or verify a single member with"
                         + " --data-dir on its own directory")));
     }
 
@@ -157,7 +157,8 @@ public final class Verification {
                     findings.add(new Finding(
                             member.memberId(),
                             checkpoint.getKey(),
-                            String.format("replays to %016x at this checkpoint, other members do not", hash),
+                            String.format(
+                                    "replays to %016x at this checkpoint, which differs from the other members", hash),
                             forThis < best ? repair.of(member.memberId(), member.directory()) : Repair.NOBODY_KNOWS));
                     alike.remove(member);
                     break;

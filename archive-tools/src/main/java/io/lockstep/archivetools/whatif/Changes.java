@@ -96,7 +96,8 @@ public final class Changes {
                 return;
             }
         }
-        throw new IllegalArgumentException(slot.name() + " has no parameter " + wanted + ", only " + known);
+        throw new IllegalArgumentException(
+                slot.name() + " has no parameter " + wanted + ". Its parameters are " + known);
     }
 
     private void limit(String name, String value, EngineState state) {
@@ -132,7 +133,8 @@ public final class Changes {
     private static RiskLimit limit(String wanted) {
         final RiskLimit limit = find(wanted);
         if (limit == null) {
-            throw new IllegalArgumentException("there is no limit " + wanted + ", only " + List.of(RiskLimit.values()));
+            throw new IllegalArgumentException(
+                    "unknown limit " + wanted + ". The limits are " + List.of(RiskLimit.values()));
         }
         return limit;
     }

@@ -29,7 +29,7 @@ public final class NewVersion implements StrategyFactory {
 
     void requireUsed() {
         if (!isUsed) {
-            throw new IllegalArgumentException("the log has no strategy of " + jar);
+            throw new IllegalArgumentException("the log uses no strategy from " + jar);
         }
     }
 

@@ -128,7 +128,7 @@ final class Side implements RiskTrace, StrategyTrace {
         }
         final var instrument = slot.context().shard().instrument();
         return slot.name() + ": " + reason.name + " was " + UnitWords.of(reason.name, reason.value, instrument)
-                + ", and had to reach " + UnitWords.of(reason.name, reason.threshold, instrument);
+                + ", threshold " + UnitWords.of(reason.name, reason.threshold, instrument);
     }
 
     Outcome.Totals totals() {

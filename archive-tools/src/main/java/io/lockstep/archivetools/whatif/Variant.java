@@ -1,7 +1,7 @@
 package io.lockstep.archivetools.whatif;
 
-import io.lockstep.archivetools.history.Replay;
 import io.lockstep.archivetools.history.Playhead;
+import io.lockstep.archivetools.history.Replay;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.statemachine.wire.InputFamily;
 import java.util.ArrayList;

@@ -1,13 +1,12 @@
 package io.lockstep.archivetools.whatif;
 
-import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.archivetools.grid.Grid;
-import io.lockstep.archivetools.page.GridMap;
-import io.lockstep.archivetools.page.Html;
-import io.lockstep.archivetools.page.PageHead;
+import io.lockstep.archivetools.page.HeatMap;
+import io.lockstep.archivetools.page.HtmlPage;
+import io.lockstep.archivetools.page.HtmlTable;
+import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.archivetools.whatif.Variants.Tried;
 import io.lockstep.archivetools.why.StoryText;
-import io.lockstep.codecs.Release;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,8 +15,7 @@ import java.util.function.Consumer;
 /** Variants for people: as a table, and as a page that needs nothing but a browser. */
 public final class VariantsText {
     private static final String EXACT =
-            "Each decision is taken from what really was. What the market would have answered is"
-                    + " not part of it: with ./lockstep backtest --source DIR the cell trades the same market again, on paper.";
+            "Each decision starts from the recorded state, so fills and PnL are not simulated. For those, run ./lockstep backtest --source DIR.";
 
     private final Variants variants;
     private final Grid grid;
@@ -39,10 +37,10 @@ public final class VariantsText {
         final List<List<String>> rows = new ArrayList<>();
         final List<String> headings =
                 new ArrayList<>(grid.axes().stream().map(Grid.Axis::name).toList());
-        headings.addAll(List.of("decided otherwise", "first at", "sent", "cancels", "refused"));
+        headings.addAll(List.of("differences", "first difference", "sent", "cancels", "rejected"));
         rows.add(headings);
         final List<String> was = new ArrayList<>();
-        grid.axes().forEach(_ -> was.add(was.isEmpty() ? "as it was" : ""));
+        grid.axes().forEach(_ -> was.add(was.isEmpty() ? "recorded" : ""));
         was.addAll(List.of("", ""));
         rows.add(with(was, variants.original(), false));
         for (final Tried tried : variants.variants()) {
@@ -66,35 +64,32 @@ public final class VariantsText {
         return String.format(Locale.ROOT, isCut ? "over %,d" : "%,d", count);
     }
 
-    /** @param span what part of the log it is */
+    /** @param span the part of the log that was compared */
     public String page(String span) {
-        final Html page = new Html();
-        PageHead.write(page, "What if: " + variants.variants().size() + " variants", span);
-        page.element("p", EXACT);
-        final long was = variants.original().placed();
-        final long most = variants.variants().stream()
-                .mapToLong(tried -> Math.abs(tried.changed().placed() - was))
+        final List<List<String>> rows = rows();
+        return new HtmlPage(
+                        "What if: " + variants.variants().size() + " variants",
+                        span,
+                        List.of(heatMap(), HtmlTable.of("All variants", rows.getFirst(), rows.subList(1, rows.size()))),
+                        EXACT)
+                .html();
+    }
+
+    private HeatMap heatMap() {
+        final long recorded = variants.original().placed();
+        final long maxDifference = variants.variants().stream()
+                .mapToLong(tried -> Math.abs(tried.changed().placed() - recorded))
                 .max()
                 .orElse(0);
-        GridMap.write(page, grid, "Orders sent, where there were " + was + ",", "the most of all others", values -> {
-            final long sent = variants.variants().stream()
-                    .filter(tried -> tried.parameters().entrySet().containsAll(values.entrySet()))
-                    .mapToLong(tried -> tried.changed().placed())
-                    .max()
-                    .orElse(0);
-            return new GridMap.Cell(number(sent, false), (double) (sent - was) / Math.max(1, most));
-        });
-        page.element("h2", "All").raw("<div class=\"scroll\"><table class=\"rows\">");
-        final List<List<String>> rows = rows();
-        for (int i = 0; i < rows.size(); i++) {
-            final String element = i == 0 ? "th" : "td";
-            page.raw("<tr>");
-            rows.get(i).forEach(cell -> page.element(element, cell));
-            page.raw("</tr>");
-        }
-        page.raw("</table></div>")
-                .element("footer", Release.NAME + ". Times are UTC.")
-                .raw("</body></html>\n");
-        return page.toString();
+        return new HeatMap(
+                grid, "Orders sent (recorded: " + recorded + ")", "maximum over the other parameters", values -> {
+                    final long sent = variants.variants().stream()
+                            .filter(tried -> tried.parameters().entrySet().containsAll(values.entrySet()))
+                            .mapToLong(tried -> tried.changed().placed())
+                            .max()
+                            .orElse(0);
+                    return new HeatMap.Cell(
+                            number(sent, false), (double) (sent - recorded) / Math.max(1, maxDifference));
+                });
     }
 }

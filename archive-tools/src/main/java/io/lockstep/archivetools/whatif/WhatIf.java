@@ -42,9 +42,9 @@ public final class WhatIf implements Watcher {
                 to);
         for (final Changes changes : each) {
             if (!changes.unknown().isEmpty()) {
-                throw new IllegalArgumentException("the log has nothing that is called " + changes.unknown()
-                        + " in that time: --set STRATEGY.PARAMETER=VALUE, --limit SCOPE.LIMIT=VALUE; archive"
-                        + " state shows all");
+                throw new IllegalArgumentException("no parameter or limit matches " + changes.unknown()
+                        + " in the selected period. Use --set STRATEGY.PARAMETER=VALUE or --limit SCOPE.LIMIT=VALUE;"
+                        + " ./lockstep archive state lists the names");
             }
         }
         return outcomes;

@@ -76,7 +76,7 @@ public final class CheckWords {
         if (check == Check.ORDER_RATE) {
             return "within";
         }
-        return check == Check.SELF_TRADE && allowed == 0 ? "no order of ours" : number(allowed, unit, instrument);
+        return check == Check.SELF_TRADE && allowed == 0 ? "no own order" : number(allowed, unit, instrument);
     }
 
     private static String number(long value, Unit unit, Instrument instrument) {

@@ -1,9 +1,9 @@
 package io.lockstep.archivetools.why;
 
 import io.lockstep.archivetools.history.DecodingWatcher;
-import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.why.Story.Because;
 import io.lockstep.archivetools.why.Story.Checked;
 import io.lockstep.archivetools.why.Story.Review;
@@ -78,7 +78,9 @@ final class Collector implements Watcher, RiskTrace, StrategyTrace {
 
     @Override
     public void onEntry(Playhead at) {
-        events.onEntry(at); reviews.clear(); said.clear();
+        events.onEntry(at);
+        reviews.clear();
+        said.clear();
         touched.clear();
         if (at.length() < MessageHeaderDecoder.ENCODED_LENGTH) {
             return;
@@ -105,10 +107,13 @@ final class Collector implements Watcher, RiskTrace, StrategyTrace {
 
     @Override
     public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        events.onOutput(sessionId, buffer, offset, length); }
+        events.onOutput(sessionId, buffer, offset, length);
+    }
 
-@Override
-public void onApplied(Playhead at) { events.onApplied(at); }
+    @Override
+    public void onApplied(Playhead at) {
+        events.onApplied(at);
+    }
 
     /** Null where it is not one of those that are wanted. */
     @Nullable
@@ -218,7 +223,7 @@ public void onApplied(Playhead at) { events.onApplied(at); }
             final String who = proposal.strategyId() == SyntheticOrder.NO_STRATEGY
                     ? "operator"
                     : at().names().strategy(proposal.strategyId());
-            step(story, 0, who + " wanted " + proposal.kind() + (reason == RejectReason.NONE ? "" : ": " + reason));
+            step(story, 0, who + " requested " + proposal.kind() + (reason == RejectReason.NONE ? "" : ": " + reason));
         }
     }
 

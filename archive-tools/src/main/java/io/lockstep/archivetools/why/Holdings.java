@@ -32,7 +32,9 @@ final class Holdings implements EventListener {
     private long omitted;
     private boolean isFlat;
 
-    private Holdings(int shardId) { this.shardId = shardId; }
+    private Holdings(int shardId) {
+        this.shardId = shardId;
+    }
 
     /** @throws IllegalArgumentException if the log has no such shard */
     static Holding find(History history, String shard) throws IOException {
@@ -42,7 +44,9 @@ final class Holdings implements EventListener {
             if (end.state().shards().find(id) != null) {
                 final String name = end.names().shard(id);
                 known.add(name);
-                if (shard.equalsIgnoreCase(name) || shard.equals(Integer.toString(id))) { return new Holdings(id).collect(history, name); }
+                if (shard.equalsIgnoreCase(name) || shard.equals(Integer.toString(id))) {
+                    return new Holdings(id).collect(history, name);
+                }
             }
         }
         throw new IllegalArgumentException("unknown shard " + shard + ": the log has " + known);
@@ -51,18 +55,26 @@ final class Holdings implements EventListener {
     private Holding collect(History history, String name) throws IOException {
         playhead = history.before(0, new DecodingWatcher(this));
         playhead.moveTo(history.end());
-        final String held = changes.isEmpty() ? name + " has never had a position" : changes.getLast().position();
+        final String held = changes.isEmpty()
+                ? name + " has never had a position"
+                : changes.getLast().position();
         return new Holding(name, held, List.copyOf(changes), omitted);
     }
 
     @Override
-    public Set<EventKind> kinds() { return Set.of(EventKind.FILL, EventKind.POSITION_UPDATED); }
+    public Set<EventKind> kinds() {
+        return Set.of(EventKind.FILL, EventKind.POSITION_UPDATED);
+    }
 
     @Override
-    public void onStart(EventContext started) { context = started; }
+    public void onStart(EventContext started) {
+        context = started;
+    }
 
     @Override
-    public void onEntryStart(long position, long timeNs) { fillText = ""; }
+    public void onEntryStart(long position, long timeNs) {
+        fillText = "";
+    }
 
     @Override
     public void onEvent(Event event) {
@@ -70,7 +82,8 @@ final class Holdings implements EventListener {
         if (event instanceof Fill fill && fill.shard().id() == shardId) {
             fillText = source.outputText();
         } else if (event instanceof PositionUpdated position && position.shard().id() == shardId) {
-            final String cause = fillText.isEmpty() ? Objects.requireNonNull(playhead).line().text() : fillText;
+            final String cause =
+                    fillText.isEmpty() ? Objects.requireNonNull(playhead).line().text() : fillText;
             add(new Change(event.position(), event.timeNs(), cause, source.outputText()));
             isFlat = position.quantity().signum() == 0;
         }

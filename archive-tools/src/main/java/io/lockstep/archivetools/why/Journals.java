@@ -104,12 +104,12 @@ final class Journals {
                         directory, journals::onEntry, times.getMin() - MARGIN_NS, times.getMax() + MARGIN_NS);
                 journals.read.add(journals.gateway);
             } catch (DamagedLogException | IOException e) {
-                journals.read.add(journals.gateway + " in part (" + e.getMessage() + ")");
+                journals.read.add(journals.gateway + " (incomplete: " + e.getMessage() + ")");
             }
         }
         return journals.read.isEmpty()
-                ? "there is no gateway's directory beside the members', name it with --gateway"
-                : "read was " + String.join(", ", journals.read);
+                ? "no gateway directory was found next to the members' directories; pass one with --gateway"
+                : "searched the journals of " + String.join(", ", journals.read);
     }
 
     private void onEntry(WireEntry entry) {

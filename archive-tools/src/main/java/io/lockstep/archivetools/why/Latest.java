@@ -1,24 +1,22 @@
 package io.lockstep.archivetools.why;
 
-import io.lockstep.events.Event;
-import java.util.Set;
 import io.lockstep.archivetools.history.DecodingWatcher;
-import io.lockstep.events.AttemptSent;
-import io.lockstep.events.stream.EventListener;
-import io.lockstep.events.EventKind;
-import io.lockstep.events.AttemptUpdated;
-import io.lockstep.statemachine.engine.order.OrderState;
-import io.lockstep.events.OrderRejected;
-import io.lockstep.events.EpochNanos;
-import io.lockstep.events.Fill;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
-import io.lockstep.archivetools.history.Watcher;
+import io.lockstep.events.AttemptSent;
+import io.lockstep.events.AttemptUpdated;
+import io.lockstep.events.EpochNanos;
+import io.lockstep.events.Event;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.Fill;
+import io.lockstep.events.OrderRejected;
+import io.lockstep.events.stream.EventListener;
+import io.lockstep.statemachine.engine.order.OrderState;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
-import org.agrona.DirectBuffer;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds an order by its outcome, for users who do not know its id. */
@@ -69,7 +67,9 @@ public final class Latest implements EventListener {
     }
 
     @Override
-    public Set<EventKind> kinds() { return Set.of(EventKind.ATTEMPT_SENT, EventKind.ORDER_REJECTED, EventKind.FILL, EventKind.ATTEMPT_UPDATED); }
+    public Set<EventKind> kinds() {
+        return Set.of(EventKind.ATTEMPT_SENT, EventKind.ORDER_REJECTED, EventKind.FILL, EventKind.ATTEMPT_UPDATED);
+    }
 
     @Override
     public void onEvent(Event event) {

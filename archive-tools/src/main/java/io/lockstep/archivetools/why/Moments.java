@@ -96,7 +96,7 @@ final class Moments implements Watcher, StrategyTrace {
     @Override
     public void onMarket(int strategyId, int shardId, StrategyState state, RejectReason closed) {
         if (isWanted && playhead != null && closed != RejectReason.NONE) {
-            said.add(playhead.names().strategy(strategyId) + " could have sent nothing: " + closed.meaning());
+            said.add(playhead.names().strategy(strategyId) + " could not send orders: " + closed.meaning());
         }
     }
 

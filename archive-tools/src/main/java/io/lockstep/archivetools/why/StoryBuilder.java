@@ -67,14 +67,14 @@ final class StoryBuilder {
         for (final AttemptBuilder attempt : attempts.values()) {
             final boolean mayBeSilent = attempt.state.equals(NOT_SENT) || attempt.state.equals("PENDING");
             if (!attempt.isSent() && !mayBeSilent) {
-                holes.add("EA-" + attempt.number + ": no journal has what was sent to the venue: " + journals);
+                holes.add("EA-" + attempt.number + ": the request to the venue is in no wire journal: " + journals);
             } else if (!attempt.isAnswered() && !mayBeSilent && !attempt.state.equals("IN_DOUBT")) {
-                holes.add("EA-" + attempt.number + ": no journal has what the venue answered: " + journals);
+                holes.add("EA-" + attempt.number + ": the venue's response is in no wire journal: " + journals);
             }
         }
         for (final Fill fill : fills) {
             if (fill.postings().isEmpty() || fill.position().isEmpty()) {
-                holes.add("trade " + fill.tradeId() + ": the ledger has no postings of it");
+                holes.add("trade " + fill.tradeId() + ": the ledger has no postings for it");
             }
         }
     }

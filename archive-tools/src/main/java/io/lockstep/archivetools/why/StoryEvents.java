@@ -34,18 +34,33 @@ final class StoryEvents implements EventListener {
 
     private @Nullable StoryBuilder filled;
 
-    StoryEvents(Collector collector) { this.collector = collector; }
-
-    @Override
-    public Set<EventKind> kinds() {
-        return EnumSet.of(EventKind.ORDER_UPDATED, EventKind.ORDER_REJECTED, EventKind.ATTEMPT_SENT, EventKind.ATTEMPT_REQUESTED, EventKind.ATTEMPT_UPDATED,
-                EventKind.POSTING, EventKind.FILL, EventKind.POSITION_UPDATED, EventKind.ANOMALY, EventKind.INPUT_RESULT);
+    StoryEvents(Collector collector) {
+        this.collector = collector;
     }
 
     @Override
-    public void onStart(EventContext started) { context = started; }
+    public Set<EventKind> kinds() {
+        return EnumSet.of(
+                EventKind.ORDER_UPDATED,
+                EventKind.ORDER_REJECTED,
+                EventKind.ATTEMPT_SENT,
+                EventKind.ATTEMPT_REQUESTED,
+                EventKind.ATTEMPT_UPDATED,
+                EventKind.POSTING,
+                EventKind.FILL,
+                EventKind.POSITION_UPDATED,
+                EventKind.ANOMALY,
+                EventKind.INPUT_RESULT);
+    }
 
-    private EventContext context() { return Objects.requireNonNull(context); }
+    @Override
+    public void onStart(EventContext started) {
+        context = started;
+    }
+
+    private EventContext context() {
+        return Objects.requireNonNull(context);
+    }
 
     @Override
     public void onEvent(Event event) {
@@ -55,12 +70,16 @@ final class StoryEvents implements EventListener {
             case AttemptSent sent -> onSent(sent);
             case AttemptRequested request -> addStep(request.orderId(), request.attempt());
             case AttemptUpdated attempt -> onAttempt(attempt);
-            case Posting _ -> postings = collector.touched().isEmpty() ? "" : context().outputText();
+            case Posting _ ->
+                postings = collector.touched().isEmpty() ? "" : context().outputText();
             case Fill fill -> onFill(fill);
             case PositionUpdated _ -> onPosition();
             case Anomaly anomaly -> addStep(anomaly.orderId(), 0);
-            case InputResult result when result.reason() != null ->
-                collector.touched().forEach(story -> collector.step(story, 0, context().outputText()));
+            case InputResult result
+            when result.reason() != null ->
+                collector
+                        .touched()
+                        .forEach(story -> collector.step(story, 0, context().outputText()));
             default -> {}
         }
     }
@@ -81,11 +100,14 @@ final class StoryEvents implements EventListener {
 
     private void onOrder(OrderUpdated order) {
         final StoryBuilder story = addStep(order.orderId(), order.attempt());
-        if (story == null) { return; }
+        if (story == null) {
+            return;
+        }
         final String terms = terms(order.quantity(), order.price());
         if (story.causePosition < 0) {
             collector.begin(story, order.shard().id(), strategyId(order.strategy()));
-            story.terms = order.side() + " " + terms + " " + story.shard + " " + order.type() + " " + order.timeInForce();
+            story.terms =
+                    order.side() + " " + terms + " " + story.shard + " " + order.type() + " " + order.timeInForce();
         }
         story.onTerms(terms, order.strategy() == null);
         story.state = order.state().name();
@@ -97,7 +119,9 @@ final class StoryEvents implements EventListener {
     /** The rejected proposal is either a new order or a change of an existing one. */
     private void onRejected(OrderRejected rejected) {
         final StoryBuilder story = addStep(collector.find(rejected.orderId()), 0);
-        if (story != null && story.causePosition < 0 && context().state().orders().find(rejected.orderId()) == null) {
+        if (story != null
+                && story.causePosition < 0
+                && context().state().orders().find(rejected.orderId()) == null) {
             collector.begin(story, rejected.shard().id(), strategyId(rejected.strategy()));
             story.terms = rejected.side() + " " + terms(rejected.quantity(), rejected.price()) + " " + story.shard;
             story.state = "REFUSED";
@@ -116,8 +140,11 @@ final class StoryEvents implements EventListener {
             attempt.committed(EpochNanos.of(sent.causeTime()), EpochNanos.of(sent.committedTime()));
             attempt.side = sent.side().name();
             attempt.quantity = sent.quantity().toPlainString();
-            attempt.price = sent.price() == null ? context().names().price(sent.shard().id(), 0) : sent.price().toPlainString();
-            attempt.type = sent.type() + " " + sent.timeInForce() + (sent.postOnly() ? " POST_ONLY" : "") + (sent.reduceOnly() ? " REDUCE_ONLY" : "");
+            attempt.price = sent.price() == null
+                    ? context().names().price(sent.shard().id(), 0)
+                    : sent.price().toPlainString();
+            attempt.type = sent.type() + " " + sent.timeInForce() + (sent.postOnly() ? " POST_ONLY" : "")
+                    + (sent.reduceOnly() ? " REDUCE_ONLY" : "");
         }
     }
 
@@ -134,8 +161,17 @@ final class StoryEvents implements EventListener {
     private void onFill(Fill fill) {
         filled = addStep(fill.orderId(), fill.attempt());
         if (filled != null) {
-            filled.fills.add(new Story.Fill(fill.tradeId(), fill.attempt(), fill.position(), fill.timeNs(), fill.quantity().toPlainString(), fill.price().toPlainString(),
-                    fill.liquidity().name(), fill.fee().toPlainString() + " " + fill.feeAsset(), postings, ""));
+            filled.fills.add(new Story.Fill(
+                    fill.tradeId(),
+                    fill.attempt(),
+                    fill.position(),
+                    fill.timeNs(),
+                    fill.quantity().toPlainString(),
+                    fill.price().toPlainString(),
+                    fill.liquidity().name(),
+                    fill.fee().toPlainString() + " " + fill.feeAsset(),
+                    postings,
+                    ""));
         }
         postings = "";
     }
@@ -143,16 +179,30 @@ final class StoryEvents implements EventListener {
     private void onPosition() {
         if (filled != null) {
             final Story.Fill last = filled.fills.removeLast();
-            filled.fills.add(new Story.Fill(last.tradeId(), last.attempt(), last.logPosition(), last.timeNs(), last.quantity(), last.price(), last.liquidity(), last.fee(), last.postings(), context().outputText()));
+            filled.fills.add(new Story.Fill(
+                    last.tradeId(),
+                    last.attempt(),
+                    last.logPosition(),
+                    last.timeNs(),
+                    last.quantity(),
+                    last.price(),
+                    last.liquidity(),
+                    last.fee(),
+                    last.postings(),
+                    context().outputText()));
         }
         filled = null;
     }
 
-    private static int strategyId(@Nullable StrategyRef strategy) { return strategy == null ? SyntheticOrder.NO_STRATEGY : strategy.id(); }
+    private static int strategyId(@Nullable StrategyRef strategy) {
+        return strategy == null ? SyntheticOrder.NO_STRATEGY : strategy.id();
+    }
 
     private static String terms(BigDecimal quantity, @Nullable BigDecimal price) {
         return quantity.toPlainString() + (price == null ? " at market" : "@" + price.toPlainString());
     }
 
-    private static @Nullable String explain(@Nullable RejectReason reason) { return reason == null ? null : reason + ": " + reason.meaning(); }
+    private static @Nullable String explain(@Nullable RejectReason reason) {
+        return reason == null ? null : reason + ": " + reason.meaning();
+    }
 }

@@ -43,7 +43,7 @@ public final class StoryText {
 
     public void write(Story story) {
         lines.accept(story.title());
-        lines.accept("  wanted by " + story.owner());
+        lines.accept("  proposed by " + story.owner());
         if (story.cause() != null) {
             write(story.cause());
         }
@@ -54,18 +54,18 @@ public final class StoryText {
         writeWay(story);
         story.fills().forEach(this::write);
         if (!story.attempts().isEmpty()) {
-            lines.accept("where the time went");
+            lines.accept("latency");
             writeEnds(story.attempts(), "attempts", attempt -> write(attempt, story.hops()));
         }
         story.holes().forEach(hole -> lines.accept("MISSING: " + hole));
     }
 
     private void write(Cause cause) {
-        lines.accept("what led to it, at position " + cause.position() + ", " + time(cause.timeNs())
-                + (cause.leader() < 0 ? "" : ", member " + cause.leader() + " led"));
+        lines.accept("cause: the input at position " + cause.position() + ", " + time(cause.timeNs())
+                + (cause.leader() < 0 ? "" : ", leader: member " + cause.leader()));
         lines.accept("  " + cause.entry());
         for (final Market market : cause.books()) {
-            lines.accept("  " + market.instrument() + "  before " + quote(market.before()) + "  then "
+            lines.accept("  " + market.instrument() + "  before " + quote(market.before()) + "  after "
                     + quote(market.after()));
         }
     }
@@ -77,7 +77,7 @@ public final class StoryText {
     }
 
     private void write(Decider strategy) {
-        lines.accept("what " + strategy.name() + " went by (" + strategy.kind() + ")");
+        lines.accept("strategy " + strategy.name() + " (" + strategy.kind() + ")");
         lines.accept("  parameters  "
                 + strategy.parameters().entrySet().stream()
                         .map(parameter -> parameter.getKey() + " " + parameter.getValue())
@@ -87,7 +87,7 @@ public final class StoryText {
                     + strategy.variables().stream().map(StoryText::text).collect(Collectors.joining(", ")));
         }
         for (final Because because : strategy.because()) {
-            lines.accept("  because     " + because.name() + " was " + because.value() + ", and had to reach "
+            lines.accept("  because     " + because.name() + " was " + because.value() + ", threshold "
                     + because.threshold());
         }
     }
@@ -101,7 +101,7 @@ public final class StoryText {
         final int left = isLong ? 0 : Math.max(0, all.size() - 2 * SHOWN_AT_ENDS);
         all.stream().limit(left == 0 ? all.size() : SHOWN_AT_ENDS).forEach(each);
         if (left > 0) {
-            lines.accept("  … " + left + " " + what + " more: --long shows them");
+            lines.accept("  … " + left + " more " + what + ": --long shows them");
             all.stream().skip((long) SHOWN_AT_ENDS + left).forEach(each);
         }
     }
@@ -115,9 +115,8 @@ public final class StoryText {
                 next++;
             }
             if (next - first > 2) {
-                lines.accept("risk from " + time(reviews.get(first).timeNs()) + " to "
-                        + time(reviews.get(next - 1).timeNs()) + ": asked " + (next - first)
-                        + " times, and all checks passed");
+                lines.accept("risk checks from " + time(reviews.get(first).timeNs()) + " to "
+                        + time(reviews.get(next - 1).timeNs()) + ": all passed " + (next - first) + " times");
             } else {
                 reviews.subList(first, next).forEach(this::write);
             }
@@ -131,16 +130,16 @@ public final class StoryText {
     private void write(Review review) {
         final long failed =
                 review.checks().stream().filter(check -> !check.isPassed()).count();
-        lines.accept("risk at " + time(review.timeNs()) + ": "
-                + (failed == 0 ? "all " + review.checks().size() + " checks passed" : "refused"));
+        lines.accept("risk checks at " + time(review.timeNs()) + ": "
+                + (failed == 0 ? "all " + review.checks().size() + " passed" : "rejected"));
         final int shown = isLong ? review.checks().size() : (int) Math.min(failed, SHOWN_CHECKS);
         review.checks().stream().limit(shown).forEach(this::write);
     }
 
     private void write(Checked check) {
         lines.accept(String.format(
-                "  %-7s %s: %s, allowed %s%s. Must hold: %s",
-                check.isPassed() ? "passed" : "REFUSED",
+                "  %-7s %s: %s, allowed %s%s. Rule: %s",
+                check.isPassed() ? "passed" : "FAILED",
                 check.check() + (check.scope().equals("SHARD") ? "" : " of " + check.scope()),
                 check.observed(),
                 check.allowed(),
@@ -150,7 +149,7 @@ public final class StoryText {
 
     /** What only repeats the end is left out, unless all is wanted. */
     private void writeWay(Story story) {
-        lines.accept("what happened");
+        lines.accept("timeline");
         final long beginNs = story.way().isEmpty() ? 0 : story.way().getFirst().timeNs();
         final long untilNs = isLong || story.endedNs() == 0 ? Long.MAX_VALUE : story.endedNs();
         writeEnds(
@@ -160,7 +159,7 @@ public final class StoryText {
         final long later =
                 story.way().stream().filter(step -> step.timeNs() > untilNs).count();
         if (later > 0) {
-            lines.accept("  … and " + later + " times more it was told when it had ended: --long shows them");
+            lines.accept("  … and " + later + " more steps after the order ended: --long shows them");
         }
     }
 

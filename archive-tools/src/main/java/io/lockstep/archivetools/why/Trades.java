@@ -18,7 +18,9 @@ final class Trades {
     static List<Fill> find(History history, long tradeId) throws IOException {
         final List<Fill> found = new ArrayList<>();
         final EventListener listener = EventListener.of(Set.of(EventKind.FILL), event -> {
-            if (event instanceof Fill fill && fill.tradeId() == tradeId) { found.add(fill); }
+            if (event instanceof Fill fill && fill.tradeId() == tradeId) {
+                found.add(fill);
+            }
         });
         history.before(0, new DecodingWatcher(listener)).moveTo(history.end());
         return found;

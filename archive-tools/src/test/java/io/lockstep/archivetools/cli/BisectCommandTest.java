@@ -66,7 +66,7 @@ final class BisectCommandTest {
         assertThat(bisect.exitCode()).isEqualTo(1);
         assertThat(bisect.lines())
                 .containsExactly(
-                        "the first difference: 2026-12-17 23:56:00.000000  position 160  quote",
+                        "first difference: 2026-12-17 23:56:00.000000  position 160  quote",
                         "  good",
                         "    > order 1 WORKING",
                         "    > order 2 PENDING",
@@ -87,14 +87,13 @@ final class BisectCommandTest {
                 .anyMatch(line -> line.endsWith("position 160  quote"))
                 .last()
                 .asString()
-                .contains("the same");
+                .contains("identical");
     }
 
     @Test
     void shouldSayWhereThereIsNone() throws IOException {
         final Path good = build("good", 0, "", INPUT);
-        assertThat(bisect(good, good))
-                .isEqualTo(new Cli(0, "no difference in 1 inputs on which something was decided\n", ""));
+        assertThat(bisect(good, good)).isEqualTo(new Cli(0, "no difference in 1 inputs that led to outputs\n", ""));
     }
 
     /** The log may grow between the moments at which they begin to read it. */
@@ -142,7 +141,7 @@ final class BisectCommandTest {
         final Cli other = Cli.run("what-if", "--data-dir", recorded, "--build", build("less", 0, "", log[0]));
         assertThat(same.out() + same.err()).startsWith("no difference in ");
         assertThat(other.lines())
-                .contains("  would have been: nothing")
+                .contains("  with the change: nothing")
                 .anyMatch(line -> line.startsWith("    > outbox 2 place 2/EA-1"));
     }
 }

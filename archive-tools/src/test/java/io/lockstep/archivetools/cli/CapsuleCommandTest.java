@@ -38,7 +38,7 @@ final class CapsuleCommandTest {
             assertThat(original.exitCode()).isZero();
             assertThat(Cli.run(command, "--data-dir", opened)).isEqualTo(original);
         }
-        assertThat(Cli.run("capsule", "open", file, opened).err()).contains("is there already: name a new directory");
+        assertThat(Cli.run("capsule", "open", file, opened).err()).contains("already exists: choose a new directory");
     }
 
     @Test
@@ -46,7 +46,7 @@ final class CapsuleCommandTest {
         final Path file = Files.writeString(directory.resolve("any.txt"), "any");
         final Cli open = Cli.run("capsule", "open", file, directory.resolve("opened"));
         assertThat(open.exitCode()).isEqualTo(2);
-        assertThat(open.err()).contains("any.txt is no capsule");
+        assertThat(open.err()).contains("any.txt is not a capsule");
     }
 
     /** A file from elsewhere writes nothing but what it is opened into. */

@@ -60,7 +60,7 @@ final class StateCommandTest {
         assertThat(orders.out()).contains("orders").contains("positions").doesNotContain("books");
         assertThat(run("--only", "order").err())
                 .isEqualTo(
-                        "lockstep archive state: there is no part order, only orders, positions, ledger, risk, books,"
+                        "lockstep archive state: unknown part order: --only accepts orders, positions, ledger, risk, books,"
                                 + " leases, timers, strategies\n");
     }
 
@@ -110,11 +110,11 @@ final class StateCommandTest {
                 .returns(2, Cli::exitCode)
                 .extracting(Cli::err)
                 .asString()
-                .contains("the log begins later, at 20");
+                .contains("the time is before the log's first entry, at 20");
         assertThat(Cli.run("state", "--data-dir", recorded, "--at", "2120-01-01"))
                 .returns(2, Cli::exitCode)
                 .extracting(Cli::err)
                 .asString()
-                .contains("the log goes up to 20");
+                .contains("the time is after the log's last entry, at 20");
     }
 }

@@ -39,10 +39,10 @@ final class WhyCommandTest {
         assertThat(why.lines().getFirst())
                 .isEqualTo("order 1: BUY 0.00010@499.90 SYMBOL3.spot#7 LIMIT GTC, FILLED, filled 0.00010");
         assertThat(why.out())
-                .contains("  wanted by operator\n")
+                .contains("  proposed by operator\n")
                 .contains("submit SYMBOL3.spot#7")
-                .contains("SYMBOL3.spot  before 0.00100@500.00 0.00200@500.10  then 0.00100@500.00 0.00200@500.10")
-                .containsPattern("risk at .*: all [0-9]+ checks passed")
+                .contains("SYMBOL3.spot  before 0.00100@500.00 0.00200@500.10  after 0.00100@500.00 0.00200@500.10")
+                .containsPattern("risk checks at .*: all [0-9]+ passed")
                 .contains("filled 0.00010@499.90 MAKER, fee 0.00000001 USDT, trade 601\n  posted FILL 601: WALLET")
                 .contains("  position SYMBOL3.spot#7 0.00010 cost ");
     }
@@ -51,15 +51,15 @@ final class WhyCommandTest {
     void shouldShowEveryCheckWithWhatWasLeft() {
         assertThat(why(1, "--long").out())
                 .contains("passed  MAX_QUANTITY: 0.0001 BASE, allowed 0.01 BASE, headroom 0.0099 BASE.")
-                .contains("passed  GATEWAY: yes, allowed yes. Must hold: a gateway holds the account's lease");
+                .contains("passed  GATEWAY: yes, allowed yes. Rule: a gateway holds the account's lease");
     }
 
     /** The gateway of this log kept no journal. */
     @Test
     void shouldShowWhatIsMissing() {
         assertThat(why(1).lines().getLast())
-                .isEqualTo("MISSING: EA-1: no journal has what was sent to the venue: there is no gateway's directory"
-                        + " beside the members', name it with --gateway");
+                .isEqualTo("MISSING: EA-1: the request to the venue is in no wire journal: no gateway directory was"
+                        + " found next to the members' directories; pass one with --gateway");
     }
 
     @Test
@@ -98,8 +98,8 @@ final class WhyCommandTest {
                 .first()
                 .asString()
                 .startsWith("position SYMBOL3.spot#7 0.00010 cost ");
-        assertThat(why("SYMBOL4.spot#7").out()).isEqualTo("nothing was ever traded\n");
-        assertThat(why("position", "nobody").err()).contains("only [SYMBOL3.spot#7, SYMBOL4.spot#7]");
+        assertThat(why("SYMBOL4.spot#7").out()).isEqualTo("SYMBOL4.spot#7 has never had a position\n");
+        assertThat(why("position", "nobody").err()).contains("the log has [SYMBOL3.spot#7, SYMBOL4.spot#7]");
     }
 
     @Test
@@ -111,7 +111,7 @@ final class WhyCommandTest {
         assertThat(why("at", position).out())
                 .contains("position " + position)
                 .contains("  > order 1/EA-1 PENDING")
-                .endsWith("  ./lockstep archive why 1 tells more\n");
+                .endsWith("  details: ./lockstep archive why 1\n");
     }
 
     @Test
@@ -120,7 +120,7 @@ final class WhyCommandTest {
         assertThat(why(1, "--html", page).exitCode()).isZero();
         assertThat(Files.readString(page))
                 .startsWith("<!doctype html>")
-                .endsWith("</html>")
+                .endsWith("</html>\n")
                 .contains("<svg ")
                 .doesNotContain("<script")
                 .doesNotContain("http");

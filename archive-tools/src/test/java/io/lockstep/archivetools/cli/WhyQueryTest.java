@@ -1,9 +1,9 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.range.LogPoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lockstep.archivetools.range.LogPoint;
 import io.lockstep.archivetools.why.Latest;
 import io.lockstep.codecs.ClientOrderId;
 import java.util.List;

@@ -37,11 +37,11 @@ final class PnlMainTest {
         assertThat(out.toString().lines().skip(1).limit(6))
                 .containsExactly(
                         "",
-                        "strategy      profit       closed      open         fees  funding",
-                        "by hand   0.00001899 USDT       0  0.000019  -0.00000001        0",
+                        "strategy     net PnL       realised  unrealised         fees  funding",
+                        "by hand   0.00001899 USDT         0    0.000019  -0.00000001        0",
                         "",
-                        "shard               profit       closed      open         fees  funding",
-                        "SYMBOL3.spot#7  0.00001899 USDT       0  0.000019  -0.00000001        0");
+                        "shard              net PnL       realised  unrealised         fees  funding",
+                        "SYMBOL3.spot#7  0.00001899 USDT         0    0.000019  -0.00000001        0");
     }
 
     @Test
@@ -61,6 +61,6 @@ final class PnlMainTest {
     @Test
     void shouldSayWhereItLooked() {
         assertThat(run("--data-dir", "nowhere")).isEqualTo(2);
-        assertThat(err.toString()).startsWith("lockstep pnl: no member's data in nowhere");
+        assertThat(err.toString()).startsWith("lockstep pnl: no member data in nowhere");
     }
 }

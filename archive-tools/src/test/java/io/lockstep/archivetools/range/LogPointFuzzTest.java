@@ -1,9 +1,9 @@
 package io.lockstep.archivetools.range;
 
-import io.lockstep.archivetools.log.LogTypes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.lockstep.archivetools.log.LogTypes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;

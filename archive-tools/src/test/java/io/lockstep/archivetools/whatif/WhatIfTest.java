@@ -3,12 +3,12 @@ package io.lockstep.archivetools.whatif;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.grid.Grid;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.recorded.FollowedMarket;
 import io.lockstep.archivetools.recorded.RecordedLog;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.wire.Names;
 import java.io.IOException;
@@ -76,8 +76,7 @@ final class WhatIfTest {
         assertThat(outcome.deviations()).singleElement().satisfies(third -> {
             assertThat(third.entry()).contains("499.98").contains("500.08");
             assertThat(third.original().said()).isEmpty();
-            assertThat(third.original().because())
-                    .contains("follower: signalPpm was 0.35 bp, and had to reach 0.41 bp");
+            assertThat(third.original().because()).contains("follower: signalPpm was 0.35 bp, threshold 0.41 bp");
             assertThat(third.changed().said()).first().asString().contains("place 1/EA-1 SYMBOL3.spot#7 BUY 0.00001");
         });
         assertThat(outcome.original()).isEqualTo(new Outcome.Totals(1, 0, 0));
@@ -108,9 +107,9 @@ final class WhatIfTest {
         final List<String> table = new ArrayList<>();
         final VariantsText text = new VariantsText(variants, grid);
         text.write(table::add);
-        assertThat(table.get(1)).startsWith("as it was");
-        assertThat(table.get(2)).startsWith("0.00008").endsWith(" 1        0        1");
-        assertThat(text.page("all of it")).contains("4 variants", "Orders sent, where there were 2, by " + limit);
+        assertThat(table.get(1)).startsWith("recorded");
+        assertThat(table.get(2)).startsWith("0.00008").endsWith(" 1        0         1");
+        assertThat(text.page("all of it")).contains("4 variants", "Orders sent (recorded: 2) by " + limit);
     }
 
     @Test
@@ -118,7 +117,7 @@ final class WhatIfTest {
         assertThatThrownBy(() -> limit("SYMBOL9.spot#7.MAX_ORDER_LOTS", "1"))
                 .hasMessageContaining("[SYMBOL9.spot#7.MAX");
         assertThatThrownBy(() -> limit("SYMBOL3.spot#7.MOST", "1"))
-                .hasMessageContaining("there is no limit MOST, only");
+                .hasMessageContaining("unknown limit MOST. The limits are");
         assertThatThrownBy(() -> limit("SYMBOL3.spot#7.MAX_ORDER_LOTS", "much")).hasMessageContaining("\"much\"");
     }
 

@@ -181,7 +181,7 @@ final class WireRecordingTest {
     @Test
     void theCommandPrintsItAsTextAndAsJson() throws IOException {
         assertThat(print().exitCode()).isEqualTo(2);
-        assertThat(print().err()).contains("cannot be read");
+        assertThat(print().err()).contains("cannot read the journal");
         record(64 * MIB, recording -> {
             recording.of(1).write(1_500_000_000L, WireKind.RECEIVED, WireChannel.USER, "{\"a\":\n\"\u001b[2J\"}");
             recording.of(2).write(2, WireKind.ANSWERED, WireChannel.REST, 7, new RestAnswer(418, 1, 2, "no"));

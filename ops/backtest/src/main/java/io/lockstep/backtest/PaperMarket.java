@@ -1,21 +1,19 @@
 package io.lockstep.backtest;
 
-import io.lockstep.events.Event;
-import java.util.Set;
-import io.lockstep.events.stream.StreamStart;
-import io.lockstep.events.stream.EventListener;
-import io.lockstep.events.EventKind;
-import io.lockstep.events.decode.EngineUnits;
-import io.lockstep.backtest.cell.EventTap;
-import io.lockstep.events.Fill;
 import io.lockstep.archivetools.text.UnitWords;
-import io.lockstep.backtest.cell.EventSink;
+import io.lockstep.backtest.cell.EventTap;
 import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.backtest.run.TrialCell;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Side;
+import io.lockstep.events.Event;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.Fill;
+import io.lockstep.events.decode.EngineUnits;
+import io.lockstep.events.stream.EventListener;
+import io.lockstep.events.stream.StreamStart;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.Instrument;
@@ -29,10 +27,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -258,13 +256,20 @@ public final class PaperMarket {
 
     private final class Listener implements EventListener, StrategyTrace {
         @Override
-        public Set<EventKind> kinds() { return Set.of(EventKind.FILL); }
+        public Set<EventKind> kinds() {
+            return Set.of(EventKind.FILL);
+        }
 
         @Override
         public void onEvent(Event event) {
             final Fill fill = (Fill) event;
-            final Instrument instrument = cell.engine().shards().get(fill.shard().id()).instrument();
-            add(instrument, fill.side().name(), EngineUnits.lots(instrument, fill.quantity()), "at " + UnitWords.plain(EngineUnits.ticks(instrument, fill.price()), instrument.priceExponent()));
+            final Instrument instrument =
+                    cell.engine().shards().get(fill.shard().id()).instrument();
+            add(
+                    instrument,
+                    fill.side().name(),
+                    EngineUnits.lots(instrument, fill.quantity()),
+                    "at " + UnitWords.plain(EngineUnits.ticks(instrument, fill.price()), instrument.priceExponent()));
         }
 
         private void add(Instrument instrument, String side, long lots, String outcome) {

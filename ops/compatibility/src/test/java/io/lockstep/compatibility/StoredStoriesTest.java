@@ -117,7 +117,7 @@ final class StoredStoriesTest {
         assertThat(activities).hasSize(5).allMatch(activity -> activity.silent() > 0);
         assertThat(StoryAudit.of(activities, Duration.ofSeconds(2))).isEmpty();
         assertThat(Programs.archive(0, "why-not", "--data-dir", cell, "--every", "10s", "--strategy", "taker-btc-usdm"))
-                .contains("it wanted to, and was refused: it would trade with one of our own orders (60033.3, allowed");
+                .contains("its proposal was rejected: it would trade with one of our own orders (60033.3, allowed");
     }
 
     @Test
@@ -143,7 +143,7 @@ final class StoredStoriesTest {
         assertThat(outcome.deviations()).singleElement().satisfies(first -> {
             assertThat(first.original().said()).isEmpty();
             assertThat(first.original().because())
-                    .contains("taker-btc-usdm: signalPpm was -0.31 bp, and had to reach -0.41 bp");
+                    .contains("taker-btc-usdm: signalPpm was -0.31 bp, threshold -0.41 bp");
             assertThat(first.changed().said()).singleElement().asString().contains("rejected 90 BTCUSDT.usdm#1 SELL");
         });
     }

@@ -20,7 +20,9 @@ public final class EventTap {
         this.start = start;
     }
 
-    void attach(EngineHost host, StrategyTrace trace) { decoder = new EventDecoder(host, 0, listener, start, trace); }
+    void attach(EngineHost host, StrategyTrace trace) {
+        decoder = new EventDecoder(host, 0, listener, start, trace);
+    }
 
     /** Ends the previous entry, because inputs that are applied directly have no common end. */
     void onInput(long timeNs) {
@@ -31,11 +33,15 @@ public final class EventTap {
     }
 
     void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        if (decoder != null) { decoder.onOutput(sessionId, buffer, offset, length); }
+        if (decoder != null) {
+            decoder.onOutput(sessionId, buffer, offset, length);
+        }
     }
 
     /** To be called once more after the backtest's last input. */
     public void endEntry() {
-        if (decoder != null && position > 0) { decoder.endEntry(); }
+        if (decoder != null && position > 0) {
+            decoder.endEntry();
+        }
     }
 }

@@ -195,10 +195,14 @@ public final class PaperCell implements Cell {
     @Override
     public void attach(EventSink events, StrategyTrace why) {
         log.listen(events);
-        log.attach(why); }
+        log.attach(why);
+    }
 
-/** Also decodes events from {@link #attach} on. */
-public PaperCell with(EventTap tap) { log.tap(tap); return this; }
+    /** Also decodes events from {@link #attach} on. */
+    public PaperCell with(EventTap tap) {
+        log.tap(tap);
+        return this;
+    }
 
     @Override
     public List<String> closedGates() {

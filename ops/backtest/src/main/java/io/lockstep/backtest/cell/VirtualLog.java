@@ -1,13 +1,12 @@
 package io.lockstep.backtest.cell;
 
-import io.lockstep.statemachine.engine.strategy.StrategyTrace;
-import org.jspecify.annotations.Nullable;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.Engine;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
+import io.lockstep.statemachine.engine.strategy.StrategyTrace;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.OutputSink;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log of a cell with one member, which nobody keeps: what is offered is applied at once, at the virtual time. What the
@@ -44,7 +44,7 @@ final class VirtualLog implements OutputSink {
     private final EngineHost host;
     private final Engine engine;
     private @Nullable EventTap tap;
-private long outputCount;
+    private long outputCount;
     private int saidBytes;
     private long position;
     private long nowNs;
@@ -61,23 +61,34 @@ private long outputCount;
         events = listener;
     }
 
-    void tap(EventTap newTap) { tap = newTap; }
+    void tap(EventTap newTap) {
+        tap = newTap;
+    }
 
-void attach(StrategyTrace trace) {
-    if (tap == null) { host.attach(trace); } else { tap.attach(host, trace); }
-}
+    void attach(StrategyTrace trace) {
+        if (tap == null) {
+            host.attach(trace);
+        } else {
+            tap.attach(host, trace);
+        }
+    }
 
-private void onInput() { if (tap != null) { tap.onInput(nowNs); } }
+    private void onInput() {
+        if (tap != null) {
+            tap.onInput(nowNs);
+        }
+    }
 
-/**
- * Opens a session.
+    /**
+     * Opens a session.
      *
      * @param principal role and name, as {@code FEED:feed}
      */
     LogWriter.Ingress open(String principal, Session session) {
         sessions.add(session);
         final long id = sessions.size();
-        position++; onInput();
+        position++;
+        onInput();
         host.onSessionOpened(position, nowNs, id, principal.getBytes(StandardCharsets.US_ASCII));
         return (buffer, offset, length) -> {
             append(id, buffer, offset, length);
@@ -86,7 +97,8 @@ private void onInput() { if (tap != null) { tap.onInput(nowNs); } }
     }
 
     void append(long session, DirectBuffer buffer, int offset, int length) {
-        position += length; onInput();
+        position += length;
+        onInput();
         host.onMessage(position, nowNs, session, buffer, offset, length);
     }
 
@@ -97,7 +109,8 @@ private void onInput() { if (tap != null) { tap.onInput(nowNs); } }
 
     /** Advances the engine's clock, as the timestamp of a log entry does. */
     void beginDirectInput() {
-        onInput(); engine.onTime(nowNs);
+        onInput();
+        engine.onTime(nowNs);
     }
 
     /** Carries out what strategies have proposed, and delivers the outputs. */
@@ -141,8 +154,10 @@ private void onInput() { if (tap != null) { tap.onInput(nowNs); } }
 
     @Override
     public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        if (tap != null) { tap.onOutput(sessionId, buffer, offset, length); }
-header.wrap(buffer, offset);
+        if (tap != null) {
+            tap.onOutput(sessionId, buffer, offset, length);
+        }
+        header.wrap(buffer, offset);
         if (header.templateId() >= FIRST_OF_ORDERS) {
             outputCount++;
             events.onEvent(header.templateId(), buffer, offset);

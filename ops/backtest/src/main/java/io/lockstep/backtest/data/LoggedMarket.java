@@ -1,10 +1,10 @@
 package io.lockstep.backtest.data;
 
-import io.lockstep.archivetools.range.LogTimes;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.log.LogReader;
+import io.lockstep.archivetools.range.LogTimes;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.Venue;

@@ -2,9 +2,9 @@ package io.lockstep.backtest.page;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.page.HtmlView;
 import io.lockstep.archivetools.page.Templates;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.report.Words;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.result.Trade;

@@ -1,8 +1,8 @@
 package io.lockstep.backtest.page;
 
-import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.archivetools.page.HtmlTable;
 import io.lockstep.archivetools.page.HtmlTable.Cell;
+import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.report.Table;
 import io.lockstep.backtest.report.Words;
 import java.math.BigDecimal;

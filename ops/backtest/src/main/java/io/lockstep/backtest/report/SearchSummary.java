@@ -1,7 +1,7 @@
 package io.lockstep.backtest.report;
 
-import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.archivetools.grid.Grid;
+import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.search.Chance;
 import io.lockstep.backtest.search.Search;

@@ -1,15 +1,15 @@
 package io.lockstep.backtest.result;
 
-import io.lockstep.events.decode.ExecutionListener;
-import io.lockstep.statemachine.engine.order.OrderState;
-import io.lockstep.statemachine.engine.order.Liquidity;
-import io.lockstep.statemachine.engine.order.FillOrigin;
-import io.lockstep.events.decode.ExecutionDecoder;
 import io.lockstep.backtest.cell.EventSink;
+import io.lockstep.events.decode.ExecutionDecoder;
+import io.lockstep.events.decode.ExecutionListener;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.order.FillOrigin;
+import io.lockstep.statemachine.engine.order.Liquidity;
+import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -141,7 +141,7 @@ final class Recorder implements EventSink, ExecutionListener, StrategyTrace {
         now.twiceMidTicks = shard.book().twiceMidTicks();
         sent.put(orderId, now);
         funnel.onSent();
-        
+
         dealing.onSent(value(shardId, priceTicks > 0 ? priceTicks : now.twiceMidTicks / 2, quantityLots));
     }
 
@@ -151,12 +151,13 @@ final class Recorder implements EventSink, ExecutionListener, StrategyTrace {
         return valuation.convert(shardId, units) / UNITS;
     }
 
-    @Override public void onAttemptUpdated(long orderId, int attempt, OrderState state, long filledLots, int venueCode) {
+    @Override
+    public void onAttemptUpdated(long orderId, int attempt, OrderState state, long filledLots, int venueCode) {
         final Sent of = sent.get(orderId);
         if (of == null || of.attempt != attempt) {
             return;
         }
-        
+
         if (state == OrderState.REJECTED) {
             funnel.onVenueRefusal(nowNs(), venueCode);
         } else if (state == OrderState.NOT_SENT) {
@@ -181,7 +182,9 @@ final class Recorder implements EventSink, ExecutionListener, StrategyTrace {
         return order == null || (order.leavesLots() <= 0 && order.goal() != SyntheticOrder.Goal.REPLACE);
     }
 
-    @Override public void onFill(int shardId, long orderId, long signedLots, long priceTicks, Liquidity liquidity, FillOrigin origin) {
+    @Override
+    public void onFill(
+            int shardId, long orderId, long signedLots, long priceTicks, Liquidity liquidity, FillOrigin origin) {
         fillLots = signedLots;
         fillTicks = priceTicks;
         fillOrderId = orderId;
@@ -190,7 +193,9 @@ final class Recorder implements EventSink, ExecutionListener, StrategyTrace {
     }
 
     /** The engine reports the position after each fill and each funding payment. */
-    @Override public void onPositionUpdated(int shardId, long positionLots, long realisedUnits, long feesUnits, long fundingUnits) {
+    @Override
+    public void onPositionUpdated(
+            int shardId, long positionLots, long realisedUnits, long feesUnits, long fundingUnits) {
         final Booked now = new Booked(realisedUnits, feesUnits, fundingUnits);
         final Booked before = booked.getOrDefault(shardId, Booked.NOTHING);
         booked.put(shardId, now);

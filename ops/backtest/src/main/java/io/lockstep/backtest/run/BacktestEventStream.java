@@ -33,15 +33,27 @@ public final class BacktestEventStream implements EventStream {
     public void run(EventListener listener) throws IOException {
         final EventTap tap = new EventTap(listener, start);
         try {
-            Backtest.play(market, (startNs, settings, strategies) -> new PaperCell(startNs, settings, strategies).with(tap), List.of(plan), span, _ -> {}, (_, _, _) -> {
-                if (isClosed) { throw new CancellationException(); }
-            });
+            Backtest.play(
+                    market,
+                    (startNs, settings, strategies) -> new PaperCell(startNs, settings, strategies).with(tap),
+                    List.of(plan),
+                    span,
+                    _ -> {},
+                    (_, _, _) -> {
+                        if (isClosed) {
+                            throw new CancellationException();
+                        }
+                    });
             tap.endEntry();
         } catch (CancellationException e) {
-            if (!isClosed) { throw e; }
+            if (!isClosed) {
+                throw e;
+            }
         }
     }
 
     @Override
-    public void close() { isClosed = true; }
+    public void close() {
+        isClosed = true;
+    }
 }

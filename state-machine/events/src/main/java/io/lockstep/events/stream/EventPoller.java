@@ -28,7 +28,8 @@ public final class EventPoller implements AutoCloseable {
      * @param isCaughtUp whether the batch reaches the current end of the log
      * @param isLast whether the stream has ended
      */
-    public record Batch(List<Event> events, String cell, Cursor cursor, long timeNs, boolean isCaughtUp, boolean isLast) {}
+    public record Batch(
+            List<Event> events, String cell, Cursor cursor, long timeNs, boolean isCaughtUp, boolean isLast) {}
 
     private final EventStream stream;
     private final Set<EventKind> kinds;
@@ -38,8 +39,8 @@ public final class EventPoller implements AutoCloseable {
     private String cell;
     private long completedPosition;
     private long completedTimeNs;
-private Cursor cursor;
-private long cursorTimeNs;
+    private Cursor cursor;
+    private long cursorTimeNs;
     private boolean isCaughtUp;
     private boolean hasEnded;
     private @Nullable Throwable failure;
@@ -111,13 +112,16 @@ private long cursorTimeNs;
         }
         lock.notifyAll();
         if (!events.isEmpty()) {
-            cursor = events.getLast().cursor(); cursorTimeNs = events.getLast().timeNs();
+            cursor = events.getLast().cursor();
+            cursorTimeNs = events.getLast().timeNs();
         }
         final boolean isDrained = buffer.isEmpty();
         if (isDrained && completedPosition >= cursor.position()) {
-            cursor = Cursor.endOf(completedPosition); cursorTimeNs = completedTimeNs;
+            cursor = Cursor.endOf(completedPosition);
+            cursorTimeNs = completedTimeNs;
         }
-        return new Batch(events, cell, cursor, cursorTimeNs, isDrained && isCaughtUp, isDrained && hasEnded && failure == null);
+        return new Batch(
+                events, cell, cursor, cursorTimeNs, isDrained && isCaughtUp, isDrained && hasEnded && failure == null);
     }
 
     /** See {@link EventStream#acknowledge}. */
@@ -167,7 +171,8 @@ private long cursorTimeNs;
         public void onEntryEnd(long position, long timeNs) {
             synchronized (lock) {
                 if (!hasEnded) {
-                    completedPosition = position; completedTimeNs = timeNs;
+                    completedPosition = position;
+                    completedTimeNs = timeNs;
                     cell = Objects.requireNonNull(context).cell();
                     isCaughtUp = false;
                 }
