@@ -103,17 +103,26 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
     public static CellConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("cell", file, settings);
         return new CellConfig(
-                config.getConfigList("instruments").stream()
+                instrumentsOf(config),
+                config.getConfigList("shards").stream().map(CellConfig::shard).toList(),
+                config.getConfigList("strategies").stream()
+                        .map(CellConfig::strategy)
+                        .toList());
+    }
+
+    /** Reads only the instruments, for a feed, which rereads the file while it runs. */
+    public static List<Instrument> instruments(@Nullable Path file) {
+        return instrumentsOf(ConfigFiles.load("cell", file, List.of()));
+    }
+
+    private static List<Instrument> instrumentsOf(Config config) {
+        return config.getConfigList("instruments").stream()
                         .map(i -> new Instrument(
                                 i.getInt("id"),
                                 i.getEnum(Venue.class, "venue"),
                                 i.getString("symbol"),
                                 i.hasPath("quote") ? i.getString("quote") : ""))
-                        .toList(),
-                config.getConfigList("shards").stream().map(CellConfig::shard).toList(),
-                config.getConfigList("strategies").stream()
-                        .map(CellConfig::strategy)
-                        .toList());
+                        .toList();
     }
 
     private static Shard shard(Config config) {

@@ -44,7 +44,17 @@ final class Definitions {
     Definitions(LogWriter writer, SettledMarket market, List<FeedInstrument> instruments) {
         this.writer = writer;
         this.market = market;
+        add(instruments);
+    }
+
+    /** Defines further instruments. Their market data must wait until {@link #isIdle}. */
+    void add(List<FeedInstrument> instruments) {
         toAsk.addAll(instruments);
+    }
+
+    /** Whether the engine has responded to every query and definition. */
+    boolean isIdle() {
+        return toAsk.isEmpty() && asked.isEmpty() && toDefine.isEmpty() && defined.isEmpty();
     }
 
     /** An instrument has other rules now. */
@@ -62,7 +72,7 @@ final class Definitions {
         while (!toDefine.isEmpty() && writer.hasRoom(ROOM)) {
             define(toDefine.remove());
         }
-        isBegun |= toAsk.isEmpty() && asked.isEmpty() && toDefine.isEmpty() && defined.isEmpty();
+        isBegun |= isIdle();
         return isBegun;
     }
 

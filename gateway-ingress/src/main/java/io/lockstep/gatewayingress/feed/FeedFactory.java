@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
 /** Opens a feed by what its source is called: {@code synthetic}, {@code file:…}, or what is live. */
 public final class FeedFactory {
     private static final Logger LOG = LoggerFactory.getLogger(FeedFactory.class);
-    static final String SYNTHETIC = "synthetic";
     private static final String FILE = "file:";
     private static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -74,8 +73,8 @@ public final class FeedFactory {
 
     /** The frames of a source that is played: {@code synthetic} or {@code file:…}. */
     public static FrameSource frames(String source, long seed) throws IOException {
-        if (source.equals(SYNTHETIC)) {
-            return SyntheticSource.load().frames(seed, ProcessClock.epochNs());
+        if (SyntheticSource.is(source)) {
+            return SyntheticSource.load().frames(SyntheticSource.extra(source), seed, ProcessClock.epochNs());
         }
         return MergedSource.open(paths(source));
     }
@@ -83,7 +82,7 @@ public final class FeedFactory {
     /** What a source that is played has: numbered from 0, spot first. */
     public static List<InstrumentKey> instruments(String source) throws IOException {
         final List<InstrumentKey> found = new ArrayList<>();
-        for (Exchange exchange : source.equals(SYNTHETIC) ? List.of(VenueRegistry.DEFAULT) : VenueRegistry.EXCHANGES) {
+        for (Exchange exchange : SyntheticSource.is(source) ? List.of(VenueRegistry.DEFAULT) : VenueRegistry.EXCHANGES) {
             for (Venue venue : exchange.venues()) {
                 for (String symbol : symbols(source, venue)) {
                     found.add(new InstrumentKey(found.size(), venue, symbol));
@@ -94,8 +93,8 @@ public final class FeedFactory {
     }
 
     private static Set<String> symbols(String source, Venue venue) throws IOException {
-        if (source.equals(SYNTHETIC)) {
-            return SyntheticSource.load().symbols();
+        if (SyntheticSource.is(source)) {
+            return SyntheticSource.load().symbols(SyntheticSource.extra(source));
         }
         final Set<String> symbols = new TreeSet<>();
         for (Path path : paths(source)) {
@@ -108,8 +107,8 @@ public final class FeedFactory {
 
     /** The rules of the instruments in a source that is played. */
     public static List<FeedInstrument> rules(String source, List<InstrumentKey> keys) throws IOException {
-        if (source.equals(SYNTHETIC)) {
-            return SyntheticSource.load().rules(keys);
+        if (SyntheticSource.is(source)) {
+            return SyntheticSource.load().rules(SyntheticSource.extra(source), keys);
         }
         final List<FeedInstrument> instruments = new ArrayList<>();
         for (RecordingRules.Found found : RecordingRules.find(paths(source), keys)) {

@@ -1,5 +1,7 @@
 package io.lockstep.gatewayingress.feed;
 
+import io.lockstep.gatewayingress.feed.protocol.FeedCounters;
+import java.util.stream.Stream;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.protocol.BookStatus;
@@ -16,31 +18,44 @@ final class FeedHealthMetrics extends Collector {
     /** @param lastDataNs when {@code usedFrames} last grew, or when the feed started */
     private record VenueSample(Venue venue, boolean isConnected, long usedFrames, long lastDataNs) {}
 
-    private final FeedProtocol<?> protocol;
+    private final List<FeedProtocol<?>> protocols;
     private final LongSupplier clock;
     private volatile List<VenueSample> venues;
     private volatile List<BookStatus> books = List.of();
 
-    FeedHealthMetrics(FeedProtocol<?> protocol, LongSupplier clock) {
-        this.protocol = protocol;
+    FeedHealthMetrics(List<FeedProtocol<?>> protocols, LongSupplier clock) {
+        this.protocols = protocols;
         this.clock = clock;
-        venues = protocol.venues().stream()
-                .filter(venue -> !protocol.instrumentsOf(venue).isEmpty())
-                .map(venue -> new VenueSample(venue, false, 0, clock.getAsLong()))
-                .toList();
+        venues = traded().map(this::first).toList();
+    }
+
+    private Stream<Venue> traded() {
+        return protocols.getFirst().venues().stream().filter(venue -> groupsAt(venue).findAny().isPresent());
+    }
+
+    private Stream<FeedProtocol<?>> groupsAt(Venue venue) {
+        return protocols.stream().filter(protocol -> !protocol.instrumentsOf(venue).isEmpty());
+    }
+
+    private VenueSample first(Venue venue) {
+        return new VenueSample(venue, false, 0, clock.getAsLong());
     }
 
     void sample() {
         final List<VenueSample> before = venues;
-        venues = before.stream().map(this::next).toList();
-        books = protocol.status();
+        venues = traded().map(venue -> next(before.stream()
+                        .filter(sample -> sample.venue() == venue)
+                        .findFirst()
+                        .orElseGet(() -> first(venue))))
+                .toList();
+        books = FeedMetrics.books(protocols);
     }
 
     private VenueSample next(VenueSample before) {
-        final long used = protocol.counters(before.venue()).used();
+        final long used = FeedMetrics.sum(protocols, before.venue(), FeedCounters::used);
         return new VenueSample(
                 before.venue(),
-                protocol.isConnected(before.venue()),
+                groupsAt(before.venue()).anyMatch(protocol -> protocol.isConnected(before.venue())),
                 used,
                 used == before.usedFrames() ? before.lastDataNs() : clock.getAsLong());
     }

@@ -33,7 +33,7 @@ public final class FeedMain implements Callable<Integer> {
     @Mixin
     private final SettingsOptions settings = new SettingsOptions();
 
-    @Option(names = "--cell", paramLabel = "FILE", description = "A file with what differs from ops/config/cell.conf.")
+    @Option(names = "--cell", paramLabel = "FILE", description = "The cell file (default: ops/config/cell.conf). Instruments that are added to it are published without a restart.")
     private @Nullable Path cell;
 
     @Option(
@@ -62,10 +62,12 @@ public final class FeedMain implements Callable<Integer> {
         settings.set("speed", speed);
         return settings.run((file, all) -> {
             final FeedConfig config = FeedConfig.load(file, all);
-            final List<InstrumentKey> keys = CellConfig.load(cell, List.of()).instruments().stream()
-                    .map(CellConfig.Instrument::key)
-                    .toList();
-            return () -> WorkLoop.run("feed", () -> new FeedProcess(config, keys));
+            final List<InstrumentKey> keys = instruments();
+            return () -> WorkLoop.run("feed", () -> new FeedProcess(config, keys, cell == null ? () -> keys : this::instruments));
         });
+    }
+
+    private List<InstrumentKey> instruments() {
+        return CellConfig.instruments(cell).stream().map(CellConfig.Instrument::key).toList();
     }
 }

@@ -1,5 +1,8 @@
 package io.lockstep.gatewayingress.feed;
 
+import java.util.function.ToLongFunction;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.protocol.BookStatus;
 import io.lockstep.gatewayingress.feed.protocol.DropReason;
@@ -17,22 +20,22 @@ import org.agrona.concurrent.status.CountersReader;
 
 /** A feed's metrics and status. Its counts are written by the feed's thread and may be a moment old when read. */
 final class FeedMetrics extends Collector {
-    private final FeedProtocol<?> protocol;
+    private final List<FeedProtocol<?>> protocols;
     private final MarketDataWriter market;
     private final LogWriter writer;
 
-    private FeedMetrics(FeedProtocol<?> protocol, MarketDataWriter market, LogWriter writer) {
-        this.protocol = protocol;
+    private FeedMetrics(List<FeedProtocol<?>> protocols, MarketDataWriter market, LogWriter writer) {
+        this.protocols = protocols;
         this.market = market;
         this.writer = writer;
     }
 
     /** @param counters of the process's media driver */
     static CollectorRegistry registry(
-            FeedProtocol<?> protocol, MarketDataWriter market, LogWriter writer, CountersReader counters) {
+            List<FeedProtocol<?>> protocols, MarketDataWriter market, LogWriter writer, CountersReader counters) {
         final CollectorRegistry registry = new CollectorRegistry();
         registry.register(new AeronMetrics(counters));
-        registry.register(new FeedMetrics(protocol, market, writer));
+        registry.register(new FeedMetrics(protocols, market, writer));
         return registry;
     }
 
@@ -42,12 +45,12 @@ final class FeedMetrics extends Collector {
                 new CounterMetricFamily("lockstep_feed_frames", "Frames received", List.of("venue"));
         final CounterMetricFamily dropped = new CounterMetricFamily(
                 "lockstep_feed_frames_dropped", "Frames dropped, by reason", List.of("venue", "reason"));
-        for (Venue venue : protocol.venues()) {
-            final FeedCounters counters = protocol.counters(venue);
-            frames.addMetric(List.of(venue.name()), (double) counters.frames());
+        for (Venue venue : protocols.getFirst().venues()) {
+            frames.addMetric(List.of(venue.name()), (double) sum(protocols, venue, FeedCounters::frames));
             for (DropReason reason : DropReason.values()) {
-                if (counters.dropped(reason) > 0) {
-                    dropped.addMetric(List.of(venue.name(), reason.name()), (double) counters.dropped(reason));
+                final long count = sum(protocols, venue, counters -> counters.dropped(reason));
+                if (count > 0) {
+                    dropped.addMetric(List.of(venue.name(), reason.name()), (double) count);
                 }
             }
         }
@@ -55,8 +58,10 @@ final class FeedMetrics extends Collector {
                 "lockstep_feed_unknown_fields",
                 "Undocumented fields received; the rest of the message is used",
                 List.of("message", "field"));
-        protocol.unknownFields()
-                .forEach((message, field, count) -> unknown.addMetric(List.of(message, field), (double) count));
+        final Map<List<String>, Long> fields = new LinkedHashMap<>();
+        protocols.forEach(protocol -> protocol.unknownFields()
+                .forEach((message, field, count) -> fields.merge(List.of(message, field), count, Long::sum)));
+        fields.forEach((labels, count) -> unknown.addMetric(labels, count.doubleValue()));
         return List.of(
                 frames,
                 dropped,
@@ -72,9 +77,18 @@ final class FeedMetrics extends Collector {
                                 writer.acknowledged()));
     }
 
-    static String statusJson(FeedProtocol<?> protocol, MarketDataWriter market, LogWriter writer, boolean finished) {
+    /** Adds up a counter over the groups of a feed, which all have the same venues. */
+    static long sum(List<FeedProtocol<?>> protocols, Venue venue, ToLongFunction<FeedCounters> counter) {
+        return protocols.stream().map(protocol -> protocol.counters(venue)).mapToLong(counter).sum();
+    }
+
+    static List<BookStatus> books(List<FeedProtocol<?>> protocols) {
+        return protocols.stream().flatMap(protocol -> protocol.status().stream()).toList();
+    }
+
+    static String statusJson(List<FeedProtocol<?>> protocols, MarketDataWriter market, LogWriter writer, boolean finished) {
         final String books =
-                protocol.status().stream().map(FeedMetrics::bookJson).collect(Collectors.joining(","));
+                books(protocols).stream().map(FeedMetrics::bookJson).collect(Collectors.joining(","));
         return String.format(
                 "{\"connected\":%b,\"finished\":%b,\"acknowledged\":%d,\"conflated\":%d,\"resends\":%d,"
                         + "\"unknownFields\":%d,\"books\":[%s]}",
@@ -83,7 +97,7 @@ final class FeedMetrics extends Collector {
                 writer.acknowledged(),
                 market.conflated(),
                 writer.resends(),
-                protocol.unknownFields().total(),
+                protocols.stream().mapToLong(protocol -> protocol.unknownFields().total()).sum(),
                 books);
     }
 

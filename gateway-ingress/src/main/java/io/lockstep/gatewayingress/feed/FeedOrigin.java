@@ -16,7 +16,7 @@ final class FeedOrigin {
     static MarketOrigin of(FeedConfig config, List<InstrumentKey> keys) {
         final String source = config.source();
         if (!LiveFeeds.isLive(source)) {
-            return source.equals(FeedFactory.SYNTHETIC) ? MarketOrigin.SYNTHETIC : MarketOrigin.RECORDING;
+            return SyntheticSource.is(source) ? MarketOrigin.SYNTHETIC : MarketOrigin.RECORDING;
         }
         final boolean isRelay = config.relaysExchange() && !source.startsWith("http");
         final LiveSettings live = LiveFeeds.settings(source, config.live());

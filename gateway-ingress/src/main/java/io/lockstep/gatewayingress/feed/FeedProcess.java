@@ -1,5 +1,13 @@
 package io.lockstep.gatewayingress.feed;
 
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.ArrayList;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
@@ -34,35 +42,48 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
     private final LogWriter writer;
     private final MarketDataWriter market;
     private final ClusterLink link;
-    private final FeedFactory.Opened opened;
+    private final SettledMarket settled;
+    /** The instruments of the start, and then each group that was added later, with its own connections. */
+    private final List<FeedFactory.Opened> groups = new ArrayList<>();
+    /** Those of the groups; the status server reads them. */
+    private final List<FeedProtocol<?>> protocols = new CopyOnWriteArrayList<>();
+    /** Opened by the watcher, and not yet taken by the feed's thread. */
+    private final Queue<FeedFactory.Opened> added = new ConcurrentLinkedQueue<>();
+    private final ScheduledExecutorService watcherThread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("cell-file").factory());
     private final Pulse pulse = new Pulse();
     private final StatusServer statusServer;
     private final FeedHealthMetrics health;
     private final Definitions definitions;
     private final LostBooks lostBooks;
+    /** The number of groups whose instruments the engine knows. */
+    private int definedGroups = 1;
+
     private boolean finishedTold;
     private long timerNs;
     private volatile String status = "{}";
 
-    /** @param keys which instruments, and their numbers */
-    public FeedProcess(FeedConfig config, List<InstrumentKey> keys) throws IOException {
+    /**
+     * @param keys the instruments to start with
+     * @param cellFile reads the current instruments; called once a second
+     */
+    public FeedProcess(FeedConfig config, List<InstrumentKey> keys, Supplier<List<InstrumentKey>> cellFile) throws IOException {
         final Principals.Principal principal =
                 Principals.read(config.principals()).require(config.principal());
         writer = new LogWriter(config.sourceId(), WriterId.draw(), config.windowLength());
         final MarketOrigin origin = FeedOrigin.of(config, keys);
         market = new MarketDataWriter(writer, origin);
         final Bell bell = new Bell();
-        final SettledMarket settled = new SettledMarket(market);
-        opened = FeedFactory.open(config, keys, settled, this, bell);
-        opened.protocol().status().forEach(book -> settled.hear(book.instrument()));
-        definitions = new Definitions(writer, settled, opened.instruments());
-        lostBooks = new LostBooks(config.sourceId(), id -> opened.protocol().beginAnew(id, ProcessClock.epochNs()));
+        settled = new SettledMarket(market);
+        definitions = new Definitions(writer, settled, List.of());
+        add(FeedFactory.open(config, keys, settled, this, bell));
+        lostBooks = new LostBooks(config.sourceId(), this::resynchronise);
         market.listen((sequence, id) -> lostBooks.onState(sequence, writer.acknowledged(), id));
         runtime = new RuntimeDirectory("feed");
         driver = LoopDriver.launch(runtime, bell);
         link = new ClusterLink(config.cluster(), principal, driver, this);
-        health = new FeedHealthMetrics(opened.protocol(), ProcessClock::epochNs);
-        final CollectorRegistry metrics = FeedMetrics.registry(opened.protocol(), market, writer, driver.counters());
+        health = new FeedHealthMetrics(protocols, ProcessClock::epochNs);
+        final CollectorRegistry metrics = FeedMetrics.registry(protocols, market, writer, driver.counters());
         metrics.register(health);
         statusServer =
                 new StatusServer(config.httpHost(), config.httpPort(), metrics, () -> status, writer::isConnected);
@@ -73,6 +94,29 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
                 origin,
                 config.httpHost(),
                 statusServer.port());
+        final InstrumentWatcher<FeedFactory.Opened> watcher = new InstrumentWatcher<>(keys, cellFile, more -> {
+            if (FeedOrigin.of(config, more) != origin) {
+                throw new IOException("source " + config.source() + " does not serve " + more + " from the same origin, " + origin);
+            }
+            return FeedFactory.open(config, more, settled, this, bell);
+        });
+        final var _ = watcherThread.scheduleWithFixedDelay(
+                () -> Optional.ofNullable(watcher.check()).ifPresent(added::add), 1, 1, TimeUnit.SECONDS);
+    }
+
+    private void add(FeedFactory.Opened group) {
+        group.protocol().status().forEach(book -> settled.hear(book.instrument()));
+        definitions.add(group.instruments());
+        groups.add(group);
+        protocols.add(group.protocol());
+    }
+
+    private void resynchronise(int instrumentId) {
+        for (final FeedProtocol<?> protocol : protocols) {
+            if (protocol.status(instrumentId) != null) {
+                protocol.beginAnew(instrumentId, ProcessClock.epochNs());
+            }
+        }
     }
 
     @Override
@@ -83,19 +127,32 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         if (!definitions.poll()) {
             return work; // what the instruments are goes into the log before anything about them
         }
-        work += opened.feed().poll(nowNs, writer.hasRoom(ROOM)) + market.poll();
+        for (int i = 0; i < definedGroups; i++) {
+            work += groups.get(i).feed().poll(nowNs, writer.hasRoom(ROOM));
+        }
+        work += market.poll();
         if (nowNs - timerNs > TIMER_NS) {
             timerNs = nowNs;
-            opened.protocol().onTimer(nowNs);
-            health.sample();
-            status = FeedMetrics.statusJson(
-                    opened.protocol(), market, writer, opened.feed().isFinished());
-            if (opened.feed().isFinished() && !finishedTold) {
-                finishedTold = true;
-                LOG.info("the source has ended: {}", opened.protocol().status());
-            }
+            onTimer(nowNs);
         }
         return work;
+    }
+
+    private void onTimer(long nowNs) {
+        definedGroups = definitions.isIdle() ? groups.size() : definedGroups;
+        final FeedFactory.Opened group = added.poll();
+        if (group != null) {
+            add(group);
+            LOG.info("added {} from the cell file", group.instruments().stream().map(FeedInstrument::symbol).toList());
+        }
+        protocols.subList(0, definedGroups).forEach(protocol -> protocol.onTimer(nowNs));
+        health.sample();
+        final boolean isFinished = groups.stream().allMatch(each -> each.feed().isFinished());
+        status = FeedMetrics.statusJson(protocols, market, writer, isFinished);
+        if (isFinished && !finishedTold) {
+            finishedTold = true;
+            LOG.info("the source has ended: {}", FeedMetrics.books(protocols));
+        }
     }
 
     @Override
@@ -106,11 +163,6 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
     @Override
     public void onRules(FeedInstrument instrument) {
         definitions.change(instrument);
-    }
-
-    /** The protocol, to look at. */
-    public FeedProtocol<?> protocol() {
-        return opened.protocol();
     }
 
     @Override
@@ -138,6 +190,10 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(statusServer, link, opened, driver, runtime);
+        watcherThread.shutdownNow();
+        CloseHelper.quietCloseAll(statusServer, link);
+        CloseHelper.quietCloseAll(groups);
+        CloseHelper.quietCloseAll(added);
+        CloseHelper.quietCloseAll(driver, runtime);
     }
 }

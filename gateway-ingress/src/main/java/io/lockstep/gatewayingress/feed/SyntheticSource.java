@@ -5,17 +5,36 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** The source {@code synthetic}: a generated market in the wire format of {@link VenueRegistry#DEFAULT}. */
+/** The source {@code synthetic}: a generated market in the wire format of {@link VenueRegistry#DEFAULT}. It has BTCUSDT and ETHUSDT;
+ * {@code synthetic:SOLUSDT,XRPUSDT} adds the symbols that the methods call {@code extra}. */
 public interface SyntheticSource {
+    String NAME = "synthetic";
+    int MAX_EXTRA = 200;
+
+    static boolean is(String source) {
+        return source.equals(NAME) || source.startsWith(NAME + ":");
+    }
+
+    /** @throws IllegalArgumentException for symbols that the synthetic market cannot have */
+    static List<String> extra(String source) {
+        final List<String> symbols = source.equals(NAME) ? List.of() : List.of(source.substring(NAME.length() + 1).split(",", -1));
+        if (symbols.size() > MAX_EXTRA || !symbols.stream().allMatch(symbol -> symbol.matches("[A-Z0-9]{1,8}USDT"))) {
+            throw new IllegalArgumentException("the synthetic market takes up to " + MAX_EXTRA
+                    + " symbols of the form SOLUSDT, but the source is \"" + source + "\"");
+        }
+        final Set<String> standard = load().symbols(List.of());
+        return symbols.stream().distinct().filter(symbol -> !standard.contains(symbol)).toList();
+    }
+
     static SyntheticSource load() {
         return VenueRegistry.DEFAULT.load(SyntheticSource.class);
     }
 
     /** The symbols that each of its markets lists. */
-    Set<String> symbols();
+    Set<String> symbols(List<String> extra);
 
     /** The trading rules of those of the instruments that it lists. */
-    List<FeedInstrument> rules(List<InstrumentKey> keys) throws IOException;
+    List<FeedInstrument> rules(List<String> extra, List<InstrumentKey> keys) throws IOException;
 
-    FrameSource frames(long seed, long startNs);
+    FrameSource frames(List<String> extra, long seed, long startNs);
 }

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.feed;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.Venue;
@@ -30,7 +31,7 @@ final class FeedMetricsTest {
             protocol.onFrame(FrameKind.STREAM, Venue.BINANCE_SPOT, "", frame, frame.length, 1);
         }
         final CollectorRegistry registry = FeedMetrics.registry(
-                protocol,
+                List.of(protocol),
                 market,
                 writer,
                 new CountersReader(
@@ -44,13 +45,13 @@ final class FeedMetricsTest {
         assertThat(registry.getSampleValue(
                         "lockstep_feed_frames_total", new String[] {"venue"}, new String[] {"BINANCE_SPOT"}))
                 .isEqualTo(3);
-        assertThat(FeedMetrics.statusJson(protocol, market, writer, false)).contains("\"unknownFields\":3,");
+        assertThat(FeedMetrics.statusJson(List.of(protocol), market, writer, false)).contains("\"unknownFields\":3,");
     }
 
     @Test
     void shouldExportConnectivityAndTheAgeOfMarketData() {
         final AtomicLong nowNs = new AtomicLong();
-        final FeedHealthMetrics health = new FeedHealthMetrics(protocol, nowNs::get);
+        final FeedHealthMetrics health = new FeedHealthMetrics(List.of(protocol), nowNs::get);
         final CollectorRegistry registry = new CollectorRegistry();
         registry.register(health);
         final String[] label = {"venue"};
@@ -82,7 +83,7 @@ final class FeedMetricsTest {
         final BinanceProtocol spotOnly = new BinanceProtocol(
                 protocol.instrumentsOf(Venue.BINANCE_SPOT), FeedSettings.STANDARD, new MarketDataLog(), _ -> {});
 
-        assertThat(new FeedHealthMetrics(spotOnly, () -> 0).collect().getFirst().samples)
+        assertThat(new FeedHealthMetrics(List.of(spotOnly), () -> 0).collect().getFirst().samples)
                 .singleElement()
                 .satisfies(up -> assertThat(up.labelValues).containsExactly("BINANCE_SPOT"));
     }

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.feed.binance;
 
+import java.util.LinkedHashSet;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameSource;
@@ -14,22 +15,24 @@ import java.util.Set;
 /** The synthetic market, with the trading rules of the built-in exchangeInfo. */
 public final class BinanceSyntheticSource implements SyntheticSource {
     @Override
-    public Set<String> symbols() {
-        return BuiltInExchangeInfo.SYMBOLS;
+    public Set<String> symbols(List<String> extra) {
+        final Set<String> symbols = new LinkedHashSet<>(BuiltInExchangeInfo.SYMBOLS);
+        symbols.addAll(extra);
+        return symbols;
     }
 
     @Override
-    public List<FeedInstrument> rules(List<InstrumentKey> keys) throws IOException {
+    public List<FeedInstrument> rules(List<String> extra, List<InstrumentKey> keys) throws IOException {
         final List<FeedInstrument> instruments = new ArrayList<>();
         for (final Venue venue : List.of(Venue.BINANCE_SPOT, Venue.BINANCE_USDM)) {
-            final byte[] body = BuiltInExchangeInfo.body(venue);
+            final byte[] body = BuiltInExchangeInfo.body(venue, extra);
             instruments.addAll(ExchangeInfo.parse(venue, body, body.length, keys));
         }
         return instruments;
     }
 
     @Override
-    public FrameSource frames(long seed, long startNs) {
-        return new SyntheticMarket(seed, startNs, SyntheticMarket.STANDARD_RATE);
+    public FrameSource frames(List<String> extra, long seed, long startNs) {
+        return new SyntheticMarket(seed, startNs, SyntheticMarket.STANDARD_RATE, extra);
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.feed.binance;
 
+import java.nio.charset.StandardCharsets;
 import io.lockstep.codecs.log.Venue;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +27,16 @@ public final class BuiltInExchangeInfo {
             case BINANCE_USDM -> resource("exchange-info-usdm.json");
             default -> throw new IllegalArgumentException("no exchangeInfo of " + venue);
         };
+    }
+
+    /** The body with further USDT symbols, which have the rules of its last one, ETHUSDT. */
+    public static byte[] body(Venue venue, List<String> extra) {
+        final String body = new String(body(venue), StandardCharsets.UTF_8);
+        final int end = body.lastIndexOf(']');
+        final String last = body.substring(body.lastIndexOf('{', body.indexOf("ETHUSDT")), end);
+        final StringBuilder text = new StringBuilder(body.substring(0, end));
+        extra.forEach(symbol -> text.append(',').append(last.replace("\"ETH", '"' + symbol.replaceFirst("USDT$", ""))));
+        return text.append(body, end, body.length()).toString().getBytes(StandardCharsets.UTF_8);
     }
 
     private static byte[] resource(String name) {

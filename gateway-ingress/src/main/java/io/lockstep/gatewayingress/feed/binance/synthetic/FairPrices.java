@@ -33,13 +33,15 @@ final class FairPrices {
     private long steppedNs;
 
     private long marketPpb;
-    private final long[] coinPpb = new long[COINS];
-    private final long[] basisPpb = new long[COINS];
+    private final long[] coinPpb;
+    private final long[] basisPpb;
 
     private int trendPpbPerStep;
     private int stepsUntilChange = 500;
 
-    FairPrices(SplitMix random, long startNs) {
+    FairPrices(SplitMix random, long startNs, int coins) {
+        coinPpb = new long[coins];
+        basisPpb = new long[coins];
         this.random = random;
         this.steppedNs = startNs;
     }
@@ -57,7 +59,7 @@ final class FairPrices {
             changeTrend();
         }
         marketPpb += random.around(MARKET_NOISE_PPB) + trendPpbPerStep - (marketPpb >> MARKET_RETURN_SHIFT);
-        for (int coin = 0; coin < COINS; coin++) {
+        for (int coin = 0; coin < coinPpb.length; coin++) {
             coinPpb[coin] += random.around(COIN_NOISE_PPB) - (coinPpb[coin] >> COIN_RETURN_SHIFT);
             basisPpb[coin] += random.around(BASIS_NOISE_PPB) - (basisPpb[coin] >> BASIS_RETURN_SHIFT);
         }
@@ -81,7 +83,7 @@ final class FairPrices {
 
     /** The fair price of a coin that began at {@code baseTicks}. */
     long ticks(int coin, boolean isPerpetual, long baseTicks) {
-        final long ppb = marketPpb * BETA_TENTHS[coin] / 10 + coinPpb[coin] + (isPerpetual ? basisPpb[coin] : 0);
+        final long ppb = marketPpb * BETA_TENTHS[Math.min(coin, ETH)] / 10 + coinPpb[coin] + (isPerpetual ? basisPpb[coin] : 0);
         return baseTicks + baseTicks * ppb / PPB;
     }
 }

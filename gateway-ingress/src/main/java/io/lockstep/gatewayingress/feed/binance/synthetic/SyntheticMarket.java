@@ -1,5 +1,7 @@
 package io.lockstep.gatewayingress.feed.binance.synthetic;
 
+import java.util.Comparator;
+import java.util.Arrays;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
@@ -49,6 +51,12 @@ public final class SyntheticMarket implements FrameSource {
     /** By key: 60,000 and 3,000 USDT. */
     private static final long[] BASE_TICKS = {6_000_000, 300_000, 6_000_000, 300_000};
 
+    /** Each market of a further coin adds this share of events. It starts at the price of ETH. */
+    private static final int EXTRA_SHARE = 5;
+
+    private final List<String> extra;
+    private final int[] shares;
+    private final int totalShares;
     private final SplitMix random;
     private final FairPrices fairPrices;
     private final List<FundingRates> fundingRates = new ArrayList<>();
@@ -68,22 +76,33 @@ public final class SyntheticMarket implements FrameSource {
      * @param framesPerSecond on the average, of all instruments together, marks not counted; from 1 to {@link #RATE_MAX}
      */
     public SyntheticMarket(long seed, long startNs, int framesPerSecond) {
+        this(seed, startNs, framesPerSecond, List.of());
+    }
+
+    /** @param extra further symbols, whose frames come on top of {@code framesPerSecond} */
+    public SyntheticMarket(long seed, long startNs, int framesPerSecond, List<String> extra) {
+        this.extra = extra;
         if (framesPerSecond < 1 || framesPerSecond > RATE_MAX) {
             throw new IllegalArgumentException(
                     "frames per second must be from 1 to " + RATE_MAX + ": " + framesPerSecond);
         }
         random = new SplitMix(seed);
-        fairPrices = new FairPrices(random.split(), startNs);
+        final int coins = FairPrices.COINS + extra.size();
+        fairPrices = new FairPrices(random.split(), startNs, coins);
+        shares = Arrays.copyOf(SHARES, 2 * coins);
+        Arrays.fill(shares, SHARES.length, shares.length, EXTRA_SHARE);
+        totalShares = Arrays.stream(shares).sum();
         for (final FeedInstrument instrument : instruments()) {
             final int key = instrument.instrumentId();
-            desks.add(new SyntheticDesk(instrument, COINS[key], BASE_TICKS[key], random.split(), out));
+            final int coin = key < COINS.length ? COINS[key] : key / 2;
+            desks.add(new SyntheticDesk(instrument, coin, BASE_TICKS[Math.min(key, BASE_TICKS.length - 1)], random.split(), out));
         }
         // Of their own, so that the rest of the market does not depend on them.
         final SplitMix fundingRandom = new SplitMix(~seed);
-        for (int coin = 0; coin < FairPrices.COINS; coin++) {
+        for (int coin = 0; coin < coins; coin++) {
             fundingRates.add(new FundingRates(fundingRandom.split()));
         }
-        calmEventNs = (int) (SECOND_NS * FRAMES_PER_100_CALM_EVENTS / 100 / framesPerSecond);
+        calmEventNs = (int) (SECOND_NS * FRAMES_PER_100_CALM_EVENTS / totalShares / framesPerSecond);
         nowNs = startNs;
         nextEventNs = startNs;
         nextSpotDepthNs = startNs + SPOT_DEPTH_NS;
@@ -93,16 +112,23 @@ public final class SyntheticMarket implements FrameSource {
         pending.add(desks.getLast().pending(Topic.EXCHANGE_INFO));
     }
 
-    private static List<FeedInstrument> instruments() {
+    /** In the order of their keys. */
+    private List<FeedInstrument> instruments() {
+        final List<InstrumentKey> keys = new ArrayList<>(KEYS);
+        for (final String symbol : extra) {
+            keys.add(new InstrumentKey(keys.size(), Venue.BINANCE_SPOT, symbol));
+            keys.add(new InstrumentKey(keys.size(), Venue.BINANCE_USDM, symbol));
+        }
         final List<FeedInstrument> instruments = new ArrayList<>();
         for (final Venue venue : List.of(Venue.BINANCE_SPOT, Venue.BINANCE_USDM)) {
-            final byte[] body = BuiltInExchangeInfo.body(venue);
+            final byte[] body = BuiltInExchangeInfo.body(venue, extra);
             try {
-                instruments.addAll(ExchangeInfo.parse(venue, body, body.length, KEYS));
+                instruments.addAll(ExchangeInfo.parse(venue, body, body.length, keys));
             } catch (RulesException e) {
                 throw new IllegalStateException("the built-in exchangeInfo is broken", e);
             }
         }
+        instruments.sort(Comparator.comparingInt(FeedInstrument::instrumentId));
         return instruments;
     }
 
@@ -163,8 +189,8 @@ public final class SyntheticMarket implements FrameSource {
 
     private int anyKey() {
         int key = 0;
-        for (int dice = random.below(100); dice >= SHARES[key]; key++) {
-            dice -= SHARES[key];
+        for (int dice = random.below(totalShares); dice >= shares[key]; key++) {
+            dice -= shares[key];
         }
         return key;
     }
@@ -178,7 +204,7 @@ public final class SyntheticMarket implements FrameSource {
         final SyntheticDesk desk = what.desk();
         out.clear();
         switch (what.topic()) {
-            case EXCHANGE_INFO -> out.bytes(BuiltInExchangeInfo.body(desk.venue));
+            case EXCHANGE_INFO -> out.bytes(BuiltInExchangeInfo.body(desk.venue, extra));
             case QUOTE -> desk.frames.quote(nowNs);
             case TRADE -> desk.frames.trade(nowNs);
             case DEPTH_UPDATE -> {

@@ -1,0 +1,80 @@
+package io.lockstep.gatewayingress.feed;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds instruments that were added to the cell file, and opens separate connections for them, so that the running order books are not
+ * interrupted. Opening waits for the venue, so {@link #check} runs on a thread of its own.
+ */
+final class InstrumentWatcher<T> {
+    private static final Logger LOG = LoggerFactory.getLogger(InstrumentWatcher.class);
+
+    /** After a failure, such as a symbol that the venue does not list, the venue is asked again only after this many checks. */
+    static final int RETRY_CHECKS = 60;
+
+    /** Opens the market data of some instruments. */
+    @FunctionalInterface
+    interface Opener<T> {
+        T open(List<InstrumentKey> keys) throws IOException;
+    }
+
+    private final Supplier<List<InstrumentKey>> cellFile;
+    private final Opener<T> opener;
+    private final Map<Integer, InstrumentKey> running = new HashMap<>();
+    private List<InstrumentKey> lastRead;
+    private String lastError = "";
+    private int checksUntilRetry;
+
+    /** @param cellFile reads the current instruments, or throws if the file is invalid */
+    InstrumentWatcher(List<InstrumentKey> initial, Supplier<List<InstrumentKey>> cellFile, Opener<T> opener) {
+        this.cellFile = cellFile;
+        this.opener = opener;
+        lastRead = initial;
+        initial.forEach(key -> running.put(key.instrumentId(), key));
+    }
+
+    /** Returns the market data of newly added instruments, or null if there are none. */
+    @Nullable
+    T check() {
+        try {
+            final List<InstrumentKey> keys = cellFile.get();
+            if (!keys.equals(lastRead)) {
+                lastRead = keys;
+                checksUntilRetry = 0;
+                warnOfOtherChanges(keys);
+            }
+            final List<InstrumentKey> added =
+                    keys.stream().filter(key -> !running.containsKey(key.instrumentId())).toList();
+            if (added.isEmpty() || --checksUntilRetry > 0) {
+                return null;
+            }
+            checksUntilRetry = RETRY_CHECKS;
+            final T opened = opener.open(added);
+            added.forEach(key -> running.put(key.instrumentId(), key));
+            lastError = "";
+            return opened;
+        } catch (IOException | RuntimeException e) {
+            if (!lastError.equals(String.valueOf(e.getMessage()))) {
+                lastError = String.valueOf(e.getMessage());
+                LOG.warn("cannot add the instruments of the cell file; the running ones continue: {}", lastError);
+            }
+            return null;
+        }
+    }
+
+    private void warnOfOtherChanges(List<InstrumentKey> keys) {
+        running.values().stream()
+                .filter(key -> !keys.contains(key))
+                .forEach(key -> LOG.warn(
+                        "instrument {} ({}) was removed or changed in the cell file, but is published until the feed restarts",
+                        key.instrumentId(),
+                        key.symbol()));
+    }
+}

@@ -1,0 +1,56 @@
+package io.lockstep.gatewayingress.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.codecs.log.Venue;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class InstrumentWatcherTest {
+    private static final InstrumentKey BTC = new InstrumentKey(0, Venue.BINANCE_SPOT, "BTCUSDT");
+    private static final InstrumentKey SOL = new InstrumentKey(1, Venue.BINANCE_SPOT, "SOLUSDT");
+    private static final InstrumentKey TYPO = new InstrumentKey(1, Venue.BINANCE_SPOT, "SOLUSTD");
+
+    private List<InstrumentKey> file = List.of(BTC);
+    private int attempts;
+    private final InstrumentWatcher<List<InstrumentKey>> watcher = new InstrumentWatcher<>(file, this::read, this::open);
+
+    private List<InstrumentKey> read() {
+        if (file.isEmpty()) {
+            throw new IllegalArgumentException("syntax error");
+        }
+        return file;
+    }
+
+    private List<InstrumentKey> open(List<InstrumentKey> keys) throws IOException {
+        attempts++;
+        if (keys.contains(TYPO)) {
+            throw new IOException("not listed");
+        }
+        return keys;
+    }
+
+    @Test
+    void shouldOpenOnlyAddedInstrumentsAndSurviveAnInvalidFile() {
+        assertThat(watcher.check()).isNull();
+        file = List.of();
+        assertThat(watcher.check()).isNull();
+        file = List.of(BTC, SOL);
+        assertThat(watcher.check()).containsExactly(SOL);
+        file = List.of(TYPO);
+        assertThat(watcher.check()).isNull();
+        assertThat(attempts).isOne();
+    }
+
+    @Test
+    void shouldRetryAFailureRarelyButACorrectionAtOnce() {
+        file = List.of(BTC, TYPO);
+        for (int i = 0; i <= InstrumentWatcher.RETRY_CHECKS; i++) {
+            assertThat(watcher.check()).isNull();
+        }
+        assertThat(attempts).isEqualTo(2);
+        file = List.of(BTC, SOL);
+        assertThat(watcher.check()).containsExactly(SOL);
+    }
+}
