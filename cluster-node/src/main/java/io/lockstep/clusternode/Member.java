@@ -1,5 +1,7 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.clusternode.access.JarReceiver;
+import io.lockstep.process.log.JarUpload;
 import io.aeron.AeronCounters;
 import io.lockstep.clusternode.aeron.LogSync;
 import io.lockstep.clusternode.maintenance.Maintenance;
@@ -92,6 +94,7 @@ public final class Member implements AutoCloseable {
         statusServer.watch(free);
         statusServer.warnOf(() -> String.join("\n", node.peers().differences()));
         statusServer.route(ReaderPositions.ROUTE, upkeep.readers()::handle);
+        statusServer.route(JarUpload.ROUTE, new JarReceiver(strategies, node.principals()::current, state::cellIdentity));
         statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogFingerprint.ROUTE, position -> LogFingerprint.answer(position, node.data()));

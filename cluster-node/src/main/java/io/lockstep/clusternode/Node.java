@@ -315,6 +315,10 @@ public final class Node implements AutoCloseable {
         return access.login();
     }
 
+    PrincipalsFile principals() {
+        return principals;
+    }
+
     PeerMonitor peers() {
         return peers;
     }

@@ -1,5 +1,8 @@
 package io.lockstep.strategies;
 
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.UUID;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -77,6 +80,28 @@ public final class StrategyFolder implements StrategyFactory {
             kept.keep(found);
         }
         return found.create(context);
+    }
+
+    /**
+     * Checks a jar, and stores it as the newest version of its strategies.
+     *
+     * @return their names with the version
+     * @throws StrategyJarException if the jar is invalid; nothing is stored then
+     */
+    public List<String> add(byte[] content) throws IOException {
+        final Path part = Files.createDirectories(folder).resolve("upload-" + UUID.randomUUID() + ".part");
+        try {
+            Files.write(part, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            final List<StrategyKind> kinds = StrategyJar.read(part).kinds();
+            final Path file = folder.resolve(kinds.getFirst().id() + JAR);
+            if (!wanted.matches(file.getFileName())) {
+                throw new IOException(file.getFileName() + " does not match the setting strategies = " + where + ": set it to a folder");
+            }
+            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            return kinds.stream().map(StrategyKind::id).toList();
+        } finally {
+            Files.deleteIfExists(part);
+        }
     }
 
     private List<StrategyKind> kinds() {

@@ -1,0 +1,135 @@
+package io.lockstep.clusternode.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.lockstep.codecs.CellIdentity;
+import io.lockstep.codecs.Principals;
+import io.lockstep.process.log.JarUpload;
+import io.lockstep.strategies.JarBuilder;
+import io.lockstep.strategies.KeptStrategies;
+import io.lockstep.strategies.StrategyFolder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class JarReceiverTest {
+    private static final long CELL = 7;
+
+    @TempDir
+    private static Path shared;
+
+    private static byte[] jar;
+
+    @TempDir
+    private Path directory;
+
+    private HttpServer server;
+    private StrategyFolder folder;
+    private Principals principals;
+    private String address;
+
+    @BeforeAll
+    static void compile() throws IOException {
+        Files.writeString(Files.createDirectories(shared.resolve("src")).resolve("Idle.java"), """
+            import io.lockstep.statemachine.engine.strategy.*;
+            public final class Idle implements Strategy {
+                public Idle(StrategyContext context) {}
+            }
+            """);
+        JarBuilder.compile(shared.resolve("src"), shared.resolve("classes"), List.of());
+        JarBuilder.pack(shared.resolve("classes"), shared.resolve("idle.jar"));
+        jar = Files.readAllBytes(shared.resolve("idle.jar"));
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        principals = principals("principals");
+        folder = new StrategyFolder(directory.resolve("jars").toString(), new KeptStrategies(directory), _ -> {});
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(JarUpload.ROUTE, new JarReceiver(folder, () -> principals, () -> CELL));
+        server.start();
+        address = "127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private Principals principals(String name) throws IOException {
+        Principals.create(directory.resolve(name), List.of("operator", "feed"));
+        return Principals.read(directory.resolve(name));
+    }
+
+    @Test
+    void shouldStoreTheJarOfAnOperatorOnce() throws IOException {
+        final String id = JarUpload.send(address, CELL, principals.require("operator"), jar);
+        assertThat(JarUpload.send(address, CellIdentity.NONE, principals.require("operator"), jar)).isEqualTo(id).startsWith("idle@");
+        assertThat(folder.ids()).containsExactly(id);
+    }
+
+    @Test
+    void shouldRefuseOtherRolesSecretsCellsAndFiles() throws IOException {
+        assertThatThrownBy(() -> JarUpload.send(address, CELL, principals.require("feed"), jar))
+                .hasMessage("feed has the role FEED, but deploying needs OPERATOR");
+        assertThatThrownBy(() -> JarUpload.send(address, CELL, principals("other").require("operator"), jar))
+                .hasMessageContaining("authentication failed");
+        assertThatThrownBy(() -> JarUpload.send(address, CELL + 1, principals.require("operator"), jar))
+                .hasMessageContaining("but cell-identity is");
+        assertThatThrownBy(() -> JarUpload.send(address, CELL, principals.require("operator"), new byte[100]))
+                .hasMessageContaining("cannot be read as a jar");
+        assertThat(directory.resolve("jars")).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldBindAProofToOneUploadOfOneJar() throws IOException {
+        final String challenge = challenge();
+        assertThat(put(challenge, jar)).isEqualTo(200);
+        assertThat(put(challenge, jar)).isEqualTo(401);
+        assertThat(put(challenge(), Arrays.copyOf(jar, jar.length + 1))).isEqualTo(400);
+    }
+
+    @Test
+    void shouldRefuseAJarThatTheSettingWouldNotFind() {
+        final StrategyFolder single = new StrategyFolder(directory.resolve("my.jar").toString(), new KeptStrategies(directory), _ -> {});
+        assertThatThrownBy(() -> single.add(jar)).hasMessageContaining("set it to a folder");
+    }
+
+    private HttpURLConnection connect() throws IOException {
+        return (HttpURLConnection) URI.create("http://" + address + JarUpload.ROUTE).toURL().openConnection();
+    }
+
+    private String challenge() throws IOException {
+        try (InputStream in = connect().getInputStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
+        }
+    }
+
+    /** Sends a body with the proof for the test's jar. */
+    private int put(String challenge, byte[] body) throws IOException {
+        final HttpURLConnection connection = connect();
+        connection.setRequestMethod("PUT");
+        connection.setRequestProperty(JarUpload.PRINCIPAL, "operator");
+        connection.setRequestProperty(JarUpload.CHALLENGE, challenge);
+        connection.setRequestProperty(JarUpload.DIGEST, JarUpload.digest(jar));
+        connection.setRequestProperty(JarUpload.PROOF, JarUpload.proof(principals.require("operator"), challenge, JarUpload.digest(jar)));
+        connection.setDoOutput(true);
+        connection.getOutputStream().write(body);
+        return connection.getResponseCode();
+    }
+}
