@@ -77,7 +77,9 @@ public final class JarReceiver implements HttpHandler {
         return principals.get().all().stream()
                 .filter(each -> each.name().equals(header(headers, JarUpload.PRINCIPAL)))
                 .filter(each -> MessageDigest.isEqual(
-                        proof, JarUpload.proof(each, challenge, header(headers, JarUpload.DIGEST)).getBytes(StandardCharsets.UTF_8)))
+                        proof,
+                        JarUpload.proof(each, challenge, header(headers, JarUpload.DIGEST))
+                                .getBytes(StandardCharsets.UTF_8)))
                 .findFirst()
                 .orElse(null);
     }
@@ -86,10 +88,14 @@ public final class JarReceiver implements HttpHandler {
         try (exchange) {
             if (sender == null) {
                 LOG.warn("rejected a strategy jar from {}: authentication failed", exchange.getRemoteAddress());
-                refuse(exchange, HttpURLConnection.HTTP_UNAUTHORIZED,
+                refuse(
+                        exchange,
+                        HttpURLConnection.HTTP_UNAUTHORIZED,
                         "authentication failed: the principal or its secret is not in this member's principals file");
             } else if (!sender.role().name().equals("OPERATOR")) {
-                refuse(exchange, HttpURLConnection.HTTP_FORBIDDEN,
+                refuse(
+                        exchange,
+                        HttpURLConnection.HTTP_FORBIDDEN,
                         sender.name() + " has the role " + sender.role() + ", but deploying needs OPERATOR");
             } else {
                 store(exchange, sender.name());
@@ -111,7 +117,9 @@ public final class JarReceiver implements HttpHandler {
     private void store(HttpExchange exchange, String sender) throws IOException {
         final byte[] jar = exchange.getRequestBody().readNBytes(JarUpload.MAX_BYTES);
         if (!JarUpload.digest(jar).equals(header(exchange.getRequestHeaders(), JarUpload.DIGEST))) {
-            respond(exchange, HttpURLConnection.HTTP_BAD_REQUEST,
+            respond(
+                    exchange,
+                    HttpURLConnection.HTTP_BAD_REQUEST,
                     "the jar was damaged in transit, or is larger than " + (JarUpload.MAX_BYTES >> 20) + " MiB");
             return;
         }

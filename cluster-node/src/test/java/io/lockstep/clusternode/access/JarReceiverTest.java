@@ -79,7 +79,9 @@ final class JarReceiverTest {
     @Test
     void shouldStoreTheJarOfAnOperatorOnce() throws IOException {
         final String id = JarUpload.send(address, CELL, principals.require("operator"), jar);
-        assertThat(JarUpload.send(address, CellIdentity.NONE, principals.require("operator"), jar)).isEqualTo(id).startsWith("idle@");
+        assertThat(JarUpload.send(address, CellIdentity.NONE, principals.require("operator"), jar))
+                .isEqualTo(id)
+                .startsWith("idle@");
         assertThat(folder.ids()).containsExactly(id);
     }
 
@@ -87,7 +89,8 @@ final class JarReceiverTest {
     void shouldRefuseOtherRolesSecretsCellsAndFiles() throws IOException {
         assertThatThrownBy(() -> JarUpload.send(address, CELL, principals.require("feed"), jar))
                 .hasMessage("feed has the role FEED, but deploying needs OPERATOR");
-        assertThatThrownBy(() -> JarUpload.send(address, CELL, principals("other").require("operator"), jar))
+        assertThatThrownBy(
+                        () -> JarUpload.send(address, CELL, principals("other").require("operator"), jar))
                 .hasMessageContaining("authentication failed");
         assertThatThrownBy(() -> JarUpload.send(address, CELL + 1, principals.require("operator"), jar))
                 .hasMessageContaining("but cell-identity is");
@@ -106,12 +109,14 @@ final class JarReceiverTest {
 
     @Test
     void shouldRefuseAJarThatTheSettingWouldNotFind() {
-        final StrategyFolder single = new StrategyFolder(directory.resolve("my.jar").toString(), new KeptStrategies(directory), _ -> {});
+        final StrategyFolder single =
+                new StrategyFolder(directory.resolve("my.jar").toString(), new KeptStrategies(directory), _ -> {});
         assertThatThrownBy(() -> single.add(jar)).hasMessageContaining("set it to a folder");
     }
 
     private HttpURLConnection connect() throws IOException {
-        return (HttpURLConnection) URI.create("http://" + address + JarUpload.ROUTE).toURL().openConnection();
+        return (HttpURLConnection)
+                URI.create("http://" + address + JarUpload.ROUTE).toURL().openConnection();
     }
 
     private String challenge() throws IOException {
@@ -127,7 +132,8 @@ final class JarReceiverTest {
         connection.setRequestProperty(JarUpload.PRINCIPAL, "operator");
         connection.setRequestProperty(JarUpload.CHALLENGE, challenge);
         connection.setRequestProperty(JarUpload.DIGEST, JarUpload.digest(jar));
-        connection.setRequestProperty(JarUpload.PROOF, JarUpload.proof(principals.require("operator"), challenge, JarUpload.digest(jar)));
+        connection.setRequestProperty(
+                JarUpload.PROOF, JarUpload.proof(principals.require("operator"), challenge, JarUpload.digest(jar)));
         connection.setDoOutput(true);
         connection.getOutputStream().write(body);
         return connection.getResponseCode();

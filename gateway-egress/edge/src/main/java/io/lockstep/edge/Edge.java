@@ -5,6 +5,7 @@ import io.lockstep.edge.api.ChartRoutes;
 import io.lockstep.edge.api.DemoRoutes;
 import io.lockstep.edge.api.HistoryRoutes;
 import io.lockstep.edge.api.LedgerRoutes;
+import io.lockstep.edge.api.MarketHistoryRoutes;
 import io.lockstep.edge.api.OrderRoutes;
 import io.lockstep.edge.api.PeopleRoutes;
 import io.lockstep.edge.api.Route;
@@ -82,6 +83,7 @@ public final class Edge implements AutoCloseable {
         if (demo != null) {
             routes.addAll(new DemoRoutes(demo).routes());
         }
+        routes.addAll(new MarketHistoryRoutes(config.history()).routes());
         routes.addAll(new WhyRoutes(config.dataDir()).routes());
         routes.addAll(new PeopleRoutes(people, signIn, audit, desk.principals(), this::announce).routes());
         api = new Api(signIn, audit, sections, routes);

@@ -1,6 +1,7 @@
 package io.lockstep.edge;
 
 import com.typesafe.config.Config;
+import io.lockstep.history.download.HistorySettings;
 import io.lockstep.process.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
 import java.net.InetAddress;
@@ -28,7 +29,8 @@ public record EdgeConfig(
         @Nullable Path people,
         int sourceId,
         String strategies,
-        @Nullable Path dataDir) {
+        @Nullable Path dataDir,
+        Path history) {
     private static final String LOOPBACK = "127.0.0.1";
 
     public EdgeConfig {
@@ -47,7 +49,19 @@ public record EdgeConfig(
 
     /** For this machine only, at any free port, with people that are forgotten at the end. */
     public static EdgeConfig local(ClusterAddress cluster, Path principals, int sourceId, @Nullable Path dataDir) {
-        return new EdgeConfig(cluster, LOOPBACK, 0, null, null, "PAPER", principals, null, sourceId, "", dataDir);
+        return new EdgeConfig(
+                cluster,
+                LOOPBACK,
+                0,
+                null,
+                null,
+                "PAPER",
+                principals,
+                null,
+                sourceId,
+                "",
+                dataDir,
+                HistorySettings.cache(null).root());
     }
 
     private static boolean isLoopback(String host) {
@@ -72,7 +86,8 @@ public record EdgeConfig(
                 Path.of(config.getString("people")),
                 config.getInt("source-id"),
                 config.getString("strategies"),
-                path(config, "data-dir"));
+                path(config, "data-dir"),
+                Path.of(config.getString("history")));
     }
 
     private static @Nullable Path path(Config config, String name) {

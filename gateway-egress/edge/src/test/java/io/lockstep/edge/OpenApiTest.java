@@ -76,13 +76,15 @@ final class OpenApiTest {
             cell.tick(cell.nowNs() + 50_000_000);
         }
         final Set<String> seen = new HashSet<>(List.of("getOrdersByOrderWhy", "getStream"));
+        // These need a filled cache; MarketHistoryTest validates them.
+        seen.addAll(List.of("getHistoryCandles", "getHistoryTrades", "getHistoryFunding"));
         try (Edge edge = PlayMain.edge(cell, 0);
                 Browser operator = new Browser(edge.linkFor("operator"));
                 Browser admin = new Browser(edge.linkFor("admin"))) {
             final List<String> lines = new ArrayList<>(REQUESTS.lines().toList());
             edge.api().routes().stream()
                     .filter(route ->
-                            route.method().equals("GET") && !route.path().matches(".*(\\{|people|audit).*"))
+                            route.method().equals("GET") && !route.path().matches(".*(\\{|people|audit|history/).*"))
                     .forEach(route -> lines.add("operator GET " + route.path()));
             final Map<String, String> results = new HashMap<>(Map.of("order", "", "change", ""));
             for (int i = 0; i < lines.size(); i++) {

@@ -20,6 +20,10 @@ public final class PlayMain {
     private PlayMain() {}
 
     static Edge edge(PlayCell cell, int port) throws IOException {
+        return edge(cell, port, Path.of("none"));
+    }
+
+    static Edge edge(PlayCell cell, int port, Path history) throws IOException {
         final Set<Role> roles = Set.of(Role.TRADER, Role.RISK, Role.OPERATOR);
         final EdgeConfig config = new EdgeConfig(
                 new ClusterAddress(List.of("127.0.0.1:1"), "127.0.0.1"),
@@ -32,7 +36,8 @@ public final class PlayMain {
                 null,
                 PlayCell.SOURCE,
                 "",
-                null);
+                null,
+                history);
         final Edge[] edge = new Edge[1];
         edge[0] = new Edge(
                 config,

@@ -117,12 +117,12 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
 
     private static List<Instrument> instrumentsOf(Config config) {
         return config.getConfigList("instruments").stream()
-                        .map(i -> new Instrument(
-                                i.getInt("id"),
-                                i.getEnum(Venue.class, "venue"),
-                                i.getString("symbol"),
-                                i.hasPath("quote") ? i.getString("quote") : ""))
-                        .toList();
+                .map(i -> new Instrument(
+                        i.getInt("id"),
+                        i.getEnum(Venue.class, "venue"),
+                        i.getString("symbol"),
+                        i.hasPath("quote") ? i.getString("quote") : ""))
+                .toList();
     }
 
     private static Shard shard(Config config) {

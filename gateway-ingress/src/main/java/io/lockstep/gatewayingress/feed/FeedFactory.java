@@ -82,7 +82,8 @@ public final class FeedFactory {
     /** What a source that is played has: numbered from 0, spot first. */
     public static List<InstrumentKey> instruments(String source) throws IOException {
         final List<InstrumentKey> found = new ArrayList<>();
-        for (Exchange exchange : SyntheticSource.is(source) ? List.of(VenueRegistry.DEFAULT) : VenueRegistry.EXCHANGES) {
+        for (Exchange exchange :
+                SyntheticSource.is(source) ? List.of(VenueRegistry.DEFAULT) : VenueRegistry.EXCHANGES) {
             for (Venue venue : exchange.venues()) {
                 for (String symbol : symbols(source, venue)) {
                     found.add(new InstrumentKey(found.size(), venue, symbol));

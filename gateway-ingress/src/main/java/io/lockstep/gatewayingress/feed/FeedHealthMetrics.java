@@ -1,15 +1,15 @@
 package io.lockstep.gatewayingress.feed;
 
-import io.lockstep.gatewayingress.feed.protocol.FeedCounters;
-import java.util.stream.Stream;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.protocol.BookStatus;
+import io.lockstep.gatewayingress.feed.protocol.FeedCounters;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.prometheus.client.Collector;
 import io.prometheus.client.GaugeMetricFamily;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Connectivity, data age and book states of a feed. The feed's thread samples them; any thread may collect them. */
 final class FeedHealthMetrics extends Collector {
@@ -30,11 +30,13 @@ final class FeedHealthMetrics extends Collector {
     }
 
     private Stream<Venue> traded() {
-        return protocols.getFirst().venues().stream().filter(venue -> groupsAt(venue).findAny().isPresent());
+        return protocols.getFirst().venues().stream()
+                .filter(venue -> groupsAt(venue).findAny().isPresent());
     }
 
     private Stream<FeedProtocol<?>> groupsAt(Venue venue) {
-        return protocols.stream().filter(protocol -> !protocol.instrumentsOf(venue).isEmpty());
+        return protocols.stream()
+                .filter(protocol -> !protocol.instrumentsOf(venue).isEmpty());
     }
 
     private VenueSample first(Venue venue) {

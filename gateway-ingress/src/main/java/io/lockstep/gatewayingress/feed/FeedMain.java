@@ -33,7 +33,11 @@ public final class FeedMain implements Callable<Integer> {
     @Mixin
     private final SettingsOptions settings = new SettingsOptions();
 
-    @Option(names = "--cell", paramLabel = "FILE", description = "The cell file (default: ops/config/cell.conf). Instruments that are added to it are published without a restart.")
+    @Option(
+            names = "--cell",
+            paramLabel = "FILE",
+            description =
+                    "The cell file (default: ops/config/cell.conf). Instruments that are added to it are published without a restart.")
     private @Nullable Path cell;
 
     @Option(
@@ -63,11 +67,14 @@ public final class FeedMain implements Callable<Integer> {
         return settings.run((file, all) -> {
             final FeedConfig config = FeedConfig.load(file, all);
             final List<InstrumentKey> keys = instruments();
-            return () -> WorkLoop.run("feed", () -> new FeedProcess(config, keys, cell == null ? () -> keys : this::instruments));
+            return () -> WorkLoop.run(
+                    "feed", () -> new FeedProcess(config, keys, cell == null ? () -> keys : this::instruments));
         });
     }
 
     private List<InstrumentKey> instruments() {
-        return CellConfig.instruments(cell).stream().map(CellConfig.Instrument::key).toList();
+        return CellConfig.instruments(cell).stream()
+                .map(CellConfig.Instrument::key)
+                .toList();
     }
 }

@@ -1,8 +1,5 @@
 package io.lockstep.gatewayingress.feed;
 
-import java.util.function.ToLongFunction;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.protocol.BookStatus;
 import io.lockstep.gatewayingress.feed.protocol.DropReason;
@@ -14,7 +11,10 @@ import io.prometheus.client.Collector;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.CounterMetricFamily;
 import io.prometheus.client.GaugeMetricFamily;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.status.CountersReader;
 
@@ -79,14 +79,20 @@ final class FeedMetrics extends Collector {
 
     /** Adds up a counter over the groups of a feed, which all have the same venues. */
     static long sum(List<FeedProtocol<?>> protocols, Venue venue, ToLongFunction<FeedCounters> counter) {
-        return protocols.stream().map(protocol -> protocol.counters(venue)).mapToLong(counter).sum();
+        return protocols.stream()
+                .map(protocol -> protocol.counters(venue))
+                .mapToLong(counter)
+                .sum();
     }
 
     static List<BookStatus> books(List<FeedProtocol<?>> protocols) {
-        return protocols.stream().flatMap(protocol -> protocol.status().stream()).toList();
+        return protocols.stream()
+                .flatMap(protocol -> protocol.status().stream())
+                .toList();
     }
 
-    static String statusJson(List<FeedProtocol<?>> protocols, MarketDataWriter market, LogWriter writer, boolean finished) {
+    static String statusJson(
+            List<FeedProtocol<?>> protocols, MarketDataWriter market, LogWriter writer, boolean finished) {
         final String books =
                 books(protocols).stream().map(FeedMetrics::bookJson).collect(Collectors.joining(","));
         return String.format(
@@ -97,7 +103,9 @@ final class FeedMetrics extends Collector {
                 writer.acknowledged(),
                 market.conflated(),
                 writer.resends(),
-                protocols.stream().mapToLong(protocol -> protocol.unknownFields().total()).sum(),
+                protocols.stream()
+                        .mapToLong(protocol -> protocol.unknownFields().total())
+                        .sum(),
                 books);
     }
 

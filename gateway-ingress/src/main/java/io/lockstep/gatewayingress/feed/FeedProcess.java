@@ -1,13 +1,5 @@
 package io.lockstep.gatewayingress.feed;
 
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
-import java.util.Optional;
-import java.util.Queue;
-import java.util.ArrayList;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
@@ -23,8 +15,16 @@ import io.lockstep.process.log.LoopDriver;
 import io.lockstep.process.wake.Bell;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -49,6 +49,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
     private final List<FeedProtocol<?>> protocols = new CopyOnWriteArrayList<>();
     /** Opened by the watcher, and not yet taken by the feed's thread. */
     private final Queue<FeedFactory.Opened> added = new ConcurrentLinkedQueue<>();
+
     private final ScheduledExecutorService watcherThread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("cell-file").factory());
     private final Pulse pulse = new Pulse();
@@ -67,7 +68,8 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
      * @param keys the instruments to start with
      * @param cellFile reads the current instruments; called once a second
      */
-    public FeedProcess(FeedConfig config, List<InstrumentKey> keys, Supplier<List<InstrumentKey>> cellFile) throws IOException {
+    public FeedProcess(FeedConfig config, List<InstrumentKey> keys, Supplier<List<InstrumentKey>> cellFile)
+            throws IOException {
         final Principals.Principal principal =
                 Principals.read(config.principals()).require(config.principal());
         writer = new LogWriter(config.sourceId(), WriterId.draw(), config.windowLength());
@@ -96,7 +98,8 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
                 statusServer.port());
         final InstrumentWatcher<FeedFactory.Opened> watcher = new InstrumentWatcher<>(keys, cellFile, more -> {
             if (FeedOrigin.of(config, more) != origin) {
-                throw new IOException("source " + config.source() + " does not serve " + more + " from the same origin, " + origin);
+                throw new IOException(
+                        "source " + config.source() + " does not serve " + more + " from the same origin, " + origin);
             }
             return FeedFactory.open(config, more, settled, this, bell);
         });
@@ -143,7 +146,9 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         final FeedFactory.Opened group = added.poll();
         if (group != null) {
             add(group);
-            LOG.info("added {} from the cell file", group.instruments().stream().map(FeedInstrument::symbol).toList());
+            LOG.info(
+                    "added {} from the cell file",
+                    group.instruments().stream().map(FeedInstrument::symbol).toList());
         }
         protocols.subList(0, definedGroups).forEach(protocol -> protocol.onTimer(nowNs));
         health.sample();

@@ -50,8 +50,9 @@ final class InstrumentWatcher<T> {
                 checksUntilRetry = 0;
                 warnOfOtherChanges(keys);
             }
-            final List<InstrumentKey> added =
-                    keys.stream().filter(key -> !running.containsKey(key.instrumentId())).toList();
+            final List<InstrumentKey> added = keys.stream()
+                    .filter(key -> !running.containsKey(key.instrumentId()))
+                    .toList();
             if (added.isEmpty() || --checksUntilRetry > 0) {
                 return null;
             }

@@ -17,13 +17,18 @@ public interface SyntheticSource {
 
     /** @throws IllegalArgumentException for symbols that the synthetic market cannot have */
     static List<String> extra(String source) {
-        final List<String> symbols = source.equals(NAME) ? List.of() : List.of(source.substring(NAME.length() + 1).split(",", -1));
+        final List<String> symbols = source.equals(NAME)
+                ? List.of()
+                : List.of(source.substring(NAME.length() + 1).split(",", -1));
         if (symbols.size() > MAX_EXTRA || !symbols.stream().allMatch(symbol -> symbol.matches("[A-Z0-9]{1,8}USDT"))) {
             throw new IllegalArgumentException("the synthetic market takes up to " + MAX_EXTRA
                     + " symbols of the form SOLUSDT, but the source is \"" + source + "\"");
         }
         final Set<String> standard = load().symbols(List.of());
-        return symbols.stream().distinct().filter(symbol -> !standard.contains(symbol)).toList();
+        return symbols.stream()
+                .distinct()
+                .filter(symbol -> !standard.contains(symbol))
+                .toList();
     }
 
     static SyntheticSource load() {

@@ -1,6 +1,5 @@
 package io.lockstep.gatewayingress.feed;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.Venue;
@@ -9,6 +8,7 @@ import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.log.LogWriter;
 import io.prometheus.client.CollectorRegistry;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
@@ -45,7 +45,8 @@ final class FeedMetricsTest {
         assertThat(registry.getSampleValue(
                         "lockstep_feed_frames_total", new String[] {"venue"}, new String[] {"BINANCE_SPOT"}))
                 .isEqualTo(3);
-        assertThat(FeedMetrics.statusJson(List.of(protocol), market, writer, false)).contains("\"unknownFields\":3,");
+        assertThat(FeedMetrics.statusJson(List.of(protocol), market, writer, false))
+                .contains("\"unknownFields\":3,");
     }
 
     @Test

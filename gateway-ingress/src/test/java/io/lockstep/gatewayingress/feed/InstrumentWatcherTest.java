@@ -14,7 +14,8 @@ final class InstrumentWatcherTest {
 
     private List<InstrumentKey> file = List.of(BTC);
     private int attempts;
-    private final InstrumentWatcher<List<InstrumentKey>> watcher = new InstrumentWatcher<>(file, this::read, this::open);
+    private final InstrumentWatcher<List<InstrumentKey>> watcher =
+            new InstrumentWatcher<>(file, this::read, this::open);
 
     private List<InstrumentKey> read() {
         if (file.isEmpty()) {

@@ -1,8 +1,5 @@
 package io.lockstep.strategies;
 
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.util.UUID;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -13,12 +10,15 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -91,11 +91,13 @@ public final class StrategyFolder implements StrategyFactory {
     public List<String> add(byte[] content) throws IOException {
         final Path part = Files.createDirectories(folder).resolve("upload-" + UUID.randomUUID() + ".part");
         try {
-            Files.write(part, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.write(
+                    part, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             final List<StrategyKind> kinds = StrategyJar.read(part).kinds();
             final Path file = folder.resolve(kinds.getFirst().id() + JAR);
             if (!wanted.matches(file.getFileName())) {
-                throw new IOException(file.getFileName() + " does not match the setting strategies = " + where + ": set it to a folder");
+                throw new IOException(file.getFileName() + " does not match the setting strategies = " + where
+                        + ": set it to a folder");
             }
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
             return kinds.stream().map(StrategyKind::id).toList();

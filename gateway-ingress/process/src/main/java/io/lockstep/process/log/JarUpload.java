@@ -54,9 +54,13 @@ public final class JarUpload {
      * @return the versions of the strategies that the member has stored
      * @throws IOException with the member's reason, if it refuses
      */
-    public static String send(String status, long cellIdentity, Principals.Principal principal, byte[] jar) throws IOException {
+    public static String send(String status, long cellIdentity, Principals.Principal principal, byte[] jar)
+            throws IOException {
         final URI uri = URI.create("http://" + status + ROUTE);
-        try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).build()) {
+        try (HttpClient http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .build()) {
             final String challenge = request(http, HttpRequest.newBuilder(uri));
             if (!challenge.matches("([0-9a-f]{2}){" + Handshake.CHALLENGE_LENGTH + ",100}")) {
                 throw new IOException(status + " is not the status port of a member: check the setting members");
@@ -67,12 +71,14 @@ public final class JarUpload {
                         + CellIdentity.format(cellIdentity));
             }
             final String digest = digest(jar);
-            return request(http, HttpRequest.newBuilder(uri)
-                    .header(PRINCIPAL, principal.name())
-                    .header(CHALLENGE, challenge)
-                    .header(DIGEST, digest)
-                    .header(PROOF, proof(principal, challenge, digest))
-                    .PUT(HttpRequest.BodyPublishers.ofByteArray(jar)));
+            return request(
+                    http,
+                    HttpRequest.newBuilder(uri)
+                            .header(PRINCIPAL, principal.name())
+                            .header(CHALLENGE, challenge)
+                            .header(DIGEST, digest)
+                            .header(PROOF, proof(principal, challenge, digest))
+                            .PUT(HttpRequest.BodyPublishers.ofByteArray(jar)));
         }
     }
 
@@ -85,11 +91,14 @@ public final class JarUpload {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } catch (IOException e) {
-            throw new IOException("no response from " + request.uri().getAuthority()
-                    + ": check that the member runs, and that its http-host is reachable from this machine", e);
+            throw new IOException(
+                    "no response from " + request.uri().getAuthority()
+                            + ": check that the member runs, and that its http-host is reachable from this machine",
+                    e);
         }
         if (response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-            throw new IOException("its release does not accept uploads: upgrade it, or copy the jar into its strategies folder");
+            throw new IOException(
+                    "its release does not accept uploads: upgrade it, or copy the jar into its strategies folder");
         }
         if (response.statusCode() != HttpURLConnection.HTTP_OK) {
             throw new IOException(response.body().strip());

@@ -1,6 +1,5 @@
 package io.lockstep.gatewayingress.feed.binance;
 
-import java.util.LinkedHashSet;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameSource;
@@ -9,6 +8,7 @@ import io.lockstep.gatewayingress.feed.SyntheticSource;
 import io.lockstep.gatewayingress.feed.binance.synthetic.SyntheticMarket;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 

@@ -1,10 +1,10 @@
 package io.lockstep.gatewayingress.feed.binance;
 
-import java.nio.charset.StandardCharsets;
 import io.lockstep.codecs.log.Venue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -83,7 +83,8 @@ final class FairPrices {
 
     /** The fair price of a coin that began at {@code baseTicks}. */
     long ticks(int coin, boolean isPerpetual, long baseTicks) {
-        final long ppb = marketPpb * BETA_TENTHS[Math.min(coin, ETH)] / 10 + coinPpb[coin] + (isPerpetual ? basisPpb[coin] : 0);
+        final long ppb =
+                marketPpb * BETA_TENTHS[Math.min(coin, ETH)] / 10 + coinPpb[coin] + (isPerpetual ? basisPpb[coin] : 0);
         return baseTicks + baseTicks * ppb / PPB;
     }
 }

@@ -1,7 +1,5 @@
 package io.lockstep.gatewayingress.feed.binance.synthetic;
 
-import java.util.Comparator;
-import java.util.Arrays;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
@@ -14,6 +12,8 @@ import io.lockstep.gatewayingress.feed.binance.synthetic.SyntheticDesk.Topic;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 
@@ -95,7 +95,8 @@ public final class SyntheticMarket implements FrameSource {
         for (final FeedInstrument instrument : instruments()) {
             final int key = instrument.instrumentId();
             final int coin = key < COINS.length ? COINS[key] : key / 2;
-            desks.add(new SyntheticDesk(instrument, coin, BASE_TICKS[Math.min(key, BASE_TICKS.length - 1)], random.split(), out));
+            desks.add(new SyntheticDesk(
+                    instrument, coin, BASE_TICKS[Math.min(key, BASE_TICKS.length - 1)], random.split(), out));
         }
         // Of their own, so that the rest of the market does not depend on them.
         final SplitMix fundingRandom = new SplitMix(~seed);
