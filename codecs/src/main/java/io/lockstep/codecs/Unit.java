@@ -128,7 +128,7 @@ public record Unit(Kind kind, int exponent, String symbol) {
 
     /** Engine units per written unit; empty if the written unit measures something else. */
     private Optional<BigDecimal> factor(@Nullable String written) {
-        if (written == null || (kind == Kind.AMOUNT && written.equalsIgnoreCase(symbol))) {
+        if (written == null || (kind == Kind.AMOUNT && isSymbol(written))) {
             return Optional.of(BigDecimal.ONE.scaleByPowerOfTen(-exponent));
         }
         return switch (kind) {
@@ -143,6 +143,11 @@ public record Unit(Kind kind, int exponent, String symbol) {
                                 BigDecimal.ONE.scaleByPowerOfTen(power - RATIO_EXPONENTS.getOrDefault(symbol, 0)));
             case AMOUNT, COUNT -> Optional.empty();
         };
+    }
+
+    /** The first word stands for a longer symbol, as in: contracts of 100 USD. */
+    private boolean isSymbol(String written) {
+        return written.equalsIgnoreCase(symbol) || symbol.startsWith(written + " ");
     }
 
     private static IllegalArgumentException invalid(String name, String rule, String text) {

@@ -2,17 +2,15 @@ package io.lockstep.edge;
 
 import io.lockstep.edge.api.Api;
 import io.lockstep.edge.api.ChartRoutes;
+import io.lockstep.edge.api.CommandRoutes;
 import io.lockstep.edge.api.DemoRoutes;
 import io.lockstep.edge.api.HistoryRoutes;
-import io.lockstep.edge.api.LedgerRoutes;
 import io.lockstep.edge.api.MarketHistoryRoutes;
-import io.lockstep.edge.api.OrderRoutes;
 import io.lockstep.edge.api.PeopleRoutes;
 import io.lockstep.edge.api.Route;
 import io.lockstep.edge.api.SignInRoutes;
 import io.lockstep.edge.api.StateRoutes;
 import io.lockstep.edge.api.WhyRoutes;
-import io.lockstep.edge.api.Writes;
 import io.lockstep.edge.desk.Desk;
 import io.lockstep.edge.http.Endpoint;
 import io.lockstep.edge.http.Request;
@@ -77,9 +75,7 @@ public final class Edge implements AutoCloseable {
         routes.addAll(new StateRoutes(replica, sections, config.dataDir()).routes());
         routes.addAll(new ChartRoutes(replica, history).routes());
         routes.addAll(new HistoryRoutes(replica, history).routes());
-        routes.addAll(new OrderRoutes(replica, history, desk).routes());
-        routes.addAll(new LedgerRoutes(replica, history, desk).routes());
-        routes.addAll(new Writes(replica, history, desk).routes());
+        routes.addAll(new CommandRoutes(replica, history, desk).routes());
         if (demo != null) {
             routes.addAll(new DemoRoutes(demo).routes());
         }

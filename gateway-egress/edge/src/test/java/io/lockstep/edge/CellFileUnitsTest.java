@@ -7,6 +7,7 @@ import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.wire.Names;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,5 +40,24 @@ final class CellFileUnitsTest {
         assertThatThrownBy(() ->
                         new CellApply(new PlayDesk(new PlayCell(cell.nowNs(), 1)), wrongAsset, TIMEOUT_NS).apply())
                 .hasMessageContaining("must be an amount in BTC");
+    }
+
+    @Test
+    void shouldDefineBothSidesOfAnAccountInHedgeMode() throws IOException {
+        final PlayCell cell = new PlayCell(1_700_000_000_000_000_000L, 1);
+        final PlayDesk desk = new PlayDesk(cell);
+        final String limits =
+                "limits = { max-order = 1, max-order-notional = 1, price-collar-ppm = 1, max-position = 1, max-orders = 1, window = 1s, stale-after = 1s, place-within = 1s }";
+        final String shards = "shards=[{ id = 4, account = 2, instrument = 1, position-side = LONG, " + limits
+                + " }, { id = 5, account = 2, instrument = 1, position-side = SHORT, " + limits + " }]";
+
+        final CellConfig twoLongs = CellConfig.load(null, List.of(shards.replace("SHORT", "LONG"), "strategies=[]"));
+        assertThatThrownBy(() -> new CellApply(desk, twoLongs, TIMEOUT_NS).apply())
+                .hasMessageContaining("Nothing was changed");
+        new CellApply(desk, CellConfig.load(null, List.of(shards, "strategies=[]")), TIMEOUT_NS).apply();
+
+        final List<String> names =
+                cell.ask(host -> List.of(new Names(host.state()).shard(4), new Names(host.state()).shard(5)));
+        assertThat(names).containsExactly("BTCUSDT.usdm.long#2", "BTCUSDT.usdm.short#2");
     }
 }

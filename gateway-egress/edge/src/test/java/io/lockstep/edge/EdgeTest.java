@@ -246,8 +246,8 @@ final class EdgeTest {
             value = {
                 "POST   | /v1/orders          | {                                   | 400 | malformed-json",
                 "POST   | /v1/orders          | {}                                  | 400 | missing-field",
-                "POST   | /v1/orders          | {\"shard\": \"no\"}                 | 400 | invalid-value",
-                "POST   | /v1/orders          | {\"shard\": 5}                      | 400 | invalid-value",
+                "POST   | /v1/orders          | {\"shard\": \"no\", \"side\": \"BUY\", \"quantity\": 1} | 400 | invalid-value",
+                "POST   | /v1/orders          | {\"shard\": 5, \"side\": \"BUY\", \"quantity\": 1} | 400 | invalid-value",
                 "DELETE | /v1/orders/999999   | {}                                  | 409 | unknown-order",
                 "DELETE | /v1/orders/x        | {}                                  | 404 | not-found",
                 "PATCH  | /v1/orders/999999   | {\"price\": 1}                      | 404 | not-found",

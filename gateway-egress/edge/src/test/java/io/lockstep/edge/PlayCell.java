@@ -4,7 +4,7 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.Venue;
-import io.lockstep.edge.desk.Command;
+import io.lockstep.commands.input.LogInput;
 import io.lockstep.edge.desk.Desk;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
@@ -67,6 +67,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
     private final Random random;
     private final LogWriter.Ingress feedIngress;
     private final long[] ticks = FIRST_TICKS.clone();
+    private final List<byte[]> operatorInputs = new ArrayList<>();
     private long position;
     private long nowNs;
     private long venueSequence;
@@ -133,6 +134,13 @@ final class PlayCell implements OutputSink, Replica, Desk {
         report.accept(venue);
     }
 
+    /** The messages that operators have sent since the last call. */
+    synchronized List<byte[]> takeOperatorInputs() {
+        final List<byte[]> inputs = List.copyOf(operatorInputs);
+        operatorInputs.clear();
+        return inputs;
+    }
+
     long nowNs() {
         return nowNs;
     }
@@ -146,6 +154,11 @@ final class PlayCell implements OutputSink, Replica, Desk {
         history.onApplied(host);
         return (buffer, offset, length) -> {
             position += 64 + length;
+            if (principal.startsWith("OPERATOR:")) {
+                final byte[] input = new byte[length];
+                buffer.getBytes(offset, input);
+                operatorInputs.add(input);
+            }
             history.onInput(nowNs, buffer, offset, length);
             host.onMessage(position, nowNs, id, buffer, offset, length);
             history.onApplied(host);
@@ -222,7 +235,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
 
     /** As the cluster does it, but at once. */
     @Override
-    public synchronized void say(String principal, long writerId, Command command) {
+    public synchronized void submit(String principal, long writerId, LogInput input, boolean isUrgent) {
         final LogWriter writer = new LogWriter(
                 SOURCE + operators.computeIfAbsent(principal, name -> operators.size()),
                 writerId,
@@ -232,7 +245,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
                 open("OPERATOR:" + principal, (buffer, offset) -> writer.onMessage(nowNs, buffer, offset));
         writer.onSessionOpened(nowNs);
         send(writer, ingress);
-        writer.commit(command.write(writer));
+        writer.commit(input.encode(writer::begin));
         send(writer, ingress);
         venue.tick();
         history.onCaughtUp(host);

@@ -15,14 +15,20 @@ final class PlayDesk implements Desk {
 
     private final PlayCell cell;
     private final Map<Long, RejectReason> refused = new HashMap<>();
-    private final LogWriter writer =
-            new LogWriter(SOURCE, 1, 1 << 18, (sequence, reason, changeId) -> refused.put(sequence, reason));
+    private final LogWriter writer = new LogWriter(SOURCE, 1, 1 << 18, this::onRejection);
     private final DirectoryReader told = new DirectoryReader();
     private final LogWriter.Ingress ingress;
 
+    private long latest;
+    private long pendingChange;
+
     PlayDesk(PlayCell cell) {
+        this(cell, "setup");
+    }
+
+    PlayDesk(PlayCell cell, String principal) {
         this.cell = cell;
-        ingress = cell.open("OPERATOR:setup", (buffer, offset) -> {
+        ingress = cell.open("OPERATOR:" + principal, (buffer, offset) -> {
             if (!writer.onMessage(cell.nowNs(), buffer, offset)) {
                 told.onMessage(buffer, offset);
             }
@@ -39,6 +45,7 @@ final class PlayDesk implements Desk {
     @Override
     public RejectReason carryOut(MessageEncoderFlyweight encoder) {
         final long sequence = writer.commit(encoder);
+        latest = sequence;
         cell.send(writer, ingress);
         return refused.getOrDefault(sequence, RejectReason.NONE);
     }
@@ -50,11 +57,16 @@ final class PlayDesk implements Desk {
 
     @Override
     public @Nullable Long latestOrder() {
-        return null;
+        return told.order(latest);
     }
 
     @Override
     public long pendingChange() {
-        return 0;
+        return pendingChange;
+    }
+
+    private void onRejection(long sequence, RejectReason reason, long changeId) {
+        refused.put(sequence, reason);
+        pendingChange = changeId;
     }
 }

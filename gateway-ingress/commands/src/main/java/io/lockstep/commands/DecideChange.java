@@ -8,9 +8,9 @@ import io.lockstep.commands.json.InPath;
 @Doc("Approves or drops a change that is pending four-eyes approval")
 public record DecideChange(
         @Doc("The change's ID") @InPath long change,
-        @Doc("approve or drop") ChangeDecision decision) implements OperatorCommand {
+        @Doc("approve or drop") Decision decision) implements OperatorCommand {
     /** Only another operator can approve a change; every operator can drop it. */
-    public enum ChangeDecision {
+    public enum Decision {
         @JsonProperty("approve")
         APPROVE,
         @JsonProperty("drop")

@@ -6,7 +6,7 @@ import io.lockstep.commands.json.Numeric;
 /** Moves allocated funds (FUNDS_UNITS) between two strategies, accounts or shards. */
 @Doc("Moves allocated funds (FUNDS_UNITS) between two strategies, accounts or shards")
 public record MoveFunds(
-        @Doc("The kind of both scopes") FundsScope between,
+        @Doc("The kind of both scopes") ScopeKind between,
 
         @Doc("Name or number of the scope that gives the funds") @Numeric
         String from,
@@ -18,7 +18,7 @@ public record MoveFunds(
         String amount)
         implements OperatorCommand {
     /** The kinds of scope that can have allocated funds of their own. */
-    public enum FundsScope {
+    public enum ScopeKind {
         STRATEGY,
         ACCOUNT,
         SHARD

@@ -34,7 +34,7 @@ public record PlaceOrder(
         TriggerBy triggerBy,
 
         @Doc("Default: IOC at market, otherwise GTC") @Nullable
-        OrderLifetime timeInForce,
+        Lifetime timeInForce,
 
         @Doc("Good till date: cancel the order after this time, such as 5min") @Numeric @Nullable
         String expiresAfter,
@@ -72,7 +72,7 @@ public record PlaceOrder(
         String otoStop)
         implements OperatorCommand {
     /** The times in force that need no further field; {@code expiresAfter} selects GTD. */
-    public enum OrderLifetime {
+    public enum Lifetime {
         GTC,
         IOC,
         FOK

@@ -203,7 +203,7 @@ public final class Commands {
             if (e.reason() != RejectReason.SECOND_PERSON) {
                 throw e;
             }
-            approver.execute(new DecideChange(desk.pendingChange(), DecideChange.ChangeDecision.APPROVE));
+            approver.execute(new DecideChange(desk.pendingChange(), DecideChange.Decision.APPROVE));
         }
     }
 

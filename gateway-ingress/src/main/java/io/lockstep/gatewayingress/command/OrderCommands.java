@@ -199,13 +199,13 @@ final class OrderCommands {
             return order;
         }
 
-        private PlaceOrder.@Nullable OrderLifetime timeInForce() {
+        private PlaceOrder.@Nullable Lifetime timeInForce() {
             if (ioc && fok) {
                 throw usageError("--ioc cannot be combined with --fok. Remove one of the two.");
             } else if (fok) {
-                return PlaceOrder.OrderLifetime.FOK;
+                return PlaceOrder.Lifetime.FOK;
             }
-            return ioc ? PlaceOrder.OrderLifetime.IOC : null;
+            return ioc ? PlaceOrder.Lifetime.IOC : null;
         }
     }
 

@@ -211,7 +211,7 @@ final class RiskCommands {
                 names = "--between",
                 paramLabel = "KIND",
                 description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
-        MoveFunds.FundsScope between = MoveFunds.FundsScope.STRATEGY;
+        MoveFunds.ScopeKind between = MoveFunds.ScopeKind.STRATEGY;
 
         @Override
         OperatorCommand bind() {
@@ -274,9 +274,8 @@ final class RiskCommands {
 
         @Override
         public Integer call() {
-            return parent.run(
-                    commands -> commands.execute(new DecideChange(change, DecideChange.ChangeDecision.APPROVE))
-                            + RiskReport.query(commands, RiskReport::remaining));
+            return parent.run(commands -> commands.execute(new DecideChange(change, DecideChange.Decision.APPROVE))
+                    + RiskReport.query(commands, RiskReport::remaining));
         }
     }
 
@@ -287,7 +286,7 @@ final class RiskCommands {
 
         @Override
         OperatorCommand bind() {
-            return new DecideChange(change, DecideChange.ChangeDecision.DROP);
+            return new DecideChange(change, DecideChange.Decision.DROP);
         }
     }
 }

@@ -10,8 +10,9 @@ import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.NodeEnvironment;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.CheckpointRequestEncoder;
+import io.lockstep.commands.input.CommandEncoder;
+import io.lockstep.commands.input.LogInput;
 import io.lockstep.edge.desk.ClusterDesk;
-import io.lockstep.edge.desk.Command;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Outcomes.Outcome;
 import io.lockstep.edge.view.Replica;
@@ -263,7 +264,7 @@ final class OneMemberTest {
         final ClusterAddress cluster = new ClusterAddress(List.of(here), "127.0.0.1");
         final ClusterAddress away = new ClusterAddress(
                 List.of("127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray())), "127.0.0.1");
-        final Command command = writer -> writer.begin(new CheckpointRequestEncoder());
+        final LogInput command = CommandEncoder.checkpoint();
         final CellHistory first = new CellHistory(EDGE);
         final CellHistory second = new CellHistory(EDGE);
         try (RuntimeDirectory runtime = new RuntimeDirectory("edges");
@@ -271,7 +272,7 @@ final class OneMemberTest {
                 Observer reading = observer(cluster, driver, first);
                 Observer notReading = observer(away, driver, second);
                 ClusterDesk desk = desk(cluster, driver, first, reading::ask)) {
-            desk.say("operator", KEY, command);
+            desk.submit("operator", KEY, command, false);
             first.outcomes().of(KEY).get(LIMIT_NS, TimeUnit.NANOSECONDS);
 
             final AtomicReference<Observer> latest = new AtomicReference<>(notReading);
@@ -282,12 +283,12 @@ final class OneMemberTest {
                 }
             };
             try (ClusterDesk other = desk(cluster, driver, second, replica)) {
-                other.say("operator", KEY, command);
+                other.submit("operator", KEY, command, false);
                 LockSupport.parkNanos(PATIENCE_NS);
                 try (Observer caughtUp = observer(cluster, driver, second)) {
                     latest.set(caughtUp);
                     second.outcomes().of(KEY).get(LIMIT_NS, TimeUnit.NANOSECONDS);
-                    other.say("operator", KEY + 1, command);
+                    other.submit("operator", KEY + 1, command, false);
                     second.outcomes().of(KEY + 1).get(LIMIT_NS, TimeUnit.NANOSECONDS);
                     assertThat((long)
                                     caughtUp.ask(host -> host.state().sources().lastSequence(EDGE)))
@@ -303,7 +304,7 @@ final class OneMemberTest {
         final ClusterAddress cluster = new ClusterAddress(List.of(here), "127.0.0.1");
         final ClusterAddress away = new ClusterAddress(
                 List.of("127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray())), "127.0.0.1");
-        final Command command = writer -> writer.begin(new CheckpointRequestEncoder());
+        final LogInput command = CommandEncoder.checkpoint();
         final CellHistory first = new CellHistory(ANOTHER_EDGE);
         final CellHistory second = new CellHistory(ANOTHER_EDGE);
         try (RuntimeDirectory runtime = new RuntimeDirectory("urgent");
@@ -312,9 +313,9 @@ final class OneMemberTest {
                 Observer notReading = observer(away, driver, second);
                 ClusterDesk desk = desk(cluster, driver, first, reading::ask);
                 ClusterDesk other = desk(cluster, driver, second, notReading::ask)) {
-            desk.say("operator", KEY, command);
+            desk.submit("operator", KEY, command, false);
             first.outcomes().of(KEY).get(LIMIT_NS, TimeUnit.NANOSECONDS);
-            other.say("operator", KEY + 1, Command.urgent(command));
+            other.submit("operator", KEY + 1, command, true);
             final Outcome outcome = second.outcomes().of(KEY + 1).get(LIMIT_NS, TimeUnit.NANOSECONDS);
             assertThat(outcome.reason()).isEqualTo(RejectReason.NONE);
             first.outcomes().of(KEY + 1).get(LIMIT_NS, TimeUnit.NANOSECONDS);

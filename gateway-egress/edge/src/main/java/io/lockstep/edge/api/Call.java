@@ -7,7 +7,6 @@ import io.lockstep.edge.http.RequestBody;
 import io.lockstep.edge.people.Session;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,16 +68,8 @@ record Call(
         return RequestBody.parse(request.body()).as(type);
     }
 
-    void requireEmptyBody() {
-        RequestBody.parse(request.body()).requireOnly(Set.of());
-    }
-
     /** Whether a body field is an explicit null, which the record does not distinguish from an absent one. */
     boolean isNull(String field) {
         return RequestBody.parse(request.body()).isNull(field);
-    }
-
-    Fields body() {
-        return Fields.parse(request.body());
     }
 }

@@ -1,6 +1,10 @@
 package io.lockstep.edge.api;
 
-import io.lockstep.edge.desk.Command;
+import io.lockstep.commands.ClosePosition;
+import io.lockstep.commands.InvalidCommandException;
+import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.validation.CommandValidator;
+import io.lockstep.commands.validation.ValidCommand;
 import io.lockstep.edge.desk.Desk;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.ProblemType;
@@ -9,12 +13,14 @@ import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.Outcomes;
 import io.lockstep.edge.view.Outcomes.Outcome;
+import io.lockstep.process.WriterId;
 import io.lockstep.statemachine.engine.RejectReason;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Submits commands to the cell, at most once for each Idempotency-Key, and responds with the outcome that the log records. */
@@ -25,11 +31,15 @@ final class CommandDesk {
     private static final String SHARED_KEY_WARNING =
             "This is the outcome of a command that was sent before the edge was upgraded, when"
                     + " all API keys of a user shared their Idempotency-Keys. Nothing was sent now.";
+    private static final String OPEN_POSITION_WARNING =
+            "This is the outcome of the first order of an earlier request, and the position is still open. If it stays open, close it with a new Idempotency-Key.";
 
     private final Desk desk;
     private final Outcomes outcomes;
+    private final CommandValidator validator;
 
-    CommandDesk(Desk desk, Outcomes outcomes) {
+    CommandDesk(Desk desk, Outcomes outcomes, CommandValidator validator) {
+        this.validator = validator;
         this.desk = desk;
         this.outcomes = outcomes;
     }
@@ -40,31 +50,69 @@ final class CommandDesk {
                 .command(this::lookUp);
     }
 
-    Reply<CommandResult> carryOut(Call call, Command command) {
-        return carryOut(call, command, Receipt.EMPTY);
+    Reply<CommandResult> execute(Call call, OperatorCommand command) {
+        return execute(call, command, Receipt::of);
     }
 
-    Reply<CommandResult> carryOut(Call call, Command command, Receipt receipt) {
+    Reply<CommandResult> execute(Call call, OperatorCommand command, Function<ValidCommand, Receipt> receipts) {
         final Person person = call.caller().person();
         final String principal = principal(person);
         final String key = key(call);
         // Older builds derived the ID from the user alone. A retry across an upgrade must not execute twice.
         final long sharedId = CommandKeys.writerId(person.name(), key, call.request());
         if (outcomes.writerOfKey(-1L, sharedId) != null) {
-            return replay(outcomes.of(sharedId), key, receipt.withWarning(SHARED_KEY_WARNING));
+            return replay(
+                    outcomes.of(sharedId), key, replayReceipt(command, receipts).withWarning(SHARED_KEY_WARNING));
         }
         final long writerId = CommandKeys.writerId(CommandKeys.client(call), key, call.request());
         final Long known = writerOf(CommandKeys.client(call), key);
+        if (known != null && known == writerId && outcomes.of(writerId).isDone()) {
+            return replay(outcomes.of(writerId), key, replayReceipt(command, receipts));
+        }
+        // An invalid command does not use up its key.
+        final ValidCommand valid = Problem.unlessInvalid(() -> validator.validate(command));
+        final Receipt receipt = Problem.unlessInvalid(() -> receipts.apply(valid));
         if (known != null && known != writerId) {
             throw new Problem(
                     ProblemType.KEY_REUSED, "the Idempotency-Key \"" + key + "\" was used for a different request");
         }
         final Future<Outcome> outcome = outcomes.of(writerId);
-        if (outcome.isDone()) {
-            return replay(outcome, key, receipt);
+        desk.submit(principal, writerId, valid.inputs().getFirst(), valid.isUrgent());
+        final Reply<CommandResult> first = await(outcome, key, TIMEOUT_SECONDS, receipt);
+        if (valid.inputs().size() == 1 || first.body().outcome() != CommandResult.Outcome.DONE) {
+            return first;
         }
-        desk.say(principal, writerId, command);
-        return await(outcome, key, TIMEOUT_SECONDS, receipt);
+        // Only the first input carries the key. A concurrent retry leaves the others to the request that used the key
+        // first.
+        return known == null
+                ? sendRemaining(principal, key, valid, outcome, receipt)
+                : replay(outcome, key, receipt.withWarning(OPEN_POSITION_WARNING));
+    }
+
+    private Reply<CommandResult> sendRemaining(
+            String principal, String key, ValidCommand valid, Future<Outcome> first, Receipt receipt) {
+        for (int sent = 1; sent < valid.inputs().size(); sent++) {
+            final long writerId = WriterId.draw();
+            final Future<Outcome> outcome = outcomes.of(writerId);
+            final String partial = valid.partial(sent);
+            desk.submit(principal, writerId, valid.inputs().get(sent), false);
+            final Receipt interrupted = new Receipt("", "", _ -> partial, valid.remedies());
+            if (await(outcome, key, TIMEOUT_SECONDS, interrupted).body().outcome() != CommandResult.Outcome.DONE) {
+                return await(
+                        first, key, 0, receipt.withWarning("An order timed out. " + partial + " Check the position."));
+            }
+        }
+        return await(first, key, 0, receipt);
+    }
+
+    /** The command may have made itself invalid, for example by closing its position. Its first outcome still applies. */
+    private Receipt replayReceipt(OperatorCommand command, Function<ValidCommand, Receipt> receipts) {
+        try {
+            final Receipt receipt = receipts.apply(validator.validate(command));
+            return command instanceof ClosePosition ? receipt.withWarning(OPEN_POSITION_WARNING) : receipt;
+        } catch (InvalidCommandException _) {
+            return Receipt.EMPTY;
+        }
     }
 
     private static String key(Call call) {
@@ -153,7 +201,7 @@ final class CommandDesk {
     private static Reply<CommandResult> answer(Outcome outcome, Receipt receipt) {
         final boolean waits = outcome.reason() == RejectReason.SECOND_PERSON;
         if (outcome.reason() != RejectReason.NONE && !waits) {
-            throw Problem.refused(outcome.reason(), receipt.rejectionDetails().apply(outcome.reason()));
+            throw receipt.rejection(outcome.reason());
         }
         return Reply.of(
                 waits ? 202 : 200,

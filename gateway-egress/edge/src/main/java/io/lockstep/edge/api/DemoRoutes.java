@@ -1,8 +1,8 @@
 package io.lockstep.edge.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.lockstep.commands.json.Doc;
 import io.lockstep.edge.model.CommandResult;
-import io.lockstep.edge.model.Doc;
 import io.lockstep.edge.people.Scope;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package io.lockstep.edge.api;
 
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.commands.json.Doc;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.ProblemType;
-import io.lockstep.edge.model.Doc;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.history.cache.Candles;
 import io.lockstep.history.cache.DataKind;

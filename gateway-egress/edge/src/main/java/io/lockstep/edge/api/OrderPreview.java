@@ -1,6 +1,7 @@
 package io.lockstep.edge.api;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.commands.validation.ValidOrder;
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.LogPoint;
 import io.lockstep.edge.model.OrderCheck;
@@ -39,8 +40,9 @@ final class OrderPreview {
         this.feeRates = feeRates;
     }
 
-    private static RejectReason check(EngineHost host, OrderRequest order, List<OrderCheck.Step> seen) {
-        final Instrument instrument = order.shard().instrument();
+    private static RejectReason check(EngineHost host, ValidOrder order, List<OrderCheck.Step> seen) {
+        final Shard shard = host.state().shards().get(order.shard().id());
+        final Instrument instrument = shard.instrument();
         final RiskEngine risk = risk(host);
         risk.attach(new RiskTrace() {
             @Override
@@ -58,14 +60,11 @@ final class OrderPreview {
             }
         });
         return risk.checkOrder(
-                order.shard(),
-                SyntheticOrder.NO_STRATEGY,
-                order.terms(),
-                order.terms().quantityLots());
+                shard, SyntheticOrder.NO_STRATEGY, order.terms(), order.terms().quantityLots());
     }
 
     /** The value and the limit of the check that rejects the order now; empty if it is no longer rejected for this reason. */
-    String failedCheck(OrderRequest order, RejectReason reason) {
+    String failedCheck(ValidOrder order, RejectReason reason) {
         final List<OrderCheck.Step> seen = new ArrayList<>();
         final boolean isSame = replica.ask(host -> check(host, order, seen)) == reason;
         return seen.stream()
@@ -75,7 +74,7 @@ final class OrderPreview {
                 .orElse("");
     }
 
-    OrderCheck of(OrderRequest order) {
+    OrderCheck of(ValidOrder order, String warning) {
         return replica.ask(host -> {
             final List<OrderCheck.Step> seen = new ArrayList<>();
             final RejectReason reason = check(host, order, seen);
@@ -87,16 +86,17 @@ final class OrderPreview {
                     seen,
                     Check.values().length - seen.size(),
                     order.terms().type().isTriggered(),
-                    order.warning().isEmpty() ? null : order.warning(),
-                    estimate(order));
+                    warning.isEmpty() ? null : warning,
+                    estimate(
+                            order.terms(),
+                            host.state().shards().get(order.shard().id())));
         });
     }
 
-    private OrderCheck.@Nullable Estimate estimate(OrderRequest order) {
-        final OrderTerms terms = order.terms();
-        final Shard shard = order.shard();
+    private OrderCheck.@Nullable Estimate estimate(OrderTerms terms, Shard shard) {
         final Instrument instrument = shard.instrument();
-        final long ticks = OrderRequest.expectedTicks(terms, shard);
+        final long ticks = ValidOrder.expectedTicks(
+                terms, shard.book().bidTicks(), shard.book().askTicks());
         final long units = Money.multiplyDivide(terms.quantityLots(), instrument.unitsPerLot(), 1);
         final long value = ticks == 0 || units == Money.OVERFLOW ? Money.OVERFLOW : instrument.valueUnits(ticks, units);
         if (value == Money.OVERFLOW) {

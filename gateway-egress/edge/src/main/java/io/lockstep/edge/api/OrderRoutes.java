@@ -1,65 +1,48 @@
 package io.lockstep.edge.api;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import io.lockstep.codecs.log.AmendOrderEncoder;
-import io.lockstep.codecs.log.CancelOrderEncoder;
-import io.lockstep.edge.desk.Desk;
+import io.lockstep.commands.ClosePosition;
+import io.lockstep.commands.PlaceOrder;
+import io.lockstep.commands.validation.CommandValidator;
+import io.lockstep.commands.validation.ValidOrder;
 import io.lockstep.edge.http.Problem;
-import io.lockstep.edge.http.ProblemType;
 import io.lockstep.edge.model.ClosingOrder;
 import io.lockstep.edge.model.CommandResult;
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.Envelope;
 import io.lockstep.edge.model.OrderCheck;
 import io.lockstep.edge.people.Scope;
-import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
-import io.lockstep.process.ProcessClock;
-import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.market.Instrument;
-import io.lockstep.statemachine.engine.order.OrderType;
-import io.lockstep.statemachine.engine.order.Side;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.risk.RiskLimit;
-import io.lockstep.statemachine.wire.Names;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Routes that check, place, amend and cancel single orders. */
-public final class OrderRoutes {
-    private static final int MAX_CLOSING_ORDERS = 100;
-
+/** Routes that place an order, and that preview orders without sending them. */
+final class OrderRoutes {
     private final Replica replica;
-    private final Targets targets;
     private final OrderPreview preview;
+    private final CommandValidator validator;
     private final CommandDesk desk;
 
-    public OrderRoutes(Replica replica, CellHistory history, Desk desk) {
+    OrderRoutes(Replica replica, OrderPreview preview, CommandValidator validator, CommandDesk desk) {
         this.replica = replica;
-        targets = new Targets(replica);
-        preview = new OrderPreview(replica, history.feeRates());
-        this.desk = new CommandDesk(desk, history.outcomes());
+        this.preview = preview;
+        this.validator = validator;
+        this.desk = desk;
     }
 
-    public List<Route> routes() {
+    List<Route> routes() {
         return List.of(
                 Route.post("/v1/orders", "Place an order")
                         .requires(Scope.TRADE)
-                        .body(CommandBodies.PlaceOrder.class)
-                        .command(this::submit),
+                        .body(PlaceOrder.class)
+                        .command(this::place),
                 Route.post(
                                 "/v1/order-checks",
                                 "Run the risk checks on an order and estimate its value and fee, without placing it")
                         .requires(Scope.READ)
-                        .body(CommandBodies.PlaceOrder.class)
-                        .returns(OrderCheck.class, call -> preview.of(read(call))),
-                Route.patch("/v1/orders/{order}", "Amend an open order")
-                        .requires(Scope.TRADE)
-                        .body(CommandBodies.AmendOrder.class)
-                        .command(this::amend),
-                Route.delete("/v1/orders/{order}", "Cancel an order")
-                        .requires(Scope.TRADE)
-                        .command(this::cancel),
+                        .body(PlaceOrder.class)
+                        .returns(OrderCheck.class, this::check),
                 Route.get(
                                 "/v1/closing-orders/{shard}",
                                 "List the reduce-only market orders that would close a position")
@@ -67,90 +50,48 @@ public final class OrderRoutes {
                         .returns(new TypeReference<Envelope<List<ClosingOrder>>>() {}, this::closingOrders));
     }
 
-    private OrderRequest read(Call call) {
-        return OrderForm.read(call.body(), targets, ProcessClock.epochNs());
-    }
-
-    private Reply<CommandResult> submit(Call call) {
-        final OrderRequest order = read(call);
-        return desk.carryOut(
-                call, order.submit(), new Receipt("", order.warning(), reason -> preview.failedCheck(order, reason)));
-    }
-
-    /** A copy, because the engine reuses its order objects. */
-    private record OpenOrder(Shard shard, OrderType type) {}
-
-    private Reply<CommandResult> amend(Call call) {
-        final long orderId = call.number("order");
-        final OpenOrder order = replica.ask(host -> {
-            final SyntheticOrder open = host.state().orders().findOpen(orderId);
-            if (open == null) {
-                throw new Problem(ProblemType.NOT_FOUND, "order " + orderId + " does not exist or has ended")
-                        .withRemedy("GET /v1/orders?state=open lists the open orders.");
-            }
-            return new OpenOrder(open.shard(), open.terms().type());
+    private Reply<CommandResult> place(Call call) {
+        final PlaceOrder command = call.body(PlaceOrder.class);
+        return desk.execute(call, command, valid -> {
+            final ValidOrder order = validator.order(command);
+            return new Receipt(
+                    "", warning(call, command, order), reason -> preview.failedCheck(order, reason), valid.remedies());
         });
-        final Instrument instrument = order.shard().instrument();
-        final Fields fields = call.body();
-        final long price = fields.positiveOrAbsent("price", instrument.priceExponent());
-        final long quantity = fields.positiveOrAbsent("quantity", instrument.quantityExponent());
-        final long trigger = fields.positiveOrAbsent("trigger", instrument.priceExponent());
-        fields.end();
-        if (price == 0 && quantity == 0 && trigger == 0) {
-            throw new Problem(ProblemType.MISSING_FIELD, "the request changes nothing")
-                    .withRemedy("Send price, quantity or trigger.");
-        } else if (price > 0 && order.type().isAtMarket()) {
-            throw Problem.invalid(
-                    "price",
-                    "does not apply to an order of type " + order.type(),
-                    "Amend trigger instead, or cancel the order and place one with a limit price.");
-        } else if (trigger > 0 && !order.type().isTriggered()) {
-            throw Problem.invalid(
-                    "trigger",
-                    "does not apply to an order of type " + order.type(),
-                    "Amend price instead, or cancel the order and place a stop order.");
-        }
-        return desk.carryOut(
-                call,
-                writer -> writer.begin(new AmendOrderEncoder())
-                        .orderId(orderId)
-                        .priceTicks(price)
-                        .quantityLots(quantity)
-                        .triggerTicks(trigger)
-                        .target(Targets.digest(order.shard())));
     }
 
-    private Reply<CommandResult> cancel(Call call) {
-        final long orderId = call.number("order");
-        call.requireEmptyBody();
-        return desk.carryOut(
-                call, writer -> writer.begin(new CancelOrderEncoder()).orderId(orderId));
+    private OrderCheck check(Call call) {
+        final PlaceOrder command = call.body(PlaceOrder.class);
+        final ValidOrder order = Problem.unlessInvalid(() -> validator.order(command));
+        return preview.of(order, warning(call, command, order));
+    }
+
+    /** A client whose price calculation yields null would otherwise trade at market without noticing. */
+    private static String warning(Call call, PlaceOrder command, ValidOrder order) {
+        final Stream<String> nullPrice = Stream.of("price", "stop", "takeProfit")
+                .filter(field -> command.type() == null && call.isNull(field))
+                .limit(1)
+                .map(field -> field + " is null, so the order is of type "
+                        + order.terms().type() + ". Send type to have a missing price rejected.");
+        return Stream.concat(nullPrice, order.warnings().stream()).collect(Collectors.joining(" "));
     }
 
     private Envelope<List<ClosingOrder>> closingOrders(Call call) {
-        final Shard shard = targets.shard(call.path("shard"));
+        final List<ValidOrder> orders =
+                Problem.unlessInvalid(() -> validator.closingOrders(new ClosePosition(call.path("shard"))));
         return replica.ask(host -> Envelope.of(
                 host,
-                LongStream.of(closingLots(shard))
-                        .mapToObj(lots -> new ClosingOrder(
-                                new Names(host.state()).shard(shard.shardId()),
-                                shard.position().lots() > 0 ? Side.SELL : Side.BUY,
-                                OrderType.MARKET,
-                                Decimal.quantity(shard.instrument(), lots),
-                                true))
+                orders.stream()
+                        .map(order -> new ClosingOrder(
+                                order.shard().name(),
+                                order.terms().side(),
+                                order.terms().type(),
+                                Decimal.quantity(
+                                        host.state()
+                                                .shards()
+                                                .get(order.shard().id())
+                                                .instrument(),
+                                        order.terms().quantityLots()),
+                                order.terms().isReduceOnly()))
                         .toList()));
-    }
-
-    /** Splits a position into equal parts within the order size limit, so that no small remainder is left for last. */
-    private static long[] closingLots(Shard shard) {
-        final long step = shard.instrument().quantityStepLots();
-        final long steps = Math.abs(shard.position().lots()) / step;
-        final long maxLots = Math.min(
-                shard.scope().limits().of(RiskLimit.MAX_ORDER_LOTS),
-                shard.instrument().maxQuantityLots());
-        final long count = Math.ceilDiv(steps, maxLots < step ? Math.max(1, steps) : maxLots / step);
-        return LongStream.range(0, Math.min(count, MAX_CLOSING_ORDERS))
-                .map(i -> (steps / count + (i < steps % count ? 1 : 0)) * step)
-                .toArray();
     }
 }

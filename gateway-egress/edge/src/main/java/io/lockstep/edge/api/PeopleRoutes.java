@@ -1,10 +1,10 @@
 package io.lockstep.edge.api;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.lockstep.commands.json.Doc;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.ProblemType;
 import io.lockstep.edge.model.AuditEntry;
-import io.lockstep.edge.model.Doc;
 import io.lockstep.edge.model.Result;
 import io.lockstep.edge.people.Audit;
 import io.lockstep.edge.people.People;

@@ -1,25 +1,36 @@
 package io.lockstep.edge.api;
 
-import io.lockstep.codecs.Unit;
+import io.lockstep.commands.validation.ValidCommand;
+import io.lockstep.edge.http.Problem;
 import io.lockstep.statemachine.engine.RejectReason;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
- * What a response reports beside the outcome of its command. Empty texts are omitted.
+ * The details that a response reports with the outcome of its command. Empty texts are omitted.
  *
  * @param value the value as it was understood, with its unit
  * @param rejectionDetails the limit and the value behind a rejection
+ * @param remedies for rejections whose usual remedy does not fit the command
  */
-record Receipt(String value, String warning, Function<RejectReason, String> rejectionDetails) {
-    static final Receipt EMPTY = new Receipt("", "", reason -> "");
+record Receipt(
+        String value,
+        String warning,
+        Function<RejectReason, String> rejectionDetails,
+        Map<RejectReason, String> remedies) {
+    static final Receipt EMPTY = new Receipt("", "", _ -> "", Map.of());
 
-    /** Echoes a value that was given as text. */
-    static Receipt of(String name, Unit unit, String text, long value) {
-        return new Receipt(
-                unit.format(value), unit.warning(name, text).orElse(""), reason -> name + " = " + unit.format(value));
+    static Receipt of(ValidCommand command) {
+        final String details = command.value().isEmpty() ? "" : command.subject() + " = " + command.value();
+        return new Receipt(command.value(), String.join(" ", command.warnings()), _ -> details, command.remedies());
     }
 
     Receipt withWarning(String newWarning) {
-        return new Receipt(value, newWarning, rejectionDetails);
+        return new Receipt(value, newWarning, rejectionDetails, remedies);
+    }
+
+    Problem rejection(RejectReason reason) {
+        final Problem problem = Problem.refused(reason, rejectionDetails.apply(reason));
+        return remedies.containsKey(reason) ? problem.withRemedy(remedies.get(reason)) : problem;
     }
 }

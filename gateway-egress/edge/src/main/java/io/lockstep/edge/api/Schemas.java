@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.victools.jsonschema.generator.CustomDefinition;
+import com.github.victools.jsonschema.generator.CustomPropertyDefinition;
 import com.github.victools.jsonschema.generator.FieldScope;
 import com.github.victools.jsonschema.generator.Option;
 import com.github.victools.jsonschema.generator.OptionPreset;
@@ -19,10 +20,13 @@ import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
 import com.github.victools.jsonschema.module.jackson.JacksonModule;
+import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.InPath;
+import io.lockstep.commands.json.Numeric;
 import io.lockstep.edge.model.Decimal;
-import io.lockstep.edge.model.Doc;
 import io.lockstep.edge.model.Json;
-import io.lockstep.edge.model.Scalar;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
@@ -57,11 +61,13 @@ final class Schemas {
         config.with(new JacksonModule());
         config.forTypesInGeneral().withPropertySorter((_, _) -> 0);
         config.forFields()
-                .withRequiredCheck(field -> !isNullable(field) || isAlwaysWritten(field))
+                .withIgnoreCheck(field -> annotation(field, InPath.class) != null)
+                .withCustomDefinitionProvider(Schemas::numeric)
+                .withRequiredCheck(field -> !(isNullable(field) || isFlagOfCommand(field)) || isAlwaysWritten(field))
                 .withNullableCheck(
                         field -> !field.isFakeContainerItemScope() && isNullable(field) && isAlwaysWritten(field))
                 .withDescriptionResolver(
-                        field -> field.isFakeContainerItemScope() ? null : text(field.getAnnotation(Doc.class)));
+                        field -> field.isFakeContainerItemScope() ? null : text(annotation(field, Doc.class)));
         builder = new SchemaGenerator(config.build()).buildMultipleSchemaDefinitions();
     }
 
@@ -109,6 +115,31 @@ final class Schemas {
         return field.getRawMember().getAnnotatedType().isAnnotationPresent(Nullable.class);
     }
 
+    /** The annotation of the record component behind a field. */
+    private static <A extends Annotation> @Nullable A annotation(FieldScope field, Class<A> type) {
+        final Class<?> declaring = field.getRawMember().getDeclaringClass();
+        return Stream.of(declaring.isRecord() ? declaring.getRecordComponents() : new RecordComponent[0])
+                .filter(component -> component.getName().equals(field.getDeclaredName()))
+                .findFirst()
+                .map(component -> component.getAnnotation(type))
+                .orElse(null);
+    }
+
+    /** A flag that a command omits is false. */
+    private static boolean isFlagOfCommand(FieldScope field) {
+        return field.getType().getErasedType() == boolean.class
+                && field.getDeclaringType().isInstanceOf(OperatorCommand.class);
+    }
+
+    private static @Nullable CustomPropertyDefinition numeric(FieldScope field, SchemaGenerationContext context) {
+        if (annotation(field, Numeric.class) == null) {
+            return null;
+        }
+        final ObjectNode schema = context.getGeneratorConfig().createObjectNode();
+        schema.putArray("type").add("string").add("number");
+        return new CustomPropertyDefinition(schema);
+    }
+
     private static boolean isAlwaysWritten(FieldScope field) {
         return field.getAnnotation(JsonInclude.class) != null;
     }
@@ -124,9 +155,6 @@ final class Schemas {
         if (raw == Decimal.class || raw == BigDecimal.class) {
             schema.put("type", "string").put("pattern", "^(-?[0-9]+(\\.[0-9]+)?|unknown)$");
             return new CustomDefinition(schema, raw == BigDecimal.class);
-        } else if (raw == Scalar.class) {
-            schema.putArray("type").add("string").add("number");
-            return new CustomDefinition(schema, true);
         } else if (type.isInstanceOf(Map.class)) {
             schema.put("type", "object")
                     .set(

@@ -2,6 +2,8 @@ package io.lockstep.edge.desk;
 
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
+import io.lockstep.commands.input.LogInput;
+import io.lockstep.commands.session.CommandSender;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.process.log.ClusterAddress;
@@ -12,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A desk for each person who may command: the log knows who said what, and asks for two of them where one is not enough. */
+/** One session for each operator, so that the log records who sent a command, as four-eyes approval requires. */
 public final class ClusterDesk implements Desk {
     private final ClusterAddress cluster;
     private final String aeronDirectory;
@@ -20,17 +22,16 @@ public final class ClusterDesk implements Desk {
     private final Replica replica;
     private final Principals principals;
 
-    /** In one order: a person keeps the number of a writer, so that a command said again is known as such. */
+    /** Sorted, so that an operator keeps the same source id across restarts, and a repeated command is recognised. */
     private final List<String> names;
 
-    private final Map<String, PersonDesk> desks = new HashMap<>();
+    private final Map<String, OperatorQueue> desks = new HashMap<>();
 
     /**
      * Opens nothing yet.
      *
-     * @param replica that tells the history
-     * @param principals the file with all who may speak to the cluster: its operators can command
-     * @throws IOException where it cannot be used
+     * @param principals the principals file, whose operators can send commands
+     * @throws IOException if it cannot be read, or has too many operators
      */
     public ClusterDesk(
             ClusterAddress cluster, String aeronDirectory, CellHistory history, Replica replica, Path principals)
@@ -58,22 +59,23 @@ public final class ClusterDesk implements Desk {
     }
 
     @Override
-    public synchronized void say(String principal, long writerId, Command command) {
-        desks.computeIfAbsent(principal, this::open).say(writerId, command);
+    public synchronized void submit(String principal, long writerId, LogInput input, boolean isUrgent) {
+        desks.computeIfAbsent(principal, this::open).add(writerId, input, isUrgent);
     }
 
-    private PersonDesk open(String principal) {
+    private OperatorQueue open(String principal) {
         final int source = history.firstSource() + names.indexOf(principal);
         try {
-            return new PersonDesk(
-                    cluster, principals.require(principal), aeronDirectory, source, history.outcomes(), replica);
+            final CommandSender sender =
+                    new CommandSender(cluster, principals.require(principal), aeronDirectory, source);
+            return new OperatorQueue(principal, sender, source, history.outcomes(), replica);
         } catch (IOException e) {
-            throw new IllegalStateException("it was there before", e);
+            throw new IllegalStateException("the principal was listed when the edge started", e);
         }
     }
 
     @Override
     public synchronized void close() {
-        desks.values().forEach(PersonDesk::close);
+        desks.values().forEach(OperatorQueue::close);
     }
 }

@@ -1,18 +1,20 @@
 package io.lockstep.edge.desk;
 
+import io.lockstep.commands.input.LogInput;
 import java.util.List;
 
-/** Brings commands into the log. What becomes of them the log tells. */
+/** Sends commands to the cell. Their outcomes are read from the log. */
 public interface Desk extends AutoCloseable {
     /**
-     * Says a command; returns at once. Where one of the same writer was carried out before, nothing is said.
+     * Queues an input and returns at once. It is not sent if the log already contains an input with its writer ID.
      *
-     * @param principal in whose name
-     * @param writerId names the command in the log
+     * @param principal the operator under whose name the log records it
+     * @param isUrgent whether it is sent even before the edge has read the whole log, which takes long after a start. It may then be
+     *     executed twice
      */
-    void say(String principal, long writerId, Command command);
+    void submit(String principal, long writerId, LogInput input, boolean isUrgent);
 
-    /** The names that commands can come under. */
+    /** The operators that commands can be sent as. */
     List<String> principals();
 
     @Override

@@ -1,4 +1,4 @@
-/** People's commands on their way into the log. */
+/** Sends the users' commands to the cell. */
 @NullMarked
 package io.lockstep.edge.desk;
 

@@ -1,10 +1,12 @@
 package io.lockstep.edge.http;
 
+import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.edge.model.Json;
 import io.lockstep.edge.model.ProblemDetails;
 import io.lockstep.statemachine.engine.RejectReason;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An API error, reported as an RFC 9457 problem. */
@@ -50,10 +52,22 @@ public final class Problem extends RuntimeException {
         return new Problem(ProblemType.INVALID_VALUE, field + " " + rule, null, field).withRemedy(remedy);
     }
 
-    /** A field whose value cannot be parsed; the exception's message names the value and the rule. */
-    public static Problem invalid(String field, IllegalArgumentException cause, String remedy) {
-        return new Problem(ProblemType.INVALID_VALUE, String.valueOf(cause.getMessage()), null, field)
-                .withRemedy(remedy);
+    /** Runs a step that binds or validates a request, and reports an invalid one as a problem. */
+    public static <T> T unlessInvalid(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (InvalidCommandException e) {
+            final String detail = String.valueOf(e.getMessage());
+            final Problem problem = switch (e.kind()) {
+                case MALFORMED_JSON -> new Problem(ProblemType.MALFORMED_JSON, detail);
+                case UNKNOWN_FIELD -> new Problem(ProblemType.UNKNOWN_FIELD, detail, null, e.field());
+                case MISSING_FIELD -> new Problem(ProblemType.MISSING_FIELD, detail, null, e.field());
+                case INVALID_VALUE -> new Problem(ProblemType.INVALID_VALUE, detail, null, e.field());
+                case NOT_FOUND -> new Problem(ProblemType.NOT_FOUND, detail);
+                case REJECTED -> refused(e.reason(), detail);
+            };
+            throw e.remedy().isEmpty() ? problem : problem.withRemedy(e.remedy());
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

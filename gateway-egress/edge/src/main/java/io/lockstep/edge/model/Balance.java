@@ -1,5 +1,7 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
+
 @Doc("An account's wallet of one asset, according to the ledger")
 public record Balance(
         int account,

@@ -1,6 +1,7 @@
 package io.lockstep.edge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.lockstep.commands.json.Doc;
 import org.jspecify.annotations.Nullable;
 
 @Doc("The outcome of a command that was not rejected")

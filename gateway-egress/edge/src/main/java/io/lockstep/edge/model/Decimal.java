@@ -1,6 +1,7 @@
 package io.lockstep.edge.model;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.lockstep.commands.json.Doc;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.math.BigDecimal;

@@ -1,5 +1,6 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
 import org.jspecify.annotations.Nullable;
 
 @Doc("Latency of one hop over the latest 1,000 samples. The percentiles are absent without samples")

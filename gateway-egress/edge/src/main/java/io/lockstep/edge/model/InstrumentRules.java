@@ -1,6 +1,7 @@
 package io.lockstep.edge.model;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.lockstep.commands.json.Doc;
 import io.lockstep.statemachine.engine.market.InstrumentKind;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.market.Venue;

@@ -1,5 +1,6 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 
 @Doc("A risk limit that can be added to a scope")

@@ -1,5 +1,6 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.time.Instant;

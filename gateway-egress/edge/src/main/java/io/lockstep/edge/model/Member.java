@@ -1,5 +1,6 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
 import org.jspecify.annotations.Nullable;
 
 @Doc("The status of a cluster member. A member that does not respond has only id and role")

@@ -1,5 +1,6 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
 import java.time.Instant;
 
 @Doc("A change of a trading state, limit, strategy, gateway, feed or leader")

@@ -2,6 +2,7 @@ package io.lockstep.edge.model;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.lockstep.commands.json.Doc;
 import java.util.List;
 
 @Doc("A quote with up to 15 levels of each side, best first")

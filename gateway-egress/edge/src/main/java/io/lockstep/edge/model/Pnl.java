@@ -1,5 +1,7 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
+
 @Doc("PnL in one asset")
 public record Pnl(
         String asset,

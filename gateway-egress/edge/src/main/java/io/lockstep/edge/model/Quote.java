@@ -1,5 +1,6 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
 import io.lockstep.statemachine.engine.market.FeedState;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
 import org.jspecify.annotations.Nullable;
 
 @Doc("A risk scope. It has one of account, strategy and shard, or none for the whole cell")

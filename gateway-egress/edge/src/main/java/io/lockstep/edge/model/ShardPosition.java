@@ -1,6 +1,7 @@
 package io.lockstep.edge.model;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.lockstep.commands.json.Doc;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

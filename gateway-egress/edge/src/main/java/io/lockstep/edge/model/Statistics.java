@@ -1,5 +1,6 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
 import io.lockstep.statemachine.engine.RejectReason;
 import java.time.Instant;
 import java.util.List;

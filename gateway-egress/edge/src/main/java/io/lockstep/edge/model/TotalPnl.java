@@ -1,6 +1,7 @@
 package io.lockstep.edge.model;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.lockstep.commands.json.Doc;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

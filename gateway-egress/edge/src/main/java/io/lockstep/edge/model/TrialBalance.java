@@ -1,5 +1,6 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.commands.json.Doc;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import java.util.List;
 import java.util.Map;

@@ -17,7 +17,7 @@ public enum Scope {
     RISK,
     /** Start, stop and set strategies. */
     STRATEGIES,
-    /** Kill processes of a demo. */
+    /** Raise capacities and the behaviour level, request checkpoints, and kill processes of a demo. */
     CLUSTER,
     /** Invite people and take their rights away. */
     PEOPLE,

@@ -3,10 +3,10 @@ package io.lockstep.edge.stream;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.lockstep.edge.model.Doc;
+import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.Numeric;
 import io.lockstep.edge.model.LogPoint;
 import io.lockstep.edge.model.OrderBook;
-import io.lockstep.edge.model.Scalar;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +23,8 @@ public final class Messages {
             @Doc("Event channels: resume after this cursor, without a snapshot") @Nullable
             String after,
 
-            @Doc("State channels: the update interval (default 500, at least 100)") @Nullable
-            Scalar everyMillis) {}
+            @Doc("State channels: the update interval (default 500, at least 100)") @Numeric @Nullable
+            String everyMillis) {}
 
     @Doc("The first message of an event channel: its latest rows, oldest first")
     public record Snapshot<T>(

@@ -23,12 +23,7 @@ public final class Outcomes {
      * @param changeId of the change that waits for a second person; 0 is none
      * @param orderId of the order that was opened; 0 is none
      */
-    public record Outcome(long position, RejectReason reason, long changeId, long orderId) {
-        /** Known from the cluster's answer and not from the log. */
-        public static Outcome asAnswered(io.lockstep.codecs.outbox.RejectReason reason) {
-            return new Outcome(0, RejectReason.valueOf(reason.name()), 0, 0);
-        }
-    }
+    public record Outcome(long position, RejectReason reason, long changeId, long orderId) {}
 
     private final Map<Long, CompletableFuture<Outcome>> byWriter = new LinkedHashMap<>();
 

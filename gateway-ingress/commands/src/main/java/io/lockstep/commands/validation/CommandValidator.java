@@ -120,7 +120,7 @@ public final class CommandValidator {
     }
 
     private static ValidCommand decide(DecideChange decide) {
-        final boolean isApproved = decide.decision() == DecideChange.ChangeDecision.APPROVE;
+        final boolean isApproved = decide.decision() == DecideChange.Decision.APPROVE;
         return ValidCommand.of(
                 CommandEncoder.decideChange(decide.change(), isApproved),
                 (isApproved ? "approval of change " : "dropping change ") + decide.change(),

@@ -173,7 +173,7 @@ final class LimitValidator {
                 .withValue(unit.format(units));
     }
 
-    private Target fundsScope(MoveFunds.FundsScope kind, String field, String name) {
+    private Target fundsScope(MoveFunds.ScopeKind kind, String field, String name) {
         return switch (kind) {
             case STRATEGY -> Target.of(cell.directory().strategy(name));
             case ACCOUNT -> Target.account(arguments.id(field, name));

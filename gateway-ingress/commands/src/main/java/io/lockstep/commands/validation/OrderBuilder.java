@@ -135,7 +135,7 @@ final class OrderBuilder {
     }
 
     private TimeInForce timeInForce() {
-        final PlaceOrder.OrderLifetime given = order.timeInForce();
+        final PlaceOrder.Lifetime given = order.timeInForce();
         if (given != null) {
             return TimeInForce.valueOf(given.name());
         } else if (lifetimeNs > 0) {
@@ -194,14 +194,11 @@ final class OrderBuilder {
                 .retries(STOP_RETRIES);
     }
 
-    /** The price at which the entry is expected to trade: its limit, its trigger, or the best opposite quote; 0 if unknown. */
+    /** 0 if it is unknown. */
     private static long entryTicks(CellQueries cell, Directory.Shard shard, OrderTerms entry) {
-        if (entry.priceTicks() > 0 || entry.triggerTicks() > 0) {
-            return entry.priceTicks() > 0 ? entry.priceTicks() : entry.triggerTicks();
-        }
         return cell.status(shard)
-                .map(status -> entry.side() == Side.BUY ? status.askTicks() : status.bidTicks())
-                .orElse(0L);
+                .map(status -> ValidOrder.expectedTicks(entry, status.bidTicks(), status.askTicks()))
+                .orElseGet(() -> ValidOrder.expectedTicks(entry, 0, 0));
     }
 
     /** An exit on the wrong side of the entry would close the position at once. */

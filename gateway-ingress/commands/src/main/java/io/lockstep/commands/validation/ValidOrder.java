@@ -20,6 +20,16 @@ public record ValidOrder(Directory.Shard shard, ListKind kind, List<OrderTerms> 
         return legs.getFirst();
     }
 
+    /** The price at which an order is expected to trade: its limit, its trigger, or the best opposite quote. */
+    public static long expectedTicks(OrderTerms terms, long bidTicks, long askTicks) {
+        if (terms.priceTicks() > 0) {
+            return terms.priceTicks();
+        } else if (terms.triggerTicks() > 0) {
+            return terms.triggerTicks();
+        }
+        return terms.side().sign() > 0 ? askTicks : bidTicks;
+    }
+
     LogInput input() {
         return CommandEncoder.submitOrders(shard, kind, legs);
     }
