@@ -18,7 +18,7 @@ export async function cancelAll() {
   }
 }
 
-/** A touch screen has no resting pointer that holds the rows still, so there the order is confirmed first. @param {any} order */
+/** A touch screen has no resting pointer that holds the rows still, so there the order is confirmed first. @param {Api<'Order'>} order */
 export async function cancelOrder(order) {
   const text = `${order.side.toLowerCase()} ${exact(order.quantity)} on ${scopeName(order.shard)}`;
   if (!matchMedia('(hover: none) and (pointer: coarse)').matches || (await confirmed(`Cancel order ${order.id}?`, `The order is to ${text}.`, 'Cancel order'))) {
@@ -26,11 +26,10 @@ export async function cancelOrder(order) {
   }
 }
 
-/** Closes a position with reduce-only market orders, and stops at the first that is not placed. @param {any} position */
+/** Closes a position with reduce-only market orders, and stops at the first that is not placed. @param {Api<'Position'>} position */
 export async function closePosition(position) {
   const name = scopeName(position.shard);
   const { data, problem } = await call('GET', `/v1/closing-orders/${encodeURIComponent(position.shard)}`);
-  /** @type {{side: string, quantity: string}[]} */
   const orders = data?.data ?? [];
   if (orders.length === 0) {
     note('bad', `Cannot close ${name}`, problem ? explain(problem) : 'The position is smaller than the quantity step.');

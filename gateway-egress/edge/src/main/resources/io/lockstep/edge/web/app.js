@@ -18,7 +18,7 @@ import * as risk from './pages/risk.js';
 import * as strategies from './pages/strategies.js';
 import * as why from './pages/why.js';
 
-/** @type {{id: string, name: string, icon: string, page: {Page: any, channels: any}}[]} in the order of their keys */
+/** @type {{id: string, name: string, icon: string, page: {Page: unknown, channels: Record<string, number> | (() => Record<string, number>)}}[]} in the order of their keys */
 const PAGES = [
   { id: 'overview', name: 'Overview', icon: 'M4 13h6V4H4zM14 20h6v-9h-6zM4 20h6v-3H4zM14 7h6V4h-6z', page: overview },
   { id: 'market', name: 'Market', icon: 'M7 4v3M7 15v4M5 7h4v8H5zM17 5v4M17 16v3M15 9h4v7h-4z', page: market },
@@ -77,7 +77,7 @@ const Icon = ({ d }) => html`<svg viewBox="0 0 24 24" aria-hidden="true"><path d
 
 /**
  * What passes: full disks stop new risk, whatever people have allowed.
- * @param {any} summary
+ * @param {Api<'Summary'>} summary
  * @returns {'ACTIVE' | 'REDUCING' | 'HALTED'}
  */
 const trading = (summary) => (summary.trading === 'ACTIVE' && summary.diskSpace !== 'ENOUGH' ? 'REDUCING' : summary.trading);
@@ -97,7 +97,7 @@ function Top() {
     ${summary && html`<${State} state=${trading(summary)} text=${{ ACTIVE: 'Trading', REDUCING: 'Reduce-only', HALTED: 'Halted' }[trading(summary)]} />`}
     <${Lag} />
     <span class="space"></span>
-    ${summary?.profit.map((/** @type {any} */ each) => html`<span class="today" key=${each.asset} title=${today(each)}><small>today</small> <${Profit} value=${each.today} /> <small>${each.asset}</small></span>`)}
+    ${summary?.profit.map((each) => html`<span class="today" key=${each.asset} title=${today(each)}><small>today</small> <${Profit} value=${each.today} /> <small>${each.asset}</small></span>`)}
     <button class="icon" aria-label="toggle theme" title="Toggle theme ( t )" onClick=${turnTheme}><${Icon} d="M12 3a9 9 0 109 9 7 7 0 01-9-9z" /></button>
     <button class="icon" aria-label="profile of  ${cell.me?.person}" title=${cell.me?.person} onClick=${() => show('me', true)}><${Icon} d="M12 12a4 4 0 100-8 4 4 0 000 8zM4 21c0-4 4-6 8-6s8 2 8 6" /></button>
     ${may('halt') && html`<button class="halt" onClick=${haltEverything} title="Halt trading ( k k )">Halt<span class="wide"> trading</span></button>`}
@@ -106,7 +106,7 @@ function Top() {
 
 function Election() {
   const members = cell.figures.summary?.data.members ?? [];
-  const isLeaderless = members.length > 1 && !members.some((/** @type {any} */ member) => member.role === 'LEADER');
+  const isLeaderless = members.length > 1 && !members.some((member) => member.role === 'LEADER');
   return isLeaderless && html`<div class="banner care" role="status"><b>The cluster has no leader.</b><span>Trading continues after the election, which needs a majority of the members.</span></div>`;
 }
 
@@ -117,11 +117,11 @@ function Halted() {
   }
   const isAll = summary.trading !== 'ACTIVE';
   const isHalted = summary.trading === 'HALTED';
-  const waits = summary.changes.some((/** @type {any} */ each) => each.kind === 'TRADING_STATE' && (!isAll || each.scope === 'everything'));
+  const waits = summary.changes.some((each) => each.kind === 'TRADING_STATE' && (!isAll || each.scope === 'everything'));
   const resume = () => command('Resume trading', 'PUT', '/v1/trading-states', { state: 'ACTIVE' });
   return html`<div class="banner" role="status">
     <b>${isAll ? (isHalted ? 'All trading is halted.' : 'Trading is reduce-only.') : 'Trading is restricted:'}</b>
-    <span>${isAll ? (isHalted ? 'Open orders were cancelled, and new orders are rejected.' : 'Orders that would increase a position are rejected.') : summary.restricted.map((/** @type {any} */ each) => `${scopeName(each.scope)} is ${each.state === 'HALTED' ? 'halted' : 'reduce-only'}`).join('; ')}</span>
+    <span>${isAll ? (isHalted ? 'Open orders were cancelled, and new orders are rejected.' : 'Orders that would increase a position are rejected.') : summary.restricted.map((each) => `${scopeName(each.scope)} is ${each.state === 'HALTED' ? 'halted' : 'reduce-only'}`).join('; ')}</span>
     ${waits ? html`<a href="#risk">Resumption is pending approval</a>` : isAll && may('risk') && html`<button onClick=${resume}>Request resumption</button>`}
   </div>`;
 }
@@ -141,14 +141,14 @@ function Notes() {
   )}</div>`;
 }
 
-/** @param {any} event */
+/** @param {FormEvent} event */
 async function signIn(event) {
   event.preventDefault();
-  const { person, password } = event.target.elements;
+  const { person, password } = event.target;
   const { data, problem } = await call('POST', '/v1/session', { person: person.value, password: password.value });
   if (problem) {
     note('bad', 'Sign-in failed', explain(problem));
-  } else {
+  } else if (data) {
     enter(data);
   }
 }
@@ -163,10 +163,10 @@ function Welcome() {
     <${Notes} /></main>`;
 }
 
-/** @param {any} event */
+/** @param {FormEvent} event */
 async function setPassword(event) {
   event.preventDefault();
-  const { problem } = await call('PUT', '/v1/password', { password: event.target.elements.password.value });
+  const { problem } = await call('PUT', '/v1/password', { password: event.target.password.value });
   note(problem ? 'bad' : 'good', problem ? explain(problem) : 'Password set. You can now sign in with your name and password.');
   if (!problem) {
     show('me', false);
@@ -231,7 +231,7 @@ function onKey(event) {
   }
 }
 
-/** @param {import('./live.js').Me} me who is known from now on */
+/** @param {Api<'CurrentUser'>} me the user who has signed in */
 async function enter(me) {
   cell.me = me;
   connect();

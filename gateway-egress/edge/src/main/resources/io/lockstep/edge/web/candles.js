@@ -2,6 +2,11 @@
 import { Component, html } from './lib.js';
 import { call } from './live.js';
 
+/**
+ * @import * as Charts from './vendor/lightweight-charts.mjs'
+ * @typedef {Charts.UTCTimestamp} Time
+ */
+
 /** Library times are shown as they are, so they are given in the time of this place. */
 const offset = new Date().getTimezoneOffset() * 60;
 
@@ -12,7 +17,7 @@ const offset = new Date().getTimezoneOffset() * 60;
  */
 export function barStart(millis, length) {
   const seconds = Math.floor(millis / 1000);
-  return seconds - (seconds % length) - offset;
+  return /** @type {Time} */ (seconds - (seconds % length) - offset);
 }
 
 /** @param {string} name of a colour in style.css */
@@ -30,19 +35,19 @@ const READ_AGAIN_MS = 2000;
 export class Candles extends Component {
   /** @type {HTMLElement | null} */
   box = null;
-  /** @type {any} */
+  /** @type {typeof Charts | null} */
   library = null;
-  /** @type {any} */
+  /** @type {Charts.IChartApi | null} */
   chart = null;
-  /** @type {any} */
+  /** @type {Charts.ISeriesApi<'Candlestick'> | null} */
   series = null;
-  /** @type {any} */
+  /** @type {Charts.ISeriesMarkersPluginApi<Charts.Time> | null} */
   markers = null;
-  /** @type {any} */
+  /** @type {Charts.ISeriesApi<'Histogram'> | null} */
   volume = null;
-  /** @type {any[]} */
+  /** @type {Charts.IPriceLine[]} */
   lines = [];
-  /** @type {any} */
+  /** @type {Charts.CandlestickData<Time> | null} */
   bar = null;
   shown = '';
   readAt = 0;
@@ -99,20 +104,23 @@ export class Candles extends Component {
     const { series } = this;
     this.readAt = Date.now();
     const { data } = await call('GET', `/v1/bars/${instrument}?length=${length}&limit=400`);
-    const bars = (data?.data ?? []).map((/** @type {any[]} */ [start, open, high, low, close]) => ({
+    const bars = (data?.data ?? []).map(([start, open, high, low, close]) => ({
       time: barStart(start, 1), open: Number(open), high: Number(high), low: Number(low), close: Number(close),
     }));
-    if (series !== this.series || !this.box || bars.length === 0) {
+    if (!series || series !== this.series || !this.box || bars.length === 0) {
       return;
     }
     series.setData(bars);
     if (!this.bar) {
-      this.chart.timeScale().setVisibleLogicalRange({ from: bars.length - (this.props.count ?? (this.box.clientWidth > 500 ? 80 : 45)), to: bars.length + 4 });
+      this.chart?.timeScale().setVisibleLogicalRange({ from: bars.length - (this.props.count ?? (this.box.clientWidth > 500 ? 80 : 45)), to: bars.length + 4 });
     }
-    this.bar = bars.at(-1);
+    this.bar = bars.at(-1) ?? null;
   }
 
   begin() {
+    if (!this.library || !this.box) {
+      return;
+    }
     const { CandlestickSeries, HistogramSeries, createChart, createSeriesMarkers } = this.library;
     this.chart?.remove();
     this.bar = null;
@@ -149,7 +157,7 @@ export class Candles extends Component {
     this.bar = time > this.bar.time
       ? { time, open: price, high: price, low: price, close: price }
       : { ...this.bar, high: Math.max(this.bar.high, price), low: Math.min(this.bar.low, price), close: price };
-    this.series.update(this.bar);
+    this.series?.update(this.bar);
   }
 
   /** Volume and fills come from the edge's history, so they cover the same time as the candles. */
@@ -161,23 +169,22 @@ export class Candles extends Component {
     if (!data || series !== this.series) {
       return;
     }
-    /** @type {{time: number, value: number, bought: number, sold: number}[]} */
-    const rows = data.data.map((/** @type {any[]} */ [start, market, bought, sold]) => ({
+    const rows = data.data.map(([start, market, bought, sold]) => ({
       time: barStart(start, 1), value: Number(market), bought: Number(bought), sold: Number(sold),
     }));
-    this.volume.setData(rows.map(({ time, value }) => ({ time, value })));
-    this.markers.setMarkers(rows.flatMap(({ time, bought, sold }) => [
+    this.volume?.setData(rows.map(({ time, value }) => ({ time, value })));
+    this.markers?.setMarkers(rows.flatMap(({ time, bought, sold }) => /** @type {Charts.SeriesMarker<Time>[]} */ ([
       ...(bought > 0 ? [{ time, position: 'belowBar', shape: 'arrowUp', color: colour('--up') }] : []),
       ...(sold > 0 ? [{ time, position: 'aboveBar', shape: 'arrowDown', color: colour('--down') }] : []),
-    ]));
+    ])));
   }
 
   markOrders() {
     for (const line of this.lines) {
-      this.series.removePriceLine(line);
+      this.series?.removePriceLine(line);
     }
-    this.lines = this.props.orders.slice(0, 6).map((/** @type {any} */ order) =>
-      this.series.createPriceLine({
+    this.lines = this.props.orders.slice(0, 6).map((/** @type {Api<'Order'>} */ order) =>
+      this.series?.createPriceLine({
         price: Number(order.trigger ?? order.price), color: colour(order.side === 'BUY' ? '--up' : '--down'), lineWidth: 1, lineStyle: 2, axisLabelVisible: false, title: order.quantity,
       }));
   }

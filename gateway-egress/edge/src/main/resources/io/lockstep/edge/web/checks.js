@@ -36,11 +36,11 @@ const CHECKS = {
   MARGIN_KNOWN: ['Margin settings known'],
 };
 
-/** @param {{checks: {check: string, observed: string, allowed: string, passed?: boolean, isPassed?: boolean}[]}} props */
+/** @param {{checks: (Api<'OrderCheckStep'> | Api<'StoryChecked'>)[]}} props */
 export function CheckList({ checks }) {
   return html`<ul class="checks">${checks.map((each) => {
     const [name, relation] = CHECKS[each.check] ?? [label(each.check), 'limit'];
-    const passed = each.passed ?? each.isPassed;
+    const passed = 'passed' in each ? each.passed : each.isPassed;
     return html`<li class=${passed ? '' : 'down'}><span>${passed ? '✓' : '✗'} ${name}</span>
       ${relation && each.observed && html`<small>${each.observed}, ${relation} ${each.allowed}</small>`}</li>`;
   })}</ul>`;

@@ -14,7 +14,7 @@ const view = { range: '1h' };
 /** @param {{asset: string}} props cumulative PnL over a chosen time range */
 export function PnlChart({ asset }) {
   const ranges = html`<${Choice} label="time range" choices=${Object.keys(RANGES)} chosen=${view.range} onChoose=${(/** @type {string} */ to) => (view.range = to)} />`;
-  const show = (/** @type {[number, string][] | undefined} */ points, /** @type {any} */ problem) => html`
+  const show = (/** @type {Api<'PnlPoint'>[] | undefined} */ points, /** @type {Problem | undefined} */ problem) => html`
     <${Panel} title="Cumulative PnL in ${asset}" value=${points ?? (problem && [])} isEmpty=${!points || points.length < 2}
         why="There is not enough PnL history for this range yet." class="w8" actions=${ranges}>
       <${Curve} points=${points} label="cumulative PnL in ${asset}" />
@@ -38,7 +38,7 @@ class Curve extends Component {
   };
 
   render() {
-    /** @type {[number, string][]} */
+    /** @type {Api<'PnlPoint'>[]} */
     const points = this.props.points;
     const { width, at } = this.state;
     const height = this.props.height ?? 214;

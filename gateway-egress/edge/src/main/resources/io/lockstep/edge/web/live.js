@@ -2,24 +2,22 @@
 // The cell's state, kept up to date by the stream, and the functions that send commands.
 
 /**
- * @typedef {{position: string, time: string, lagMillis: number, data: any}} Figures how something stands, and of when that is
- * @typedef {{title: string, detail: string, remedy: string, reason?: string, field?: string, status: number}} Problem
- * @typedef {{person: string, principal?: string, rights: string[], version: string}} Me
  * @typedef {{id: number, kind: 'good' | 'bad' | 'waits', text: string, more?: string}} Note
+ * @typedef {{fills: Api<'Fill'>[], decisions: Api<'Rejection'>[], events: Api<'OperationalEvent'>[], journal: Api<'JournalEntry'>[]}} Events
  */
 
 export const cell = {
-  /** @type {Me | null} */
+  /** @type {Api<'CurrentUser'> | null} */
   me: null,
   /** @type {'connecting' | 'live' | 'lost'} */
   link: 'connecting',
   /** When the last message came. */
   heardAt: Date.now(),
-  /** @type {Record<string, Figures>} */
+  /** @type {States} */
   figures: {},
-  /** @type {Map<number, any>} by number, those that changed last at the end */
+  /** @type {Map<number, Api<'Order'>>} by number, those that changed last at the end */
   orders: new Map(),
-  /** @type {Record<string, any[]>} the newest first */
+  /** @type {Events} the newest first */
   events: { fills: [], decisions: [], events: [], journal: [] },
   /** @type {Set<string>} the channels of events that were told so far: before that, none is not "there are none" */
   told: new Set(),
@@ -65,7 +63,7 @@ const ended = new Set();
 /** @type {Map<string, string>} up to which event each channel is known */
 const places = new Map();
 
-/** @param {object} message */
+/** @param {Api<'StreamRequest'>} message */
 function say(message) {
   if (socket?.readyState === WebSocket.OPEN) {
     socket.send(JSON.stringify(message));
@@ -163,60 +161,54 @@ async function onLost(code) {
   pause = Math.min(5000, pause * 2);
 }
 
-/** @param {any} message */
+/** @param {Api<'StreamMessage'>} message */
 function onMessage(message) {
-  const { channel } = message;
-  if (message.snapshot) {
-    cell.told.add(channel);
-    places.set(channel, message.at);
-    if (channel === 'orders') {
+  if ('snapshot' in message) {
+    cell.told.add(message.channel);
+    places.set(message.channel, message.at);
+    if (message.channel === 'orders') {
       cell.orders.clear();
       ended.clear();
+      message.snapshot.forEach(addOrder);
     } else {
-      cell.events[channel] = [];
+      Object.assign(cell.events, { [message.channel]: message.snapshot.toReversed().slice(0, KEPT) });
     }
-    for (const data of message.snapshot) {
-      add(channel, data);
+  } else if ('events' in message) {
+    message.events.forEach(({ at }) => places.set(message.channel, at));
+    if (message.channel === 'orders') {
+      message.events.forEach(({ data }) => addOrder(data));
+    } else if (message.channel !== 'positions') {
+      const added = message.events.map(({ data }) => data).toReversed();
+      Object.assign(cell.events, { [message.channel]: [...added, ...cell.events[message.channel]].slice(0, KEPT) });
     }
-  } else if (message.events) {
-    for (const event of message.events) {
-      places.set(channel, event.at);
-      add(channel, event.data);
-    }
-  } else if (channel) {
-    cell.figures[channel] = message;
+  } else if ('data' in message) {
+    Object.assign(cell.figures, { [message.channel]: message });
   }
 }
 
-/**
- * @param {string} channel
- * @param {any} data
- */
-function add(channel, data) {
-  if (channel === 'orders') {
-    const attempts = new Map(cell.orders.get(data.id)?.attempts.map((/** @type {any} */ each) => [each.number, each]));
-    for (const each of data.attempts) {
-      attempts.set(each.number, each); // an event has only those that changed
-    }
-    cell.orders.delete(data.id);
-    cell.orders.set(data.id, { ...data, attempts: [...attempts.values()].slice(-KEPT_ATTEMPTS) });
-    ended.delete(data.id);
-    if (hasEnded(data)) {
-      ended.add(data.id);
-    }
-    if (ended.size > KEPT_ENDED) {
-      const [oldest] = ended;
-      ended.delete(oldest);
-      cell.orders.delete(oldest);
-    }
-  } else {
-    cell.events[channel] = [data, ...(cell.events[channel] ?? [])].slice(0, KEPT);
+/** @param {Api<'Order'>} order */
+function addOrder(order) {
+  const attempts = new Map(cell.orders.get(order.id)?.attempts.map((each) => [each.number, each]));
+  for (const each of order.attempts) {
+    attempts.set(each.number, each); // an event has only those that changed
+  }
+  cell.orders.delete(order.id);
+  cell.orders.set(order.id, { ...order, attempts: [...attempts.values()].slice(-KEPT_ATTEMPTS) });
+  ended.delete(order.id);
+  if (hasEnded(order)) {
+    ended.add(order.id);
+  }
+  if (ended.size > KEPT_ENDED) {
+    const [oldest] = ended;
+    ended.delete(oldest);
+    cell.orders.delete(oldest);
   }
 }
 
+/** @type {Set<Api<'OrderState'>>} */
 const ENDED = new Set(['FILLED', 'CANCELLED', 'REJECTED', 'EXPIRED', 'NOT_SENT']);
 
-/** @param {{state: string}} order */
+/** @param {Api<'Order'>} order */
 export const hasEnded = (order) => ENDED.has(order.state);
 
 /** What would be done twice. All else is to be done whenever it is said: trading may go on again since it was halted last. */
@@ -226,12 +218,14 @@ const ONCE = 'POST /v1/orders';
 const unanswered = new Map();
 
 /**
- * Asks the edge for something, or tells it.
- * @param {string} method
- * @param {string} path
- * @param {object} [body]
- * @param {number} [withinMs] when to give up; otherwise when the browser does
- * @returns {Promise<{data?: any, problem?: Problem, isRepeated?: boolean}>} repeated is what was done before, and not now
+ * Sends a request. The types of its body and its response follow from the method and the path.
+ * @template {Method} M
+ * @template {string} U
+ * @param {M} method
+ * @param {U} path
+ * @param {RequestOf<M, U>} [body]
+ * @param {number} [withinMs] the timeout; the default is the browser's
+ * @returns {Promise<{data?: ResponseOf<M, U>, problem?: Problem, isRepeated?: boolean}>} isRepeated marks the outcome of an earlier request
  */
 export async function call(method, path, body, withinMs) {
   const said = `${method} ${path} ${JSON.stringify(body)}`;
@@ -293,12 +287,14 @@ const inFlight = new Set();
 
 /**
  * Sends a command and shows its outcome. An identical command is ignored while the first awaits its response.
+ * @template {Method} M
+ * @template {string} U
  * @param {string} what the action, such as "Cancel order 7"
- * @param {string} method
- * @param {string} path
- * @param {object} [body]
- * @param {(response: any) => string} [success] the message if the command is executed
- * @returns {Promise<{data?: any, problem?: Problem}>}
+ * @param {M} method
+ * @param {U} path
+ * @param {RequestOf<M, U>} [body]
+ * @param {(response: Api<'CommandResult'>) => string} [success] the message if the command is executed
+ * @returns {Promise<{data?: Api<'CommandResult'>, problem?: Problem}>}
  */
 export async function command(what, method, path, body, success) {
   const id = `${method} ${path} ${JSON.stringify(body)}`;
@@ -306,7 +302,8 @@ export async function command(what, method, path, body, success) {
     return {};
   }
   inFlight.add(id);
-  const { data, problem, isRepeated } = await call(method, path, body);
+  const { data: response, problem, isRepeated } = await call(method, path, body);
+  const data = /** @type {Api<'CommandResult'>} */ (response);
   inFlight.delete(id);
   if (problem) {
     note('bad', `${what}: ${problem.reason ? 'rejected' : problem.title.toLowerCase()}`, explain(problem));
@@ -322,5 +319,5 @@ export async function command(what, method, path, body, success) {
   return { data, problem };
 }
 
-/** @param {string} right */
+/** @param {Api<'Right'>} right */
 export const may = (right) => cell.me?.rights.includes(right) ?? false;

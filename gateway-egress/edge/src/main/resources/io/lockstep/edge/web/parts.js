@@ -5,8 +5,8 @@ import { call, cell, changed, explain } from './live.js';
 
 /**
  * A part of a page in one of four states: not there yet, failed, stale, or as it is; and when there is nothing to show, why.
- * @param {{title: string, value?: any, problem?: import('./live.js').Problem | null, isEmpty?: boolean, why?: any, class?: string,
- *   actions?: any, children?: any}} props
+ * @param {{title: string, value?: unknown, problem?: Problem | null, isEmpty?: boolean, why?: string, class?: string,
+ *   actions?: unknown, children?: unknown}} props
  */
 export function Panel(props) {
   const { title, problem = null, isEmpty = false, why, class: name = '', actions, children } = props;
@@ -56,14 +56,13 @@ export function Use({ used, of, text }) {
   </span>`;
 }
 
-/** @param {{label: string, children?: any, hint?: string, class?: string}} props */
+/** @param {{label: string, children?: unknown, hint?: string, class?: string}} props */
 export function Figure({ label, children, hint, class: name = '' }) {
   return html`<div class="figure ${name}"><dt>${label}</dt><dd>${children}${hint && html`<small>${hint}</small>`}</dd></div>`;
 }
 
 /** What is read once and then now and then, until it is the last, for pages that need no stream of it. */
 export class Fetched extends Component {
-  /** @type {any} */
   timer = 0;
   isGone = false;
 
@@ -87,7 +86,7 @@ export class Fetched extends Component {
 
   async read() {
     const { path } = this.props;
-    const answer = await call('GET', path);
+    const answer = /** @type {{data?: {data: unknown}, problem?: Problem}} */ (await call('GET', path));
     if (!this.isGone && path === this.props.path) {
       this.setState({ data: answer.data?.data, problem: answer.problem });
       if (!this.props.isLast?.(answer.data?.data)) {
@@ -106,16 +105,16 @@ export class Fetched extends Component {
   }
 }
 
-/** @param {{items: any[], most?: number}} props what happened, the newest first */
+/** @param {{items: Api<'OperationalEvent'>[], most?: number}} props what happened, the newest first */
 export function Happened({ items, most = 12 }) {
   return html`<ol class="happened">
     ${items.slice(0, most).map(
-      (item) => html`<li key=${item.time + (item.text ?? item.trade ?? '')}><time>${clock(item.time)}</time><span>${item.text}</span></li>`,
+      (item) => html`<li key=${item.time + item.text}><time>${clock(item.time)}</time><span>${item.text}</span></li>`,
     )}
   </ol>`;
 }
 
-/** @param {{fills: any[], isOneMarket?: boolean}} props */
+/** @param {{fills: Api<'Fill'>[], isOneMarket?: boolean}} props */
 export function Fills({ fills, isOneMarket = false }) {
   return html`<div class="scroll" tabindex="0"><table class="fills">
     <thead><tr><th>Time</th>${!isOneMarket && html`<th>Market</th>`}<th class="wide">Account</th><th>Side</th><th class="num">Quantity</th><th class="num">Price</th>
@@ -171,15 +170,15 @@ const takeBack = (button) => {
 
 /**
  * A value that a user with the right can edit in place. A duration is edited with its unit, so that the unit is sent too.
- * @param {{id: string, label: string, value: string, unit: string, hint?: string, mayEdit: boolean, onSave: (value: string) => Promise<any>}} props
+ * @param {{id: string, label: string, value: string, unit: string, hint?: string, mayEdit: boolean, onSave: (value: string) => Promise<{problem?: Problem}>}} props
  */
 export function Editable({ id, label, value, unit, hint, mayEdit, onSave }) {
   if (editing !== id) {
     return html`<button class="value" ref=${left === id ? takeBack : undefined} disabled=${!mayEdit} aria-label="${label}: ${exact(value)} ${unit}" onClick=${() => edit(id)}>${exact(value)} <small>${unit}</small></button>`;
   }
-  const save = async (/** @type {any} */ event) => {
+  const save = async (/** @type {FormEvent} */ event) => {
     event.preventDefault();
-    const { problem } = await onSave(event.target.elements.value.value.trim());
+    const { problem } = await onSave(event.target.value.value.trim());
     if (!problem) {
       edit('');
     }
@@ -208,7 +207,7 @@ export function Choice({ label, choices, chosen, onChoose, words: named = {} }) 
 
 /** @param {{label: string, name: string, value: string, options: [string, string][], onChoose: (value: string) => void}} props */
 export function Select({ label, name, value, options, onChoose }) {
-  const choose = (/** @type {any} */ event) => {
+  const choose = (/** @type {FieldEvent} */ event) => {
     onChoose(event.target.value);
     changed();
   };

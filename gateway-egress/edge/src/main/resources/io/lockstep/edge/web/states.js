@@ -11,16 +11,15 @@ const around = (shard) => [shard, `account ${accountOf(shard)}`];
 /**
  * The strictest restriction of the whole cell and of these scopes.
  * @param {string[]} scopes
- * @returns {{scope: string, state: string} | undefined}
+ * @returns {Api<'SummaryRestriction'> | undefined}
  */
 function restriction(scopes) {
-  /** @type {{scope: string, state: string}[]} */
   const all = cell.figures.summary?.data.restricted ?? [];
   const applying = all.filter(({ scope }) => scope === 'everything' || scopes.includes(scope));
   return applying.find(({ state }) => state === 'HALTED') ?? applying[0];
 }
 
-/** @param {{row: {scope: string, state: string, shard?: string}}} props */
+/** @param {{row: Api<'ScopeState'>}} props */
 export function ScopeState({ row }) {
   const strictest = restriction(row.shard ? around(row.shard) : [row.scope]);
   if (!strictest || strictest.state === row.state) {
@@ -30,7 +29,7 @@ export function ScopeState({ row }) {
   return html`<${State} state=${strictest.state} text="${strictest.state === 'HALTED' ? 'Halted' : 'Reduce-only'} by ${via}" />`;
 }
 
-/** @param {{strategy: {name: string, state: string, shard: string, otherShard?: string}}} props */
+/** @param {{strategy: Api<'Strategy'>}} props */
 export function StrategyState({ strategy }) {
   const shards = [strategy.shard, strategy.otherShard ?? strategy.shard];
   const strictest = strategy.state === 'RUNNING' && restriction([`strategy ${strategy.name}`, ...shards.flatMap(around)]);

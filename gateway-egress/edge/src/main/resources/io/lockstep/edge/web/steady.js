@@ -10,7 +10,7 @@ const pointedAt = new Set();
  * Props: rows, current (a row's latest version, if any), filter (a change releases the rows), show (draws the rows).
  */
 export class Steady extends Component {
-  /** @type {any[] | null} */
+  /** @type {unknown[] | null} */
   shown = null;
   filter = '';
 
@@ -26,7 +26,7 @@ export class Steady extends Component {
     this.release();
   }
 
-  /** @returns {any[]} */
+  /** @returns {unknown[]} */
   rows() {
     const { rows, current, filter = '' } = this.props;
     const held = pointedAt.size > 0 && this.filter === filter && this.shown?.length ? this.shown : null;

@@ -34,7 +34,9 @@ final class EdgeKillsTest {
     private static final int KILLS = Integer.getInteger("kills", 3);
     private static final List<String> CHANNELS = List.of("orders", "fills", "positions", "decisions", "events");
 
-    @TempDir
+    private static final Path CLIENT = Path.of(System.getProperty("lockstep.root", "../.."), "gateway-egress/edge/target/web/run-client.js");
+
+@TempDir
     private Path directory;
 
     @SuppressWarnings("NullAway.Init")
@@ -95,7 +97,7 @@ final class EdgeKillsTest {
                     http.send(post(link.resolve("/v1/session"), "{\"link\": \"" + token + "\"}"), text());
             final String cookie = session.headers().firstValue("Set-Cookie").orElse(session.body());
             final HttpRequest.Builder request = HttpRequest.newBuilder(link.resolve("/v1/keys"))
-                    .POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"bot\", \"rights\": \"read\"}"))
+                    .POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"bot\", \"rights\": \"read,trade\"}"))
                     .header("Cookie", cookie.substring(0, cookie.indexOf(';')));
             final String body = http.send(request.build(), text()).body();
             return body.substring(body.indexOf(':') + 2, body.lastIndexOf('"'));
@@ -137,8 +139,24 @@ final class EdgeKillsTest {
         }
     }
 
-    @Test
-    @Timeout(value = 1, unit = TimeUnit.HOURS) // for hundreds of kills
+    /** The client's types are generated from openapi.json, and it validates the responses against their schemas. */
+private void shouldTradeWithTheGeneratedClient(URI link, String key) throws IOException {
+ if (!Files.exists(CLIENT)) {
+  assertThat(System.getenv("CI")).as("check-web installs the generated client").isNull();
+  System.out.println("skipping the generated client: run gateway-egress/edge/check-web first");
+  return;
+ }
+ final Path output = directory.resolve("client.log");
+ final Process client = new ProcessBuilder("node", CLIENT.toString(), "http://" + link.getAuthority(), key).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+ try {
+  await("the generated client to exit", () -> !client.isAlive());
+ } finally {
+  client.destroyForcibly();
+ }
+ assertThat(Files.readString(output)).containsPattern("placed: BUY 0\\.0010* by hand");
+}
+
+@Test @Timeout(value = 1, unit = TimeUnit.HOURS) // for hundreds of kills
     void shouldTellEveryEventOnceAndInOrder() throws IOException, InterruptedException {
         final String program = Chromium.find();
         if (program != null) {
@@ -150,7 +168,10 @@ final class EdgeKillsTest {
             followers.add(new Follower(URI.create("ws://" + link.getAuthority() + "/v1/stream"), key, channel));
         }
         final Follower fills = followers.get(CHANNELS.indexOf("fills"));
-        for (int kill = 0; kill < KILLS; kill++) {
+        final long startPosition = trading.observer().position();
+await("a fill on the stream", () -> fills.position() > startPosition);
+shouldTradeWithTheGeneratedClient(link, key);
+for (int kill = 0; kill < KILLS; kill++) {
             switch (kill % 3) {
                 case 0 -> {
                     edge.kill();

@@ -6,10 +6,10 @@ import { Figure, Happened, Panel, State } from '../parts.js';
 
 export const channels = { events: 0, members: 500, gateways: 500, latency: 1000 };
 
-/** @param {string} process */
+/** @param {Api<'KillProcessTarget'>} process */
 const kill = (process) => command(`Kill the ${process}`, 'POST', '/v1/demo/kills', { process });
 
-/** @param {{hops: any[] | undefined}} props the way of an order, part by part */
+/** @param {{hops: Api<'HopLatency'>[] | undefined}} props the way of an order, part by part */
 function Latency({ hops }) {
   return html`<${Panel} title="Latency by hop" value=${hops} isEmpty=${hops?.every((each) => each.count === 0)} why="No orders yet." class="w7">
     <div class="scroll" tabindex="0"><table><thead><tr><th>Last 1 000 orders</th><th class="num">p50</th><th class="num">p99</th><th class="num">Max</th></tr></thead>
@@ -21,9 +21,9 @@ function Latency({ hops }) {
 export function Page() {
   const members = cell.figures.members?.data;
   const gateways = cell.figures.gateways?.data;
-  const leader = members?.find((/** @type {any} */ member) => member.role === 'LEADER');
+  const leader = members?.find((member) => member.role === 'LEADER');
   // Members are polled one after another, so a follower can seem to be ahead of the leader.
-  const lag = (/** @type {any} */ member) => (leader && member?.position !== undefined ? exact(String(Math.max(0, leader.position - member.position))) : '–');
+  const lag = (/** @type {Api<'Member'> | undefined} */ member) => (leader?.position !== undefined && member?.position !== undefined ? exact(String(Math.max(0, leader.position - member.position))) : '–');
   return html`<div class="grid">
     ${cell.isDemo && may('cluster') && html`<${Panel} title="Failover test" class="w12">
       <div class="try"><p>Kill a process with SIGKILL and watch trading continue.</p>
@@ -31,7 +31,7 @@ export function Page() {
         <button class="danger" onClick=${() => kill('gateway')}>Kill the order gateway</button></div>
     <//>`}
     ${(members ?? [undefined, undefined, undefined]).map(
-      (/** @type {any} */ member, /** @type {number} */ id) => html`<${Panel} key=${id} title="Member ${id}" value=${member} class="w4 ${member?.role === 'LEADER' ? 'leads' : ''}"
+      (member, id) => html`<${Panel} key=${id} title="Member ${id}" value=${member} class="w4 ${member?.role === 'LEADER' ? 'leads' : ''}"
           actions=${member && html`<${State} state=${member.role} />`}>
         <dl class="small-figures">
           <${Figure} label="Log position">${exact(String(member?.position ?? '–'))}<//>
@@ -43,7 +43,7 @@ export function Page() {
     )}
     <${Panel} title="Order gateways" value=${gateways} isEmpty=${gateways?.length === 0} why="No account is defined yet." class="w5">
       <ul class="lines">${gateways?.map(
-        (/** @type {any} */ each) => html`<li key=${each.account}><b>Account ${each.account}</b><span class="row">
+        (each) => html`<li key=${each.account}><b>Account ${each.account}</b><span class="row">
           <small>epoch ${each.epoch}, ${each.unsettledRequests} requests in flight</small>
           <${State} state=${each.gateway === undefined ? 'SILENT' : 'ACTIVE'} text=${each.gateway === undefined ? 'no gateway' : `gateway ${each.gateway}`} /></span></li>`,
       )}</ul>

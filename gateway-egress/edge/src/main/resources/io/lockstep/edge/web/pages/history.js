@@ -40,24 +40,24 @@ function Filters() {
   const select = (/** @type {string} */ name, /** @type {string} */ label, /** @type {string[][]} */ options) =>
     html`<${Select} label=${label} name=${name} value=${filter[name]} options=${[['', 'All'], ...options]} onChoose=${setFilter(name)} />`;
   const time = (/** @type {string} */ name, /** @type {string} */ label) => html`<label>${label}
-    <input type="datetime-local" name=${name} max="9999-12-31T23:59" defaultValue=${filter[name]} onChange=${(/** @type {any} */ event) => setFilter(name)(event.target.value)} /></label>`;
+    <input type="datetime-local" name=${name} max="9999-12-31T23:59" defaultValue=${filter[name]} onChange=${(/** @type {FieldEvent} */ event) => setFilter(name)(event.target.value)} /></label>`;
   return html`<div class="ticket filters">
-    ${select('shard', 'Market', (summary?.positions ?? []).map((/** @type {any} */ each) => [each.shard, scopeName(each.shard)]))}
-    ${select('strategy', 'Source', [['by hand', 'Manual'], ...(summary?.strategies ?? []).map((/** @type {any} */ each) => [each.name, each.name])])}
+    ${select('shard', 'Market', (summary?.positions ?? []).map((each) => [each.shard, scopeName(each.shard)]))}
+    ${select('strategy', 'Source', [['by hand', 'Manual'], ...(summary?.strategies ?? []).map((each) => [each.name, each.name])])}
     ${select('side', 'Side', [['BUY', 'Buy'], ['SELL', 'Sell']])}${time('from', 'From')}${time('to', 'To')}
   </div>`;
 }
 
-/** @param {any[] | undefined} rows @param {any} problem */
+/** @param {(Api<'FillEntry'> | Api<'Order'>)[] | undefined} rows @param {Problem} [problem] */
 function results(rows, problem) {
   const isFills = view.list === 'fills';
   const last = rows?.length === PAGE_ROWS && rows.at(-1);
   const paging = html`<button class="small" onClick=${() => turnTo([])}>Refresh</button>
     <button class="small" disabled=${view.cursors.length === 0} onClick=${() => turnTo(view.cursors.slice(0, -1))}>Newer</button>
-    <button class="small" disabled=${!last} onClick=${() => turnTo([...view.cursors, String(last.at ?? last.id)])}>Older</button>
+    <button class="small" disabled=${!last} onClick=${() => last && turnTo([...view.cursors, 'at' in last ? last.at : String(last.id)])}>Older</button>
     <a href="/v1/${view.list}.csv?${query()}" download>Export CSV</a>`;
   return html`<${Panel} title=${isFills ? 'Fill history' : 'Order history'} value=${rows} problem=${problem} isEmpty=${rows?.length === 0} why="Nothing matches the filter." actions=${paging}>
-    ${isFills ? html`<${Fills} fills=${rows?.map((row) => row.data)} />` : html`<${OrderTable} orders=${rows} />`}
+    ${isFills ? html`<${Fills} fills=${rows?.flatMap((row) => ('data' in row ? [row.data] : []))} />` : html`<${OrderTable} orders=${rows} />`}
   <//>`;
 }
 

@@ -6,7 +6,7 @@ import { Fetched, Panel } from '../parts.js';
 
 export const channels = {};
 
-/** @type {Record<string, string>} */
+/** @type {Record<Api<'Right'>, string>} */
 const RIGHTS = {
   read: 'read all trading data',
   trade: 'place, amend and cancel orders',
@@ -22,7 +22,7 @@ const RIGHTS = {
 export class Page extends Component {
   state = { secret: '', reload: 0 };
 
-  /** @param {any} event */
+  /** @param {FormEvent} event */
   create = async (event) => {
     event.preventDefault();
     const form = event.target;
@@ -31,12 +31,12 @@ export class Page extends Component {
       note('bad', 'API key not created', 'Select at least one right.');
       return;
     }
-    const { data, problem } = await call('POST', '/v1/keys', { name: fields.get('name'), rights: fields.getAll('right').join(',') });
+    const { data, problem } = await call('POST', '/v1/keys', { name: String(fields.get('name')), rights: fields.getAll('right').join(',') });
     if (problem) {
       note('bad', 'API key not created', explain(problem));
     } else {
       form.reset();
-      this.setState({ secret: data.key, reload: this.state.reload + 1 });
+      this.setState({ secret: data?.key, reload: this.state.reload + 1 });
     }
   };
 
@@ -50,7 +50,7 @@ export class Page extends Component {
   }
 
   render() {
-    const list = (/** @type {any[] | undefined} */ keys, /** @type {any} */ problem) => html`
+    const list = (/** @type {Api<'ApiKey'>[] | undefined} */ keys, /** @type {Problem | undefined} */ problem) => html`
       <${Panel} title="Your API keys" value=${keys} problem=${problem} isEmpty=${keys?.length === 0} why="You have no API keys." class="w7">
         <ul class="lines">${keys?.map((key) => html`<li key=${key.name}><span><b>${key.name}</b> <small>${key.rights.replaceAll(',', ', ')}</small></span>
           <button class="small danger" onClick=${() => this.revoke(key.name)}>Revoke</button></li>`)}</ul>

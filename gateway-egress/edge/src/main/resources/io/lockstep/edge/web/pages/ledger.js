@@ -8,11 +8,11 @@ export const channels = { profit: 1000, balances: 1000, ledger: 2000, journal: 0
 
 /**
  * Rows with the same name become one.
- * @param {any[]} rows
- * @param {string} by
+ * @param {Api<'DailyPnl'>[]} rows
+ * @param {'strategy' | 'shard' | 'day'} by
  */
 function grouped(rows, by) {
-  /** @type {Map<string, any[]>} */
+  /** @type {Map<string, Api<'DailyPnl'>[]>} */
   const groups = new Map();
   for (const row of rows) {
     const key = `${row[by]}\n${row.asset}`;
@@ -21,17 +21,21 @@ function grouped(rows, by) {
   return [...groups.values()].map((same) => ({
     name: same[0][by],
     asset: same[0].asset,
-    ...Object.fromEntries(['profit', 'closed', 'open', 'fees', 'funding'].map((part) => [part, sum(same.map((row) => row[part]))])),
+    profit: sum(same.map((row) => row.profit)),
+    closed: sum(same.map((row) => row.closed)),
+    open: sum(same.map((row) => row.open)),
+    fees: sum(same.map((row) => row.fees)),
+    funding: sum(same.map((row) => row.funding)),
   }));
 }
 
-/** @param {{title: string, by: string, rows: any[] | undefined}} props */
+/** @param {{title: string, by: 'strategy' | 'shard' | 'day', rows: Api<'DailyPnl'>[] | undefined}} props */
 function Earned({ title, by, rows }) {
   return html`<${Panel} title=${title} value=${rows} isEmpty=${rows?.length === 0} why="No trades yet." class="w6">
     <div class="scroll" tabindex="0"><table>
       <thead><tr><td></td><th class="num">Total PnL</th><th class="num wide">Realised</th><th class="num wide">Unrealised</th><th class="num">Fees</th><th class="num wide">Funding</th></tr></thead>
       <tbody>${grouped(rows ?? [], by).map(
-        (/** @type {any} */ row) => html`<tr key=${row.name + row.asset}><td class="wrap">${scopeName(sourceOf(row.name))}</td>
+        (row) => html`<tr key=${row.name + row.asset}><td class="wrap">${scopeName(sourceOf(row.name))}</td>
           <td class="num"><b><${Profit} value=${row.profit} /></b> <small>${row.asset}</small></td>
           <td class="num wide">${amount(row.closed)}</td><td class="num wide">${amount(row.open)}</td>
           <td class="num">${amount(row.fees)}</td><td class="num wide">${amount(row.funding)}</td></tr>`,
@@ -53,7 +57,7 @@ export function Page() {
       <div class="scroll" tabindex="0"><table class="books">
         <thead><tr><th>Account</th><th>Asset</th><th class="num">Balance</th><th>Confirmed by exchange</th></tr></thead>
         <tbody>${balances?.map(
-          (/** @type {any} */ each) => html`<tr key=${each.account + each.asset}><td>${each.account}</td><td>${each.asset}</td>
+          (each) => html`<tr key=${each.account + each.asset}><td>${each.account}</td><td>${each.asset}</td>
             <td class="num">${exact(each.balance)}${sign(each.difference) !== 0 && html`<div class="down">exchange differs by ${exact(each.difference)}</div>`}</td><td>${each.isConfirmed ? 'yes' : html`<span class="dim">no: only changes are known</span>`}</td></tr>`,
         )}</tbody>
       </table></div>
@@ -64,9 +68,9 @@ export function Page() {
       <div class="scroll tall" tabindex="0"><table class="books">
         <thead><tr><th>Ledger account</th><th>Owner</th><th>Asset</th><th class="num">Debit</th><th class="num">Credit</th></tr></thead>
         <tbody>${ledger?.accounts
-          .filter((/** @type {any} */ each) => sign(each.balance) !== 0)
+          .filter((each) => sign(each.balance) !== 0)
           .map(
-            (/** @type {any} */ each) => html`<tr key=${each.kind + each.owner + each.asset}>
+            (each) => html`<tr key=${each.kind + each.owner + each.asset}>
               <td title=${each.meaning}>${each.kind.toLowerCase()} <small class="wide">${each.meaning}</small></td><td>${each.owner}</td><td>${each.asset}</td>
               <td class="num">${sign(each.balance) > 0 ? exact(each.balance) : ''}</td>
               <td class="num">${sign(each.balance) < 0 ? exact(each.balance.slice(1)) : ''}</td></tr>`,
@@ -77,9 +81,9 @@ export function Page() {
       <div class="scroll tall" tabindex="0"><table>
         <thead><tr><th>Time</th><th>Reference</th><th>Postings (debits are positive)</th></tr></thead>
         <tbody>${cell.events.journal.slice(0, 50).map(
-          (/** @type {any} */ each) => html`<tr key=${each.account + each.reason + each.reference}><td class="dim">${clock(each.time)}</td>
+          (each) => html`<tr key=${each.account + each.reason + each.reference}><td class="dim">${clock(each.time)}</td>
             <td>${words(each.reason)} ${each.reference}</td>
-            <td class="wrap">${each.postings.map((/** @type {any} */ posting) => `${posting.kind.toLowerCase()} ${posting.owner} ${exact(posting.amount)} ${posting.asset}`).join(' · ')}</td></tr>`,
+            <td class="wrap">${each.postings.map((posting) => `${posting.kind.toLowerCase()} ${posting.owner} ${exact(posting.amount)} ${posting.asset}`).join(' · ')}</td></tr>`,
         )}</tbody>
       </table></div>
     <//>

@@ -26,7 +26,7 @@ const chosen = () => (view.instrument >= 0 ? view.instrument : (cell.figures.sum
 
 export const channels = () => ({ orders: 0, fills: 0, balances: 1000, [`book/${chosen()}`]: 200 });
 
-/** @param {{levels: string[][], side: 'bids' | 'asks', own: Set<string>}} props */
+/** @param {{levels: Api<'OrderBookLevel'>[], side: 'bids' | 'asks', own: Set<string>}} props */
 function Levels({ levels, side, own }) {
   const largest = String(Math.max(...levels.map(([, quantity]) => Number(quantity))));
   const rows = side === 'asks' ? levels.toReversed() : levels;
@@ -36,7 +36,7 @@ function Levels({ levels, side, own }) {
   )}</ol>`;
 }
 
-/** @param {{book: any, own: Set<string>}} props */
+/** @param {{book: Api<'OrderBook'> | undefined, own: Set<string>}} props */
 function Depth({ book, own }) {
   return html`<${Panel} title="Order book" value=${book} isEmpty=${book?.bids.length === 0} why="No depth yet: the feed is synchronising."
       class="w4 book" actions=${book && html`<${State} state=${book.feed} />`}>
@@ -52,17 +52,17 @@ export function Page() {
   const quotes = summary?.quotes ?? [];
   const told = cell.figures[`book/${instrument}`];
   const book = told?.data ?? undefined; // null where the edge does not know the market yet
-  const quote = quotes.find((/** @type {any} */ each) => each.instrument === instrument);
-  const shards = (summary?.positions ?? []).filter((/** @type {any} */ each) => each.instrument === instrument);
-  const names = shards.map((/** @type {any} */ each) => each.shard);
+  const quote = quotes.find((each) => each.instrument === instrument);
+  const shards = (summary?.positions ?? []).filter((each) => each.instrument === instrument);
+  const names = shards.map((each) => each.shard);
   const orders = [...cell.orders.values()].filter((order) => !hasEnded(order) && names.includes(order.shard)).toSorted((a, b) => b.id - a.id);
-  const fills = cell.events.fills.filter((/** @type {any} */ fill) => fill.instrument === instrument);
+  const fills = cell.events.fills.filter((fill) => fill.instrument === instrument);
   const choose = (/** @type {number} */ id) => {
     view.instrument = id;
     changed();
   };
   return html`<nav class="markets" aria-label="markets">${quotes.map(
-    (/** @type {any} */ each) => html`<button key=${each.instrument} aria-pressed=${each.instrument === instrument} onClick=${() => choose(each.instrument)}>
+    (each) => html`<button key=${each.instrument} aria-pressed=${each.instrument === instrument} onClick=${() => choose(each.instrument)}>
       <b>${each.name}</b><span class="num">${exact(each.last ?? each.bid)}</span></button>`,
   )}</nav>
   <div class="trading">
@@ -83,7 +83,7 @@ export function Page() {
       <${Panel} title="Open orders" value=${cell.told.has('orders') || undefined}>
         <${OrderList} orders=${orders} filter=${String(instrument)} isOneMarket=${true} why="No open orders in this market." /><//>
       <${Panel} title="Recent fills" value=${cell.told.has('fills') || undefined} isEmpty=${fills.length === 0} why="No recent fills in this market.">
-        <${Steady} rows=${fills.slice(0, 10)} filter=${String(instrument)} show=${(/** @type {any[]} */ rows) => html`<${Fills} fills=${rows} isOneMarket=${true} />`} /><//>
+        <${Steady} rows=${fills.slice(0, 10)} filter=${String(instrument)} show=${(/** @type {Api<'Fill'>[]} */ rows) => html`<${Fills} fills=${rows} isOneMarket=${true} />`} /><//>
     </div>
   </div>`;
 }

@@ -3,11 +3,11 @@
 import { exact } from '../format.js';
 
 /**
- * @typedef {{side: string, type: string, extra: string, timeInForce: string, postOnly: boolean, reduceOnly: boolean,
+ * @typedef {{side: Api<'Side'>, type: Api<'OrderType'>, extra: string, timeInForce: 'GTC' | 'IOC' | 'FOK' | 'GTD', postOnly: boolean, reduceOnly: boolean,
  *   values: Record<string, string>}} Form
  */
 
-/** @type {Record<string, {name: string, fields: string[], extras: string[]}>} */
+/** @type {Record<Api<'OrderType'>, {name: string, fields: string[], extras: string[]}>} */
 export const TYPES = {
   LIMIT: { name: 'Limit', fields: ['price'], extras: ['bracket', 'oco', 'iceberg', 'twap'] },
   MARKET: { name: 'Market', fields: [], extras: ['bracket', 'twap'] },
@@ -61,13 +61,14 @@ function withUnit(name, text) {
   return ['%', 'min'].includes(unit) && /^[\d.]+$/.test(text) ? text + unit : text;
 }
 
-/** @param {Form} form @param {string} shard @returns {Record<string, any>} always with its type, so that a missing price is an error */
+/** @param {Form} form @param {string} shard @returns {Api<'PlaceOrder'>} always with its type, so that a missing price is an error */
 export function requestOf(form, shard) {
   const { side, type, timeInForce, postOnly, reduceOnly, values } = form;
   return {
     shard,
     side,
     type,
+    quantity: '',
     ...Object.fromEntries(fieldsOf(form).map((name) => [name, withUnit(name, (values[name] ?? '').trim())])),
     ...(isPriced(form) && timeInForce !== 'GTD' ? { timeInForce } : {}),
     postOnly: postOnly && isPriced(form),
@@ -75,14 +76,17 @@ export function requestOf(form, shard) {
   };
 }
 
-/** @param {Record<string, any>} request @param {string} asset @returns {string} such as "buy 0.01 BTC at 59 772" */
+/** @param {string | number | undefined} value */
+const shown = (value) => exact(value?.toString());
+
+/** @param {Api<'PlaceOrder'>} request @param {string} asset @returns {string} such as "buy 0.01 BTC at 59 772" */
 export function describe(request, asset) {
   const trigger = request.stop ?? request.takeProfit;
   return [
-    `${request.side.toLowerCase()} ${exact(request.quantity)} ${asset} at ${request.price ? exact(request.price) : 'market'}`,
-    trigger && `trigger ${exact(trigger)}`,
+    `${request.side.toLowerCase()} ${shown(request.quantity)} ${asset} at ${request.price ? shown(request.price) : 'market'}`,
+    trigger && `trigger ${shown(trigger)}`,
     request.trailingDistance && `trailing by ${request.trailingDistance}`,
-    request.bracketStop && `take-profit ${exact(request.bracketTakeProfit)}, stop-loss ${exact(request.bracketStop)}`,
-    request.ocoStop && `OCO stop ${exact(request.ocoStop)}`,
+    request.bracketStop && `take-profit ${shown(request.bracketTakeProfit)}, stop-loss ${shown(request.bracketStop)}`,
+    request.ocoStop && `OCO stop ${shown(request.ocoStop)}`,
   ].filter(Boolean).join(', ');
 }

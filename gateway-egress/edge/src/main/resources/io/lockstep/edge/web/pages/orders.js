@@ -16,20 +16,20 @@ const MAX_ENDED = 20;
 /** The filter text, and the order whose details are shown. */
 const view = { filter: '', open: 0 };
 
-/** @param {any} order */
+/** @param {Api<'Order'>} order */
 const matches = (order) =>
   `${order.id} ${order.shard} ${order.strategy} ${sourceOf(order.strategy)} ${order.side} ${order.type} ${order.state}`.toLowerCase().includes(view.filter.toLowerCase());
 
-/** @param {{order: any}} props */
+/** @param {{order: Api<'Order'>}} props */
 function Amend({ order }) {
-  const field = (/** @type {string} */ name, /** @type {string} */ label) => html`<span class="row">${label}
+  const field = (/** @type {'trigger' | 'price' | 'quantity'} */ name, /** @type {string} */ label) => html`<span class="row">${label}
     <${Editable} id="${name}/${order.id}" label=${label} value=${order[name]} unit="" mayEdit=${true} onSave=${(/** @type {string} */ value) =>
       command(`Amend order ${order.id}`, 'PATCH', `/v1/orders/${order.id}`, { [name]: value }, () => `Order ${order.id} amended: ${label.toLowerCase()} ${exact(value)}`)} /></span>`;
   const awaitsTrigger = order.trigger && order.state === 'WAITING' && order.type !== 'TRAILING_STOP';
   return html`<div class="amend">${awaitsTrigger && field('trigger', 'Trigger price')}${order.price && field('price', 'Limit price')}${field('quantity', 'Total quantity')}</div>`;
 }
 
-/** @param {{order: any}} props */
+/** @param {{order: Api<'Order'>}} props */
 function Details({ order }) {
   const terms = [TYPES[order.type]?.name, order.timeInForce, order.algorithm, order.list, order.postOnly && 'post-only', order.reduceOnly && 'reduce-only',
     order.trailingDistance && `trailing by ${order.trailingDistance}`, order.averagePrice && `average price ${exact(order.averagePrice)}`, `placed ${clock(order.opened)}`];
@@ -39,7 +39,7 @@ function Details({ order }) {
     ${order.why && html`<p>Reason: ${order.why}.</p>`}
     <p><a href="#why/${order.id}">Explain this order</a></p>
     <ol tabindex="0">${order.attempts.toReversed().map(
-      (/** @type {any} */ each) => html`<li key=${each.number}>
+      (each) => html`<li key=${each.number}>
         <b>Attempt ${each.number}</b><${State} state=${each.state} />
         <span>${exact(each.filled)} / ${exact(each.quantity)}${each.price ? ` at ${exact(each.price)}` : ' at market'}</span>
         <span class="dim">placement ${words(each.placeRequest).toLowerCase()}${each.cancelRequest === 'NONE' ? '' : `, cancellation ${words(each.cancelRequest).toLowerCase()}`}</span>
@@ -49,7 +49,7 @@ function Details({ order }) {
   </td></tr>`;
 }
 
-/** @param {{order: any, isOneMarket: boolean, mayCancel: boolean}} props */
+/** @param {{order: Api<'Order'>, isOneMarket: boolean, mayCancel: boolean}} props */
 function Row({ order, isOneMarket, mayCancel }) {
   const isOpen = view.open === order.id;
   const toggle = () => {
@@ -69,7 +69,7 @@ function Row({ order, isOneMarket, mayCancel }) {
     ${isOpen && html`<${Details} order=${order} />`}`;
 }
 
-/** @param {{orders: any[], isOneMarket?: boolean, mayCancel?: boolean}} props */
+/** @param {{orders: Api<'Order'>[], isOneMarket?: boolean, mayCancel?: boolean}} props */
 export function OrderTable({ orders, isOneMarket = false, mayCancel = false }) {
   return html`<div class="scroll" tabindex="0"><table class="orders">
     <thead><tr><th>Order</th>${!isOneMarket && html`<th>Market</th><th>Account</th>`}<th>Side and type</th><th class="num">Price</th><th class="num">Filled / quantity</th>
@@ -78,15 +78,15 @@ export function OrderTable({ orders, isOneMarket = false, mayCancel = false }) {
   </table></div>`;
 }
 
-/** @param {{orders: any[], filter: string, why: string, isOneMarket?: boolean, mayCancel?: boolean}} props a live list of orders */
+/** @param {{orders: Api<'Order'>[], filter: string, why: string, isOneMarket?: boolean, mayCancel?: boolean}} props a live list of orders */
 export function OrderList({ orders, filter, why, isOneMarket = false, mayCancel = may('trade') }) {
-  const show = (/** @type {any[]} */ rows) => (rows.length === 0 ? html`<p class="empty">${why}</p>`
+  const show = (/** @type {Api<'Order'>[]} */ rows) => (rows.length === 0 ? html`<p class="empty">${why}</p>`
     : html`<${OrderTable} orders=${rows} isOneMarket=${isOneMarket} mayCancel=${mayCancel} />`);
-  return html`<${Steady} rows=${orders.slice(0, MAX_ROWS)} filter=${filter} current=${(/** @type {any} */ order) => cell.orders.get(order.id)} show=${show} />
+  return html`<${Steady} rows=${orders.slice(0, MAX_ROWS)} filter=${filter} current=${(/** @type {Api<'Order'>} */ order) => cell.orders.get(order.id)} show=${show} />
     ${orders.length > MAX_ROWS && html`<p class="dim">Showing the newest ${MAX_ROWS} of ${orders.length}. Use the filter on the Orders page to find the others.</p>`}`;
 }
 
-/** @param {any} order */
+/** @param {Api<'Order'>} order */
 const isInDoubt = (order) => Number(order.state === 'IN_DOUBT');
 
 export function Page() {
@@ -95,7 +95,7 @@ export function Page() {
   const ended = all.filter(hasEnded).slice(-MAX_ENDED).toSorted((a, b) => b.id - a.id);
   const isLoaded = cell.told.has('orders') || undefined;
   const filter = html`<input type="search" id="filter" name="filter" placeholder="Filter ( / )" aria-label="filter" value=${view.filter}
-    onInput=${(/** @type {any} */ event) => {
+    onInput=${(/** @type {FieldEvent} */ event) => {
       view.filter = event.target.value;
       changed();
     }} />`;
@@ -110,7 +110,7 @@ export function Page() {
     <//>
     <${Panel} title="Rejected by risk checks" value=${cell.told.has('decisions') || undefined} isEmpty=${cell.events.decisions.length === 0} why="No rejections.">
       <ol class="happened">${cell.events.decisions.slice(0, 20).map(
-        (/** @type {any} */ each) => html`<li><time>${clock(each.time)}</time><span><b>${sourceOf(each.strategy)}</b>${' '}
+        (each) => html`<li><time>${clock(each.time)}</time><span><b>${sourceOf(each.strategy)}</b>${' '}
           ${each.side.toLowerCase()} ${exact(each.quantity)} on ${scopeName(each.shard)}: ${each.why}</span></li>`,
       )}</ol>
     <//>

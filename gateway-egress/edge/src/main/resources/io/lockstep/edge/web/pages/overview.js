@@ -10,13 +10,13 @@ import { Positions } from './positions.js';
 
 export const channels = { fills: 0, events: 0, limits: 1000, strategies: 1000 };
 
-/** @param {{profits: any[]}} props */
+/** @param {{profits: Api<'TotalPnl'>[]}} props */
 function Money({ profits }) {
   if (profits.length === 0) {
     return html`<${Figure} label="PnL today" hint="no trades yet">–<//>`;
   }
   return profits.map(
-    (/** @type {any} */ each) => html`
+    (each) => html`
       <${Figure} label="PnL today" hint="${each.asset}, ${today(each)}" class="main"><${Profit} value=${each.today} /><//>
       <${Figure} label="Total PnL" hint="after fees and funding"><${Profit} value=${each.profit} /><//>
       <${Figure} label="Drawdown" hint="Peak ${amount(each.peak)}">${amount(sum([each.peak, negated(each.profit)]))}<//>`,
@@ -40,16 +40,16 @@ export function Page() {
       <${PnlChart} asset=${asset} />
       <${Panel} title="Cluster" value=${summary} class="w4">
         <ul class="lines">
-          ${summary?.members.map((/** @type {any} */ member) => html`<li key=${member.id}><b>Member ${member.id}</b><${State} state=${member.role} /></li>`)}
-          ${summary?.gateways.map((/** @type {any} */ each) => html`<li key=${`a${each.account}`}><b>Account ${each.account}</b>
+          ${summary?.members.map((member) => html`<li key=${member.id}><b>Member ${member.id}</b><${State} state=${member.role} /></li>`)}
+          ${summary?.gateways.map((each) => html`<li key=${`a${each.account}`}><b>Account ${each.account}</b>
             <${State} state=${each.gateway === undefined ? 'SILENT' : 'ACTIVE'} text=${each.gateway === undefined ? 'no gateway' : `gateway ${each.gateway}`} /></li>`)}
         </ul>
       <//>
       <${Panel} title="Latest fills" value=${cell.told.has('fills') || undefined} isEmpty=${cell.events.fills.length === 0} why="No fills yet.">
-        <${Steady} rows=${cell.events.fills.slice(0, 10)} show=${(/** @type {any[]} */ fills) => html`<${Fills} fills=${fills} />`} />
+        <${Steady} rows=${cell.events.fills.slice(0, 10)} show=${(/** @type {Api<'Fill'>[]} */ fills) => html`<${Fills} fills=${fills} />`} />
       <//>
       <${Panel} title="Strategies" value=${strategies} isEmpty=${strategies?.length === 0} why="No strategy is defined." class="w4">
-        <ul class="lines">${strategies?.map((/** @type {any} */ each) => html`<li key=${each.name}><b>${each.name}</b><${StrategyState} strategy=${each} /></li>`)}</ul>
+        <ul class="lines">${strategies?.map((each) => html`<li key=${each.name}><b>${each.name}</b><${StrategyState} strategy=${each} /></li>`)}</ul>
       <//>
       <${Panel} title="Events" value=${cell.told.has('events') || undefined} isEmpty=${cell.events.events.length === 0} why="No events yet." class="w8">
         <${Happened} items=${cell.events.events} most=${9} />

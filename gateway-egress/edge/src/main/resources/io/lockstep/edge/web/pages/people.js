@@ -19,7 +19,13 @@ const ROLES = {
 /** How the person who was invited last comes in, and a number that makes the list read itself anew. */
 const view = { next: '', turn: 0 };
 
-/** @param {string} method @param {string} path @param {object} [body] */
+/**
+ * @template {Method} M
+ * @template {string} U
+ * @param {M} method
+ * @param {U} path
+ * @param {RequestOf<M, U>} [body]
+ */
 async function change(method, path, body) {
   const { data, problem } = await call(method, path, body);
   if (problem) {
@@ -30,7 +36,7 @@ async function change(method, path, body) {
   return data;
 }
 
-/** @param {any} event */
+/** @param {FormEvent} event */
 async function invite(event) {
   event.preventDefault();
   const form = new FormData(event.target);
@@ -64,14 +70,14 @@ function Invite() {
 
 export function Page() {
   return html`<div class="grid">
-    ${may('people') && html`<${Fetched} key="people${view.turn}" path="/v1/people" every=${10000} show=${(/** @type {any[]} */ people, /** @type {any} */ problem) => html`
+    ${may('people') && html`<${Fetched} key="people${view.turn}" path="/v1/people" every=${10000} show=${(/** @type {Api<'User'>[] | undefined} */ people, /** @type {Problem | undefined} */ problem) => html`
       <${Panel} title="Users" value=${people} problem=${problem} class="w7"><div class="scroll" tabindex="0"><table>
         <thead><tr><th>Name</th><th>Roles</th><th class="wide">Principal</th><th class="wide">Password</th><td></td></tr></thead>
         <tbody>${people?.map((person) => html`<tr key=${person.name}><td>${person.name}</td><td class="wrap">${person.roles.replaceAll(',', ', ')}</td><td class="wide">${person.principal ?? '–'}</td>
           <td class="wide">${person.hasPassword ? 'set' : 'not set'}</td>
           <td><button class="small danger" onClick=${() => remove(person.name)}>Remove</button></td></tr>`)}</tbody>
       </table></div><//>`} /><${Invite} />`}
-    ${may('audit') && html`<${Fetched} path="/v1/audit?limit=200" every=${3000} show=${(/** @type {any[]} */ lines, /** @type {any} */ problem) => html`
+    ${may('audit') && html`<${Fetched} path="/v1/audit?limit=200" every=${3000} show=${(/** @type {Api<'AuditEntry'>[] | undefined} */ lines, /** @type {Problem | undefined} */ problem) => html`
       <${Panel} title="Audit log" value=${lines} problem=${problem} isEmpty=${lines?.length === 0} why="No entries yet." class="w12"><div class="scroll tall" tabindex="0"><table>
         <thead><tr><th>Time</th><th>User</th><th>Request</th><th>Result</th><th class="wide">Address</th></tr></thead>
         <tbody>${lines?.map((line, i) => html`<tr key=${lines.length - i}><td class="dim">${clock(line.time)}</td><td>${line.who}</td><td class="wrap">${line.what} <small>${line.details}</small></td><td class="wrap">${line.result}</td><td class="wide dim">${line.from}</td></tr>`)}</tbody>

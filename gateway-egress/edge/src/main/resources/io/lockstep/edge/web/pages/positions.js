@@ -5,7 +5,7 @@ import { html } from '../lib.js';
 import { may } from '../live.js';
 import { Profit, Use } from '../parts.js';
 
-/** @param {{positions: any[], limits?: any[]}} props with limits, the table shows how much of each position limit is used */
+/** @param {{positions: Api<'Position'>[], limits?: Api<'LimitUsage'>[]}} props with limits, the table shows how much of each position limit is used */
 export function Positions({ positions, limits }) {
   return html`<div class="scroll" tabindex="0"><table>
     <thead><tr><th>Market</th><th class="wide">Account</th><th class="num">Position</th>${limits && html`<th class="wide">Limit used</th>`}
@@ -18,8 +18,8 @@ export function Positions({ positions, limits }) {
         ${limits && html`<td class="wide">${limit?.used && html`<${Use} used=${limit.used} of=${limit.value} text="${limit.used} of ${limit.value} ${limit.unit}, including open orders" />`}</td>`}
         <td class="num wide">${exact(each.averagePrice)}</td>
         <td class="num"><${Profit} value=${each.open} /></td>
-        <td class="num wide"><${Profit} value=${each.profit} />${Object.entries(each.unpricedFees ?? {}).map(
-          ([asset, fee]) => html`<div><small>excludes fees of ${exact(String(fee))} ${asset}</small></div>`)}</td>
+        <td class="num wide"><${Profit} value=${each.profit} />${Object.entries(each.unpricedFees).map(
+          ([asset, fee]) => html`<div><small>excludes fees of ${exact(fee)} ${asset}</small></div>`)}</td>
         <td class="num">${may('trade') && html`<button class="small" disabled=${sign(each.quantity) === 0} aria-label="Close position ${each.shard}"
           onClick=${() => closePosition(each)}>Close</button>`}</td>
       </tr>`;

@@ -10,11 +10,11 @@ export const channels = { report: 1000, profit: 1000, ledger: 1000, balances: 10
 /** @param {number} part @param {number} whole */
 const share = (part, whole) => (whole > 0 ? `${Math.round(percent(String(part), String(whole)))} %` : '–');
 
-/** @param {{rows: any[], dealings: any[]}} props what each strategy did, and what it came to */
-function Strategies({ rows, dealings }) {
+/** @param {{rows: Api<'DailyPnl'>[], activities: Api<'StatisticsActivity'>[]}} props what each strategy did, and what it came to */
+function Strategies({ rows, activities }) {
   return html`<div class="scroll" tabindex="0"><table>
     <thead><tr><th>Strategy</th><th class="num">Total PnL</th><th class="num">Fees</th><th class="num wide">Volume</th><th class="num wide">Orders</th><th class="num wide">Fill rate</th><th class="num">Fills</th><th class="num wide">Maker share</th></tr></thead>
-    <tbody>${dealings.map((each) => {
+    <tbody>${activities.map((each) => {
       const mine = rows.filter((row) => row.strategy === each.strategy && row.asset === each.asset);
       return html`<tr key=${each.strategy + each.asset}><td>${sourceOf(each.strategy)}</td>
         <td class="num"><b><${Profit} value=${sum(mine.map((row) => row.profit))} /></b> <small>${each.asset}</small></td>
@@ -32,8 +32,8 @@ function Reconciliation() {
   const balances = cell.figures.balances?.data ?? [];
   const checks = [
     ['Ledger balances for every asset', sums.length > 0 && sums.every((each) => sign(each) === 0)],
-    ['State hashes of all members agree', members.length > 0 && members.every((/** @type {any} */ each) => each.hashReportsAgreed > 0 && !each.hashReportsContradicted)],
-    ['Balances confirmed by exchange', balances.length > 0 && balances.every((/** @type {any} */ each) => each.isConfirmed)],
+    ['State hashes of all members agree', members.length > 0 && members.every((each) => (each.hashReportsAgreed ?? 0) > 0 && !each.hashReportsContradicted)],
+    ['Balances confirmed by exchange', balances.length > 0 && balances.every((each) => each.isConfirmed)],
   ];
   return html`<ul class="lines">${checks.map(
     ([what, isTrue]) => html`<li key=${what}><span>${what}</span><span class="state ${isTrue ? 'good' : 'care'}">${isTrue ? 'yes' : 'not yet'}</span></li>`,
@@ -43,9 +43,9 @@ function Reconciliation() {
 export function Page() {
   const report = cell.figures.report;
   const rows = cell.figures.profit?.data ?? [];
-  const assets = [...new Set(rows.map((/** @type {any} */ row) => row.asset))];
-  const of = (/** @type {any} */ asset, /** @type {string} */ part) =>
-    sum(rows.filter((/** @type {any} */ row) => row.asset === asset).map((/** @type {any} */ row) => row[part]));
+  const assets = [...new Set(rows.map((row) => row.asset))];
+  const of = (/** @type {string} */ asset, /** @type {'profit' | 'closed' | 'open' | 'fees' | 'funding'} */ part) =>
+    sum(rows.filter((row) => row.asset === asset).map((row) => row[part]));
   return html`<div class="title"><h2>Report</h2><p>${report && html`From ${dateTime(report.data.since)} to ${dateTime(report.time)}, log position ${exact(report.position)}.`}</p>
       <button class="small" onClick=${() => print()}>Print</button><a href="/v1/report" download="report.json">Download JSON</a></div>
     <dl class="figures precise">${assets.map((asset) => html`
@@ -56,12 +56,12 @@ export function Page() {
       <${Figure} label="Funding">${exact(of(asset, 'funding'))}<//>`)}</dl>
     <div class="grid">
       <${Panel} title="Strategies" value=${report} isEmpty=${report?.data.strategies.length === 0} why="No trades yet." class="w12">
-        <${Strategies} rows=${rows} dealings=${report?.data.strategies ?? []} /><//>
+        <${Strategies} rows=${rows} activities=${report?.data.strategies ?? []} /><//>
       ${assets.slice(0, 1).map((asset) => html`<${PnlChart} key=${asset} asset=${asset} />`)}
       <${Panel} title="Reconciliation" class="w4"><${Reconciliation} /><//>
       <${Panel} title="Rejected by risk checks" value=${report} isEmpty=${report?.data.refused.length === 0} why="No rejections." class="w6">
-        <ul class="lines">${report?.data.refused.map((/** @type {any} */ each) => html`<li key=${each.reason}><span>${each.why}</span><b class="num">${each.count}</b></li>`)}</ul><//>
+        <ul class="lines">${report?.data.refused.map((each) => html`<li key=${each.reason}><span>${each.why}</span><b class="num">${each.count}</b></li>`)}</ul><//>
       <${Panel} title="Events" value=${report} isEmpty=${report?.data.events.length === 0} why="No events." class="w6">
-        <ul class="lines">${report?.data.events.map((/** @type {any} */ each) => html`<li key=${each.type}><span>${label(each.type)}</span><b class="num">${each.count}</b></li>`)}</ul><//>
+        <ul class="lines">${report?.data.events.map((each) => html`<li key=${each.type}><span>${label(each.type)}</span><b class="num">${each.count}</b></li>`)}</ul><//>
     </div>`;
 }

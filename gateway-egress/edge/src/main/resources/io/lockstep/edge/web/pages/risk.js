@@ -9,9 +9,9 @@ import { ScopeState } from '../states.js';
 export const channels = { limits: 500, 'trading-states': 500, changes: 500 };
 
 /** A demo's sign-in link for a second user, and the choices for a new limit. */
-const view = { link: '', scope: 'everything', limit: 'DAILY_LOSS_UNITS' };
+const view = { link: '', scope: 'everything', limit: /** @type {Api<'RiskLimit'>} */ ('DAILY_LOSS_UNITS') };
 
-/** @param {any} row the scope that a row is about, as commands name it */
+/** @param {{shard?: string, account?: string, strategy?: string}} row the scope that a row is about, as commands name it */
 export const scope = ({ shard, account, strategy }) => ({ shard, account, strategy });
 
 async function invite() {
@@ -22,12 +22,12 @@ async function invite() {
 
 function Changes() {
   const changes = cell.figures.changes?.data;
-  const decide = (/** @type {any} */ change, /** @type {string} */ decision) =>
+  const decide = (/** @type {Api<'Change'>} */ change, /** @type {'approve' | 'drop'} */ decision) =>
     command(`${decision === 'approve' ? 'Approve' : 'Reject'} change ${change.id}`, 'PUT', `/v1/changes/${change.id}`, { decision });
   return html`<${Panel} title="Pending approval" value=${changes} isEmpty=${changes?.length === 0} class="w12"
       why="No change is pending. One user can halt trading or tighten a limit; resuming or loosening needs four-eyes approval.">
     <ul class="changes">${changes?.map(
-      (/** @type {any} */ change) => html`<li key=${change.id}>
+      (change) => html`<li key=${change.id}>
         <span><b>${change.text}</b><small>requested by ${change.askedBy}</small></span>
         ${may('risk') && html`<button class="primary" disabled=${cell.me?.principal === change.askedBy}
             title=${cell.me?.principal === change.askedBy ? 'Another user must approve your own request' : ''}
@@ -43,7 +43,7 @@ function Changes() {
   <//>`;
 }
 
-/** @param {{limit: any}} props */
+/** @param {{limit: Api<'LimitUsage'>}} props */
 function Limit({ limit }) {
   const what = `${label(limit.limit)} of ${scopeName(limit.scope)}`;
   const save = (/** @type {string} */ value) =>
@@ -54,26 +54,26 @@ function Limit({ limit }) {
       hint="${limit.limit}: ${limit.meaning}. Enter none to remove an optional limit." /></li>`;
 }
 
-/** @param {{limits: any[]}} props a panel for each scope that has limits */
+/** @param {{limits: Api<'LimitUsage'>[]}} props a panel for each scope that has limits */
 function Limits({ limits }) {
   return [...new Set(limits.map((each) => each.scope))].map((name) => html`<${Panel} key=${name} title="Limits of ${scopeName(name)}" class="w4 card">
     <ul class="lines limits">${limits.filter((each) => each.scope === name).map((each) => html`<${Limit} key=${each.limit} limit=${each} />`)}</ul>
   <//>`);
 }
 
-/** @param {{scopes: any[], types: any[]}} props */
+/** @param {{scopes: Api<'ScopeState'>[], types: Api<'LimitType'>[]}} props */
 function NewLimit({ scopes, types }) {
   const type = types.find((each) => each.limit === view.limit);
-  const add = async (/** @type {any} */ event) => {
+  const add = async (/** @type {FormEvent} */ event) => {
     event.preventDefault();
-    const field = event.target.elements.amount;
-    const target = scope(scopes.find((each) => each.scope === view.scope));
+    const field = event.target.amount;
+    const target = scope(scopes.find((each) => each.scope === view.scope) ?? scopes[0]);
     const { data } = await command(`${label(view.limit)} of ${scopeName(view.scope)}`, 'PUT', '/v1/limits', { ...target, limit: view.limit, value: field.value.trim() });
     field.value = data ? '' : field.value;
   };
   return html`<${Panel} title="Add a limit"><form class="ticket filters" onSubmit=${add}>
       <${Select} label="Scope" name="scope" value=${view.scope} options=${scopes.map((each) => [each.scope, scopeName(each.scope)])} onChoose=${(/** @type {string} */ to) => (view.scope = to)} />
-      <${Select} label="Limit" name="limit" value=${view.limit} options=${types.map((each) => [each.limit, label(each.limit)])} onChoose=${(/** @type {string} */ to) => (view.limit = to)} />
+      <${Select} label="Limit" name="limit" value=${view.limit} options=${types.map((each) => [each.limit, label(each.limit)])} onChoose=${(/** @type {Api<'RiskLimit'>} */ to) => (view.limit = to)} />
       <label>Value<span><input name="amount" required autocomplete="off" /><small>${type?.unit}</small></span></label>
       <button class="primary">Add limit</button>
     </form><small>${view.limit}: ${type?.meaning}. Enter ${type?.accepts}.</small><//>`;
@@ -82,19 +82,19 @@ function NewLimit({ scopes, types }) {
 export function Page() {
   const states = cell.figures['trading-states']?.data;
   const limits = cell.figures.limits?.data;
-  const resume = (/** @type {any} */ row) => command(`Resume ${scopeName(row.scope)}`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'ACTIVE' });
-  const halt = (/** @type {any} */ row) =>
+  const resume = (/** @type {Api<'ScopeState'>} */ row) => command(`Resume ${scopeName(row.scope)}`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'ACTIVE' });
+  const halt = (/** @type {Api<'ScopeState'>} */ row) =>
     (row.scope === 'everything' ? haltEverything() : command(`Halt ${scopeName(row.scope)}`, 'POST', '/v1/halts', scope(row)));
   return html`<div class="grid">
     <${Changes} />
     <${Panel} title="Trading states" value=${states} class="w12">
       <ul class="lines columns">${states?.map(
-        (/** @type {any} */ row) => html`<li key=${row.scope}><b>${scopeName(row.scope)}</b><span class="row"><${ScopeState} row=${row} />
+        (row) => html`<li key=${row.scope}><b>${scopeName(row.scope)}</b><span class="row"><${ScopeState} row=${row} />
           ${row.state !== 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => resume(row)}>Resume</button>`}
           ${row.state !== 'HALTED' && may('halt') && html`<button class="small danger" onClick=${() => halt(row)}>Halt</button>`}</span></li>`,
       )}</ul>
     <//>
-    ${may('risk') && html`<${Fetched} path="/v1/limit-types" isLast=${Boolean} show=${(/** @type {any[]} */ types) =>
+    ${may('risk') && html`<${Fetched} path="/v1/limit-types" isLast=${Boolean} show=${(/** @type {Api<'LimitType'>[] | undefined} */ types) =>
       types && states && html`<${NewLimit} scopes=${states} types=${types} />`} />`}
     ${limits?.length ? html`<${Limits} limits=${limits} />` : html`<${Panel} title="Limits" value=${limits} isEmpty=${true} why="No limits are set, so all orders are rejected." />`}
   </div>`;

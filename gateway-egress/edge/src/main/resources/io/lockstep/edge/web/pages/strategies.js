@@ -7,7 +7,7 @@ import { StrategyState } from '../states.js';
 
 export const channels = { strategies: 500, profit: 1000 };
 
-/** @type {Record<string, string[]>} what can be told to a strategy in each state */
+/** @type {Record<Api<'StrategyState'>, Api<'ControlStrategy'>['action'][]>} the actions that each state permits */
 const ACTIONS = {
   STOPPED: ['START'],
   FAULTED: ['START'],
@@ -19,7 +19,7 @@ const ACTIONS = {
 /** @type {Record<string, string>} */
 const NAMES = { GRACEFUL_EXIT: 'Close and stop', FORCE_EXIT: 'Close at market' };
 
-/** @param {{strategy: any, parameter: any}} props */
+/** @param {{strategy: Api<'Strategy'>, parameter: Api<'StrategyParameter'>}} props */
 function Parameter({ strategy, parameter }) {
   const { name, value, unit, usual, min, max, accepts, description } = parameter;
   const range = max === undefined ? `at least ${min}` : `${min} to ${max}`;
@@ -31,7 +31,7 @@ function Parameter({ strategy, parameter }) {
     <${Editable} id="${strategy.name}/${name}" label=${name} value=${value} unit=${unit} hint=${`${name}: ${hint}`} mayEdit=${may('strategies')} onSave=${save} /></li>`;
 }
 
-/** @param {{strategy: any, rows: any[]}} props */
+/** @param {{strategy: Api<'Strategy'>, rows: Api<'DailyPnl'>[]}} props */
 function Card({ strategy, rows }) {
   const mine = rows.filter((row) => row.strategy === strategy.name);
   const earned = [...new Set(mine.map((row) => row.asset))].map((asset) => ({
@@ -44,7 +44,7 @@ function Card({ strategy, rows }) {
       ({ asset, profit }) => html`<p class="big" key=${asset}><${Profit} value=${profit} /> <small>${asset}</small></p>`,
     )}
     <p class="dim">${strategy.kind} on ${scopeName(strategy.shard)}${strategy.otherShard ? ` and ${scopeName(strategy.otherShard)}` : ''}</p>
-    <ul class="lines">${strategy.parameters.map((/** @type {any} */ each) => html`<${Parameter} strategy=${strategy} parameter=${each} />`)}</ul>
+    <ul class="lines">${strategy.parameters.map((each) => html`<${Parameter} strategy=${strategy} parameter=${each} />`)}</ul>
     ${may('strategies') && html`<footer>${(ACTIONS[strategy.state] ?? []).map(
       (action) => html`<button class="small ${action === 'START' || action === 'RESUME' ? 'primary' : ''}" onClick=${() =>
         command(`${NAMES[action] ?? words(action)} ${strategy.name}`, 'POST', `/v1/strategies/${encodeURIComponent(strategy.name)}/commands`, { action })}>
@@ -60,5 +60,5 @@ export function Page() {
     return html`<${Panel} title="Strategies" value=${strategies} isEmpty=${true}
       why="No strategy is defined. Define one in cell.conf, or create your own with ./lockstep strategy new." />`;
   }
-  return html`<div class="grid">${strategies.map((/** @type {any} */ each) => html`<${Card} key=${each.name} strategy=${each} rows=${rows} />`)}</div>`;
+  return html`<div class="grid">${strategies.map((each) => html`<${Card} key=${each.name} strategy=${each} rows=${rows} />`)}</div>`;
 }

@@ -8,11 +8,19 @@ import { describe, EXTRAS, FIELDS, fieldsOf, isComplete, isPriced, requestOf, TY
 
 const CHECK_AGAIN_MS = 2000;
 
-/** The order ticket, which previews the risk checks while the order is typed. Props: positions (one for each account), quote. */
+/**
+ * @import { Form } from './order-form.js'
+ * @typedef {{positions: Api<'Position'>[], quote: Api<'Quote'>}} Props
+ * @typedef {Form & {shard: string, verdict: Api<'OrderCheck'> | null, problem: Problem | null}} State
+ */
+
+/**
+ * The order ticket, which previews the risk checks while the order is typed. It gets one position for each account.
+ * @extends {Component<Props, State>}
+ */
 export class Ticket extends Component {
-  /** @type {any} */
+  /** @type {State} */
   state = { side: 'BUY', type: 'LIMIT', extra: 'none', timeInForce: 'GTC', shard: '', values: {}, postOnly: false, reduceOnly: false, verdict: null, problem: null };
-  /** @type {any} */
   timer = 0;
   isGone = false;
   /** Not in the state, which changes only at the next render: a double click is faster. */
@@ -24,7 +32,7 @@ export class Ticket extends Component {
   }
 
   position() {
-    return this.props.positions.find((/** @type {any} */ each) => each.shard === this.state.shard) ?? this.props.positions[0];
+    return this.props.positions.find((each) => each.shard === this.state.shard) ?? this.props.positions[0];
   }
 
   order() {
@@ -83,16 +91,16 @@ export class Ticket extends Component {
     const shown = { base: this.position().quantityAsset, quote: this.props.quote.quoteAsset }[unit] ?? unit;
     return html`<label key=${name} class=${isWrong ? 'wrong' : ''}>${label}
       <span><input inputmode="decimal" autocomplete="off" name=${name} value=${this.state.values[name] ?? ''} aria-invalid=${isWrong}
-        onInput=${(/** @type {any} */ event) => this.write(name, event.target.value)} /><small>${shown}</small></span></label>`;
+        onInput=${(/** @type {FieldEvent} */ event) => this.write(name, event.target.value)} /><small>${shown}</small></span></label>`;
   }
 
-  /** @param {string} name @param {string} label */
+  /** @param {'postOnly' | 'reduceOnly'} name @param {string} label */
   tick(name, label) {
-    const turn = (/** @type {any} */ event) => this.set({ [name]: event.target.checked });
+    const turn = (/** @type {FieldEvent} */ event) => this.set({ [name]: event.target.checked });
     return html`<label class="tick"><input type="checkbox" checked=${this.state[name]} onChange=${turn} /> ${label}</label>`;
   }
 
-  /** @param {string} name @param {string} label @param {[string, string][]} options @param {object} [reset] */
+  /** @param {'shard' | 'type' | 'extra' | 'timeInForce'} name @param {string} label @param {[string, string][]} options @param {object} [reset] */
   select(name, label, options, reset) {
     return html`<${Select} label=${label} name=${name} value=${this.state[name]} options=${options} onChoose=${(/** @type {string} */ to) => this.set({ [name]: to, ...reset })} />`;
   }
@@ -100,12 +108,12 @@ export class Ticket extends Component {
   estimate() {
     const estimate = this.state.verdict?.estimate;
     const { account, asset, quantityAsset } = this.position();
-    const balances = (cell.figures.balances?.data ?? []).filter((/** @type {any} */ each) => each.account === account && [asset, quantityAsset].includes(each.asset));
+    const balances = (cell.figures.balances?.data ?? []).filter((each) => each.account === account && [asset, quantityAsset].includes(each.asset));
     const fee = estimate?.fee ? `${amount(estimate.fee)} ${estimate.asset} (${estimate.feePercent}% ${estimate.liquidity.toLowerCase()})` : 'rate not known yet';
     return html`<dl class="estimate">
       <dt>Order value</dt><dd>${estimate ? `${amount(estimate.value)} ${estimate.asset}` : '–'}</dd>
       <dt>Est. fee</dt><dd>${estimate ? fee : '–'}</dd>
-      <dt>Balance</dt><dd>${balances.length === 0 ? '–' : balances.map((/** @type {any} */ each) =>
+      <dt>Balance</dt><dd>${balances.length === 0 ? '–' : balances.map((each) =>
         html`<div>${amount(each.balance, each.asset === asset ? 2 : 5)} ${each.asset}${each.isConfirmed ? '' : ' (unconfirmed)'}</div>`)}</dd>
     </dl>`;
   }
@@ -134,7 +142,7 @@ export class Ticket extends Component {
     const isReady = may('trade') && !this.isSending && isComplete(this.state);
     return html`<form class="ticket" onSubmit=${this.submit}>
       <${Choice} label="side" choices=${['BUY', 'SELL']} chosen=${side} words=${{ BUY: 'Buy', SELL: 'Sell' }} onChoose=${(/** @type {string} */ to) => this.set({ side: to })} />
-      ${positions.length > 1 && this.select('shard', 'Account', positions.map((/** @type {any} */ each) => [each.shard, accountOf(each.shard)]))}
+      ${positions.length > 1 && this.select('shard', 'Account', positions.map((each) => [each.shard, accountOf(each.shard)]))}
       ${this.select('type', 'Order type', Object.entries(TYPES).map(([each, { name }]) => [each, name]), { extra: 'none' })}
       <div class="pair">
         ${TYPES[type].extras.length > 0 && this.select('extra', 'Advanced', ['none', ...TYPES[type].extras].map((each) => [each, EXTRAS[each].name]))}

@@ -26,35 +26,35 @@ function Step({ text }) {
     : html`<details><summary>${text.slice(0, start).replace(/[:\s]+$/, '') || 'Exchange message'}</summary><code>${text.slice(start)}</code></details>`;
 }
 
-/** @param {{story: any}} props */
+/** @param {{story: Api<'Story'>}} props */
 function Cause({ story }) {
   const { cause } = story;
   return html`<${Panel} title="1 · Triggering input" value=${cause ?? null} isEmpty=${!cause} why="The stored log does not include this input." class="w4">
-    <p>${cause?.entry}</p><p class="dim">Log position ${exact(String(cause?.position))}, ${moment(cause?.timeNs)}, leader: member ${cause?.leader}</p>
-    ${cause?.books.map((/** @type {any} */ book) => html`<table><thead><tr><th>${book.instrument}</th><th class="num">Bid</th><th class="num">Ask</th></tr></thead><tbody>
-      ${[['before', book.before], ['after', book.after]].map(([when, quote]) => quote && html`<tr><td class="dim">${when}</td><td class="num">${exact(quote.bid)}</td><td class="num">${exact(quote.ask)}</td></tr>`)}
+    <p>${cause?.entry}</p><p class="dim">Log position ${exact(String(cause?.position))}, ${moment(cause?.timeNs ?? 0)}, leader: member ${cause?.leader}</p>
+    ${cause?.books.map((book) => html`<table><thead><tr><th>${book.instrument}</th><th class="num">Bid</th><th class="num">Ask</th></tr></thead><tbody>
+      ${Object.entries({ before: book.before, after: book.after }).map(([when, quote]) => quote && html`<tr><td class="dim">${when}</td><td class="num">${exact(quote.bid)}</td><td class="num">${exact(quote.ask)}</td></tr>`)}
     </tbody></table>`)}
   <//>`;
 }
 
-/** @param {{story: any}} props */
+/** @param {{story: Api<'Story'>}} props */
 function Decider({ story }) {
   const { strategy } = story;
   if (!strategy) {
     return html`<${Panel} title="2 · Source" class="w4"><p>A manual order, from the dashboard, the API or the command line.</p><//>`;
   }
-  const changed = strategy.variables.filter((/** @type {any} */ each) => each.before !== each.after);
+  const changed = strategy.variables.filter((each) => each.before !== each.after);
   return html`<${Panel} title="2 · Strategy decision" class="w4">
     <p><b>${strategy.name}</b> <span class="dim">${strategy.kind}</span></p>
     <ul class="lines">
-      ${strategy.because.map((/** @type {any} */ each) => html`<li><span title=${each.name}>${label(each.name)}</span><span class=${each.isReached ? 'up' : 'dim'}>${withPpm(each.value)} <small>threshold ${withPpm(each.threshold)}</small></span></li>`)}
-      ${changed.slice(0, 8).map((/** @type {any} */ each) => html`<li><span>${each.name}</span><span class="num">${remembered(each.name, each.before)} → ${remembered(each.name, each.after)}</span></li>`)}
+      ${strategy.because.map((each) => html`<li><span title=${each.name}>${label(each.name)}</span><span class=${each.isReached ? 'up' : 'dim'}>${withPpm(each.value)} <small>threshold ${withPpm(each.threshold)}</small></span></li>`)}
+      ${changed.slice(0, 8).map((each) => html`<li><span>${each.name}</span><span class="num">${remembered(each.name, each.before)} → ${remembered(each.name, each.after)}</span></li>`)}
     </ul>
     <details><summary>Parameters</summary><ul class="lines">${Object.entries(strategy.parameters).map(([name, value]) => html`<li><span>${name}</span><span class="num">${withPpm(String(value))}</span></li>`)}</ul></details>
   <//>`;
 }
 
-/** @param {{story: any}} props */
+/** @param {{story: Api<'Story'>}} props */
 function Checks({ story }) {
   const review = story.checks.at(-1);
   return html`<${Panel} title="3 · Risk checks (${review?.checks.length ?? 0})" isEmpty=${!review} why="No risk checks have run yet." class="w4">
@@ -62,10 +62,9 @@ function Checks({ story }) {
   <//>`;
 }
 
-/** @param {{story: any}} props where the time went, each hop as long as it took */
+/** @param {{story: Api<'Story'>}} props where the time went, each hop as long as it took */
 function Hops({ story }) {
-  /** @type {any[]} */
-  const hops = story.hops.filter((/** @type {any} */ hop) => hop.toNs >= hop.fromNs);
+  const hops = story.hops.filter((hop) => hop.toNs >= hop.fromNs);
   const from = Math.min(...hops.map((hop) => hop.fromNs));
   const all = Math.max(1, Math.max(...hops.map((hop) => hop.toNs)) - from);
   return html`<${Panel} title="Latency by hop" isEmpty=${hops.length === 0} why="No gateway journal is available." class="w6">
@@ -74,20 +73,20 @@ function Hops({ story }) {
   <//>`;
 }
 
-/** @param {{story: any}} props */
+/** @param {{story: Api<'Story'>}} props */
 function Story({ story }) {
   return html`<div class="title"><h2>Order ${story.orderId}</h2><${State} state=${story.state} /><p>${story.title}</p></div>
     <div class="grid">
       <${Cause} story=${story} /><${Decider} story=${story} /><${Checks} story=${story} />
       <${Panel} title="4 · Timeline" class="w6"><ol class="happened tall" tabindex="0">${story.way.map(
-        (/** @type {any} */ step) => html`<li><time>${moment(step.timeNs)}</time><small>${step.place}</small><${Step} text=${step.text} /></li>`,
+        (step) => html`<li><time>${moment(step.timeNs)}</time><small>${step.place}</small><${Step} text=${step.text} /></li>`,
       )}</ol><//>
       <${Hops} story=${story} />
       <${Panel} title="5 · Fills" isEmpty=${story.fills.length === 0} why="No fills." class="w12">
         <div class="scroll" tabindex="0"><table><thead><tr><th>Time</th><th>Attempt</th><th class="num">Quantity</th><th class="num">Price</th><th class="num">Fee</th><th class="wide">Position after</th></tr></thead>
-          <tbody>${story.fills.map((/** @type {any} */ fill) => html`<tr><td>${moment(fill.timeNs)}</td><td>${fill.attempt}</td><td class="num">${exact(fill.quantity)}</td>
+          <tbody>${story.fills.map((fill) => html`<tr><td>${moment(fill.timeNs)}</td><td>${fill.attempt}</td><td class="num">${exact(fill.quantity)}</td>
             <td class="num">${exact(fill.price)}</td><td class="num">${fill.fee}</td><td class="wrap wide">${fill.position}</td></tr>`)}</tbody></table></div>
-        <details><summary>Ledger postings</summary><ol class="happened">${story.fills.map((/** @type {any} */ fill) => html`<li><time>${moment(fill.timeNs)}</time><span>${fill.postings}</span></li>`)}</ol></details>
+        <details><summary>Ledger postings</summary><ol class="happened">${story.fills.map((fill) => html`<li><time>${moment(fill.timeNs)}</time><span>${fill.postings}</span></li>`)}</ol></details>
       <//>
       ${story.holes.length > 0 && html`<${Panel} title="Missing records" class="w12"><ul>${story.holes.map((/** @type {string} */ hole) => html`<li>${hole}</li>`)}</ul><//>`}
     </div>`;
@@ -95,12 +94,12 @@ function Story({ story }) {
 
 /**
  * Whether nothing will be added: fills may come late. To tell it the edge reads the log again.
- * @param {any} story
+ * @param {Api<'Story'>} [story]
  */
-const hasSettled = (story) => story?.endedNs > 0 && Date.now() - story.endedNs / 1e6 > 120_000;
+const hasSettled = (story) => story !== undefined && story.endedNs > 0 && Date.now() - story.endedNs / 1e6 > 120_000;
 
 /** @param {{about: string}} props the number of an order */
 export const Page = ({ about }) => html`<${Fetched} path="/v1/orders/${about}/why" every=${15000} isLast=${hasSettled} show=${(
-  /** @type {any} */ story,
-  /** @type {any} */ problem,
+  /** @type {Api<'Story'> | undefined} */ story,
+  /** @type {Problem | undefined} */ problem,
 ) => (story && !problem ? html`<${Story} story=${story} />` : html`<${Panel} title="Order ${about}" value=${story} problem=${problem} />`)} />`;
