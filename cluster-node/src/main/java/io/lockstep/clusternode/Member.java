@@ -20,12 +20,13 @@ import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.StatusServer;
 import io.lockstep.process.log.JarUpload;
+import io.lockstep.process.status.MemberStatus;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -89,7 +90,7 @@ public final class Member implements AutoCloseable {
                 config.httpHost(),
                 config.members().get(config.id()).httpPort(),
                 MemberMetrics.registry(state, counters, upkeep, logSync),
-                this::statusJson,
+                this::status,
                 health::isHealthy);
         statusServer.watch(free);
         statusServer.warnOf(() -> String.join("\n", node.peers().differences()));
@@ -104,33 +105,27 @@ public final class Member implements AutoCloseable {
         LOG.info("member {} runs, status at http://{}:{}/status", config.id(), config.httpHost(), statusServer.port());
     }
 
-    /** Numbers and plain names only, so no library: hashes as hex, because JSON numbers do not hold 64 bits everywhere. */
-    private String statusJson() {
-        return String.format(
-                "{\"id\":%d,\"cellIdentity\":\"%s\",\"role\":\"%s\",\"commitPosition\":%d,\"commitPositionCounterId\":%d,"
-                        + "\"leadershipTerm\":%d,\"electionState\":%d,\"position\":%d,\"inputs\":%d,"
-                        + "\"stateHash\":\"%016x\",\"openOrders\":%d,\"hashReportsAgreed\":%d,"
-                        + "\"hashReportsContradicted\":%d,\"snapshots\":%d,\"snapshotPosition\":%d,\"logBegin\":%d,"
-                        + "\"disksOfCell\":\"%s\",\"failed\":%b,\"strategies\":[%s]}",
+    private MemberStatus status() {
+        return new MemberStatus(
                 config.id(),
                 CellIdentity.format(state.cellIdentity()),
-                counters.takesPart() ? state.role() : "JOINING",
+                counters.takesPart() ? MemberStatus.Role.valueOf(state.role().name()) : MemberStatus.Role.JOINING,
                 counters.commitPosition(),
                 counters.id(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID),
                 counters.value(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID),
                 counters.value(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID),
                 state.position(),
                 state.inputCount(),
-                state.hash(),
+                HexFormat.of().toHexDigits(state.hash()),
                 state.openOrders(),
                 state.agreed(),
                 state.contradicted(),
                 state.snapshots(),
                 upkeep.latestSnapshot().position(),
                 upkeep.logBegin(),
-                state.diskOfCell(),
+                state.diskOfCell().name(),
                 state.failure() != null,
-                strategies.ids().stream().map(id -> '"' + id + '"').collect(Collectors.joining(",")));
+                strategies.ids());
     }
 
     public NodeState state() {

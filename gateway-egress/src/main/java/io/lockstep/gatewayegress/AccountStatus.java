@@ -1,10 +1,8 @@
 package io.lockstep.gatewayegress;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * One account of a gateway at one moment, for {@code /status} and {@code /metrics}.
@@ -25,15 +23,5 @@ record AccountStatus(
         SessionFigures venue) {
     boolean isTrading() {
         return isReconciled && !isGateClosed && !isKilled;
-    }
-
-    String json() {
-        final String files = killFiles.stream()
-                .map(file -> '"' + new String(JsonStringEncoder.getInstance().quoteAsString(file.toString())) + '"')
-                .collect(Collectors.joining(","));
-        return String.format(
-                "{\"id\":%d,\"elected\":%b,\"epoch\":%d,\"trading\":%b,\"inDoubt\":%d,\"gateClosed\":%b,"
-                        + "\"killFiles\":[%s],\"venue\":%s}",
-                id, isElected, epoch, isTrading(), inDoubt, isGateClosed, files, venue.json());
     }
 }

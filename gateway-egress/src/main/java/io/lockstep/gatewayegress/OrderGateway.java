@@ -35,7 +35,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -90,7 +89,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private final GracefulShutdown shutdown;
     private boolean isClosing;
     private long statusNs;
-    private volatile String status = "{}";
+    private volatile GatewayStatus status = GatewayStatus.STARTING;
     private volatile List<AccountStatus> accountStatuses = List.of();
 
     public OrderGateway(GatewayConfig config) throws IOException {
@@ -170,7 +169,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             disk.look();
             accountStatuses =
                     accounts.stream().map(account -> account.status(nowNs)).toList();
-            status = statusJson();
+            status = status();
         }
         return work;
     }
@@ -180,17 +179,14 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         return driver.idle();
     }
 
-    private String statusJson() {
-        return String.format(
-                "{\"connected\":%b,\"ordersSent\":%d,\"ordersNotSent\":%d,\"fills\":%d,"
-                        + "\"wireJournal\":{\"written\":%d,\"dropped\":%d},\"accounts\":[%s]}",
+    private GatewayStatus status() {
+        return new GatewayStatus(
                 writer.isConnected(),
                 statistics.ordersSent(),
                 statistics.ordersNotSent(),
                 statistics.fills(),
-                recording.written(),
-                recording.dropped(),
-                accountStatuses.stream().map(AccountStatus::json).collect(Collectors.joining(",")));
+                new GatewayStatus.WireJournal(recording.written(), recording.dropped()),
+                accountStatuses.stream().map(GatewayStatus.Account::of).toList());
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.lockstep.cell.TradingCell;
 import io.lockstep.chaostests.chaos.containers.ReplaceCommand;
 import io.lockstep.chaostests.upgrade.UpgradedProcess;
 import io.lockstep.process.log.StatusPages;
+import io.lockstep.process.status.MemberStatus;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -206,19 +207,19 @@ final class Blows {
     private void awaitDisks(Set<DiskSpace> spaces, int permille) throws IOException {
         trading.await("all members to report disk space as one of " + spaces, () -> {
             disks.fill(permille);
-            final Collection<String> pages =
+            final Collection<MemberStatus> pages =
                     StatusPages.ask(trading.cell().address()).values();
             return pages.size() == Cell.MEMBERS
                     && pages.stream()
                             .allMatch(page -> spaces.stream()
-                                    .anyMatch(space -> page.contains("\"disksOfCell\":\"" + space + '"')));
+                                    .anyMatch(space -> space.name().equals(page.disksOfCell())));
         });
     }
 
     /** Of the log, where each member took its last one. */
     private List<Long> snapshots() {
         return StatusPages.ask(trading.cell().address()).values().stream()
-                .map(page -> StatusPages.number(page, "snapshotPosition").orElse(0))
+                .map(page -> Objects.requireNonNullElse(page.snapshotPosition(), 0L))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import io.lockstep.cell.Place;
 import io.lockstep.clusternode.BackupMain;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
+import io.lockstep.process.status.MemberStatus;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,9 +55,8 @@ final class CellBackup implements AutoCloseable {
 
     /** Whether it follows, and has the log up to there. */
     boolean has(long position) {
-        final String page = StatusPages.ask(address).getOrDefault(0, "");
-        return StatusPages.word(page, "role").equals("BACKUP")
-                && StatusPages.number(page, "position").orElse(0) >= position;
+        final MemberStatus status = StatusPages.ask(address).get(0);
+        return status != null && status.role() == MemberStatus.Role.BACKUP && status.position() >= position;
     }
 
     @Override

@@ -71,7 +71,7 @@ final class IdentityTest {
                             .contains("member " + follower.id()
                                     + " has durability = forced, but this member has replicated"));
             cluster.await("the follower to join", () -> !follower.isInElection());
-            assertThat(StatusPages.word(page(cluster, follower, "/status"), "cellIdentity"))
+            assertThat(StatusPages.status(cluster.address(), follower.id()).cellIdentity())
                     .isEqualTo(identity);
         }
     }

@@ -41,7 +41,7 @@ final class ModulesTest {
         archive-tools/history: codecs market-files process
         gateway-egress/venue-simulator: codecs gateway-ingress process
         gateway-egress: archive-tools codecs events gateway-ingress process state-machine
-        gateway-egress/edge: archive-tools codecs commands gateway-egress history process state-machine strategies
+        gateway-egress/edge: archive-tools codecs commands events gateway-egress history process state-machine strategies
         gateway-egress/connect: archive-tools codecs commands events gateway-egress process state-machine strategies
         ops/backtest: archive-tools codecs events gateway-egress gateway-ingress history market-files process state-machine\
          strategies venue-simulator

@@ -11,6 +11,8 @@ import io.lockstep.clusternode.storage.DataSwap;
 import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.StatusServer;
+import io.lockstep.process.status.BackupStatus;
+import io.lockstep.process.status.MemberStatus;
 import io.prometheus.client.Collector;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.GaugeMetricFamily;
@@ -52,8 +54,7 @@ public final class Backup implements AutoCloseable {
             watch = new CopyMonitor(config, data, isWhole);
             copy = begun = new LiveCopy(config, own, data, watch);
             retention = Retention.ofBackup(config, data, copy::connectToArchive);
-            statusServer =
-                    new StatusServer(config.httpHost(), own.httpPort(), metrics(), this::statusJson, this::isWell);
+            statusServer = new StatusServer(config.httpHost(), own.httpPort(), metrics(), this::status, this::isWell);
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietCloseAll(begun, data);
             throw e;
@@ -143,10 +144,12 @@ public final class Backup implements AutoCloseable {
         return watch.snapshotPosition();
     }
 
-    private String statusJson() {
-        return String.format(
-                "{\"role\":\"%s\",\"position\":%d,\"snapshotPosition\":%d,\"logBegin\":%d}",
-                isWell() ? "BACKUP" : "JOINING", position(), snapshotPosition(), retention.logBegin());
+    private BackupStatus status() {
+        return new BackupStatus(
+                isWell() ? MemberStatus.Role.BACKUP : MemberStatus.Role.JOINING,
+                position(),
+                snapshotPosition(),
+                retention.logBegin());
     }
 
     private CollectorRegistry metrics() {

@@ -4,13 +4,13 @@ import io.aeron.cluster.RecordingLog;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.maintenance.ColdStorage;
-import io.lockstep.clusternode.peers.PeerStatusClient;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.LogFingerprint;
 import io.lockstep.clusternode.storage.LogLayout;
 import io.lockstep.clusternode.storage.LogTerms;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
+import io.lockstep.process.status.MemberStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class CopySource {
         if (header.equals(last.header()) && !header.isEmpty()) {
             return;
         }
-        final PeerStatusClient.Status status = PeerStatusClient.Status.of(member, page(member, "/status"));
+        final MemberStatus status = StatusPages.status(cluster, member);
         if (last.position() < status.logBegin()) {
             throw new Misfit(copy.path() + " is too old or belongs to another cell: it ends before position "
                     + status.logBegin() + ", where the log of member " + member

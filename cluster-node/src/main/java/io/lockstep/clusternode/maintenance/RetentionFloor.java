@@ -3,10 +3,11 @@ package io.lockstep.clusternode.maintenance;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
+import io.lockstep.process.status.MemberStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -37,13 +38,14 @@ final class RetentionFloor implements LongSupplier {
     /** 0 where one of them does not answer: it may be down for long, and needs what it missed. */
     @Override
     public long getAsLong() {
-        final Map<Integer, String> pages = StatusPages.ask(all);
+        final Map<Integer, MemberStatus> statuses = StatusPages.ask(all);
         final List<String> silent = new ArrayList<>();
         long needed = Long.MAX_VALUE;
         for (int id = 0; id < all.members().size(); id++) {
             if (id != config.id()) {
-                final OptionalLong snapshot = StatusPages.number(pages.getOrDefault(id, ""), "snapshotPosition");
-                needed = Math.min(needed, snapshot.orElse(0));
+                final Optional<Long> snapshot =
+                        Optional.ofNullable(statuses.get(id)).map(MemberStatus::snapshotPosition);
+                needed = Math.min(needed, snapshot.orElse(0L));
                 if (snapshot.isEmpty()) {
                     final String name = id < config.members().count() ? "member " + id : "the backup";
                     silent.add(name + " (http://" + all.status(id) + "/status)");

@@ -4,6 +4,7 @@ import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.storage.LogFingerprint;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
+import io.lockstep.process.status.MemberStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,19 +26,19 @@ public final class PeerStatusClient {
      * @param position of the log, up to where it has applied it
      * @param logBegin of what it has on its own disk; 0 where its build does not say
      */
-    public record Status(int id, String role, long term, long commitPosition, long position, long logBegin) {
-        public static Status of(int id, String page) {
+    public record Status(int id, MemberStatus.Role role, long term, long commitPosition, long position, long logBegin) {
+        static Status of(int id, MemberStatus status) {
             return new Status(
                     id,
-                    StatusPages.word(page, "role"),
-                    StatusPages.number(page, "leadershipTerm").orElse(-1),
-                    StatusPages.number(page, "commitPosition").orElse(0),
-                    StatusPages.number(page, "position").orElse(0),
-                    StatusPages.number(page, "logBegin").orElse(0));
+                    status.role(),
+                    status.leadershipTerm(),
+                    status.commitPosition(),
+                    status.position(),
+                    status.logBegin());
         }
 
         boolean leads() {
-            return role.equals("LEADER");
+            return role == MemberStatus.Role.LEADER;
         }
     }
 
@@ -52,7 +53,7 @@ public final class PeerStatusClient {
     /** Of all that answer, this one too. */
     private Map<Integer, Status> ask() {
         final Map<Integer, Status> all = new TreeMap<>();
-        StatusPages.ask(cluster).forEach((id, page) -> all.put(id, Status.of(id, page)));
+        StatusPages.ask(cluster).forEach((id, status) -> all.put(id, Status.of(id, status)));
         return all;
     }
 
@@ -110,7 +111,7 @@ public final class PeerStatusClient {
             if (other == null) {
                 troubles.add("member " + id + " does not respond at " + page(id)
                         + " (start it, or check its setting http-host)");
-            } else if (!other.leads() && !other.role.equals("FOLLOWER")) {
+            } else if (!other.leads() && other.role != MemberStatus.Role.FOLLOWER) {
                 troubles.add("member " + id + " has not joined the cluster yet");
             } else if (leader != null && (other.term != leader.term || other.position <= leader.commitPosition)) {
                 troubles.add("member " + id + " is stuck at position " + other.position);

@@ -144,7 +144,7 @@ final class RetentionTest {
 
     @Test
     void shouldKeepWhatTheBackupStillNeeds(@TempDir Path cold) throws IOException {
-        final String backup = member("{\"snapshotPosition\":" + (2 * LENGTH + 1) + "}");
+        final String backup = member("{\"role\":\"FOLLOWER\",\"snapshotPosition\":" + (2 * LENGTH + 1) + "}");
         with(config(backup, cold, member("")), (retention, snapshots) -> {
             assertThatThrownBy(() -> retention.tidy(snapshots.old(1))).hasMessage("something is to be removed");
             assertThat(cold.resolve("node-0").toFile().list())
@@ -155,7 +155,9 @@ final class RetentionTest {
     /** As from another machine: by default a page can be read on the member's own only. */
     @Test
     void shouldSayOnceWhoseAnswerIsMissing(@TempDir Path cold) throws IOException {
-        final String[] addresses = {member(""), member("{\"snapshotPosition\":30720}"), member("nothing to be seen")};
+        final String[] addresses = {
+            member(""), member("{\"role\":\"FOLLOWER\",\"snapshotPosition\":30720}"), member("nothing to be seen")
+        };
         with(config(cold, addresses), (retention, snapshots) -> {
             assertThat(retention.tidy(snapshots.old(1))).isFalse();
             assertThat(retention.tidy(snapshots.old(1))).isFalse();

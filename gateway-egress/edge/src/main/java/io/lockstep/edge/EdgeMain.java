@@ -79,7 +79,7 @@ public final class EdgeMain implements Callable<Integer> {
                 if (linkFor != null && people.find(linkFor) == null) {
                     throw new IOException("there is no user " + linkFor + " in " + file);
                 }
-                final Replica replica = follower.observer()::ask;
+                final Replica replica = follower.stream()::ask;
                 final ClusterDesk desk = new ClusterDesk(
                         config.cluster(), follower.aeronDirectory(), history, replica, config.principals());
                 edge = new Edge(config, replica, history, people, desk, null);

@@ -2,8 +2,9 @@ package io.lockstep.edge;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.edge.view.CellHistory;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.gatewayegress.observer.LiveEventStream;
 import io.lockstep.gatewayegress.observer.ObservedLog;
-import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
@@ -16,25 +17,21 @@ import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows a cell's log from a separate process, with an observer and its own media driver. */
+/** Follows a cell's log from a separate process, with an event stream and its own media driver. */
 final class LogFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
 
     private final RuntimeDirectory runtime;
     private final MediaDriver driver;
-    private final Observer observer;
+    private final LiveEventStream stream;
 
     LogFollower(EdgeConfig config, CellHistory history) throws IOException {
         final ObservedLog source = ObservedLog.of(config.cluster(), config.principals());
         runtime = new RuntimeDirectory("edge");
         driver = EmbeddedDriver.launchCalm(runtime);
-        observer = new Observer(
-                source,
-                driver.aeronDirectoryName(),
-                strategies(config),
-                history,
-                (position, timeNs, hash) -> {},
-                history);
+        stream = new LiveEventStream(
+                source, driver.aeronDirectoryName(), strategies(config), StreamStart.BEGINNING, null);
+        stream.start(history);
     }
 
     /** The included strategies and those from jars, of which the edge keeps its own copies. */
@@ -43,8 +40,8 @@ final class LogFollower implements AutoCloseable {
         return new StrategyFolder(config.strategies(), new KeptStrategies(kept), LOG::warn);
     }
 
-    Observer observer() {
-        return observer;
+    LiveEventStream stream() {
+        return stream;
     }
 
     String aeronDirectory() {
@@ -53,6 +50,6 @@ final class LogFollower implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(observer, driver, runtime);
+        CloseHelper.quietCloseAll(stream, driver, runtime);
     }
 }

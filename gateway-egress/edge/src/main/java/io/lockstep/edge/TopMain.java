@@ -2,7 +2,7 @@ package io.lockstep.edge;
 
 import io.lockstep.codecs.Release;
 import io.lockstep.edge.view.CellHistory;
-import io.lockstep.gatewayegress.observer.Observer;
+import io.lockstep.gatewayegress.observer.LiveEventStream;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
@@ -81,15 +81,15 @@ public final class TopMain implements Callable<Integer> {
             this.config = config;
             this.isOnce = isOnce;
             history = new CellHistory(config.sourceId());
-            text = new TopText(history.earnings());
+            text = new TopText(history.profits());
             follower = new LogFollower(config, history);
         }
 
         @Override
         public int poll() {
-            final Observer observer = follower.observer();
-            final long position = observer.position();
-            final long timeNs = observer.ask(host -> host.state().clock().nowNs());
+            final LiveEventStream stream = follower.stream();
+            final long position = stream.position();
+            final long timeNs = stream.ask(host -> host.state().clock().nowNs());
             final boolean isRead = end.isReached(position, timeNs);
             if (position == 0 || (isOnce && !isRead)) {
                 tellWhatIsMissing(position);
@@ -98,7 +98,7 @@ public final class TopMain implements Callable<Integer> {
                 return 0;
             }
             final List<String> lines =
-                    new ArrayList<>(observer.ask((EngineHost host) -> text.lines(host, history.leader())));
+                    new ArrayList<>(stream.ask((EngineHost host) -> text.lines(host, history.leader())));
             lines.add("");
             history.events().latest(EVENTS).forEach(event -> lines.add(event.text()));
             System.out.println((isOnce ? "" : HOME_AND_CLEAR) + String.join(System.lineSeparator(), lines));

@@ -2,8 +2,7 @@ package io.lockstep.edge;
 
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.Json;
-import io.lockstep.edge.view.Earnings;
-import io.lockstep.edge.view.Earnings.Profit;
+import io.lockstep.edge.view.Profits;
 import io.lockstep.edge.view.Section;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.EngineState;
@@ -16,8 +15,6 @@ import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.Names;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** The overview as lines of text. */
@@ -25,10 +22,10 @@ final class TopText {
     private static final long OLD_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int CENTS = 1_000_000;
 
-    private final Earnings earnings;
+    private final Profits profits;
 
-    TopText(Earnings earnings) {
-        this.earnings = earnings;
+    TopText(Profits profits) {
+        this.profits = profits;
     }
 
     List<String> lines(EngineHost host, int leader) {
@@ -41,10 +38,9 @@ final class TopText {
         lines.add("log position " + host.position() + ", "
                 + Json.time(state.clock().nowNs())
                 + (lagNs > OLD_NS ? ", " + TimeUnit.NANOSECONDS.toSeconds(lagNs) + " s ago" : ""));
-        final Map<String, Profit> profits = new TreeMap<>();
-        earnings.now(state, names).forEach((owner, profit) -> profits.merge(owner.asset(), profit, Profit::plus));
-        profits.forEach((asset, profit) -> lines.add("total PnL " + cents(profit.totalUnits()) + " " + asset
-                + ", unrealised " + cents(profit.openUnits()) + ", fees " + cents(-profit.feesUnits())));
+        profits.byAsset()
+                .forEach((asset, profit) -> lines.add("total PnL " + cents(profit.totalUnits()) + " " + asset
+                        + ", unrealised " + cents(profit.unrealisedUnits()) + ", fees " + cents(-profit.feesUnits())));
         lines.add("");
         lines.add(String.format("%-20s %-13s %12s %12s %14s", "shard", "feed", "bid", "ask", "position"));
         for (final Shard shard : Section.all(state.shards())) {
@@ -62,14 +58,14 @@ final class TopText {
         return lines;
     }
 
-    /** What they stop, whatever people have allowed. */
+    /** Full disks restrict trading regardless of the trading state. */
     private static String disks(EngineState state) {
         return state.disks().ofMajority() == DiskSpace.ENOUGH
                 ? ""
                 : ", REDUCE-ONLY: most members' disks are nearly full";
     }
 
-    /** To the hundredth. */
+    /** Truncates to two decimals. */
     private static String cents(long units) {
         return Decimal.money(units / CENTS * CENTS).text();
     }

@@ -8,6 +8,7 @@ import io.lockstep.commands.input.LogInput;
 import io.lockstep.edge.desk.Desk;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
+import io.lockstep.events.decode.EventDecoder;
 import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
@@ -58,6 +59,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
 
     private final CellHistory history = new CellHistory(SOURCE);
     private final EngineHost host = new EngineHost(Strategies::create, this, new HashGuard(-1), (_, _, _) -> {});
+    private final EventDecoder decoder = new EventDecoder(host, history);
     private final List<Session> sessions = new ArrayList<>();
     private final ArrayDeque<Answer> answers = new ArrayDeque<>();
     private final Map<String, Integer> operators = new HashMap<>();
@@ -76,8 +78,11 @@ final class PlayCell implements OutputSink, Replica, Desk {
     PlayCell(long startNs, long seed) throws IOException {
         nowNs = startNs;
         random = new Random(seed);
+        position = 64;
+        decoder.beginEntry(position, startNs);
+        decoder.onNewTerm(0, 0);
         host.onNewTerm(0, Levels.NEWEST);
-        history.onNewTerm(0, startNs, 0, 0);
+        decoder.endEntry();
         feedIngress = open("FEED:feed", (buffer, offset) -> feedWriter.onMessage(nowNs, buffer, offset));
         feedWriter.onSessionOpened(nowNs);
         send(feedWriter, feedIngress);
@@ -150,8 +155,9 @@ final class PlayCell implements OutputSink, Replica, Desk {
         sessions.add(session);
         final int id = sessions.size();
         position += 64;
+        decoder.beginEntry(position, nowNs);
         host.onSessionOpened(position, nowNs, id, principal.getBytes(StandardCharsets.US_ASCII));
-        history.onApplied(host);
+        decoder.endEntry();
         return (buffer, offset, length) -> {
             position += 64 + length;
             if (principal.startsWith("OPERATOR:")) {
@@ -159,9 +165,11 @@ final class PlayCell implements OutputSink, Replica, Desk {
                 buffer.getBytes(offset, input);
                 operatorInputs.add(input);
             }
-            history.onInput(nowNs, buffer, offset, length);
+
+            decoder.beginEntry(position, nowNs);
+            decoder.onInput(buffer, offset, length);
             host.onMessage(position, nowNs, id, buffer, offset, length);
-            history.onApplied(host);
+            decoder.endEntry();
             return true;
         };
     }
@@ -181,7 +189,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
 
     @Override
     public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        history.onOutput(sessionId, buffer, offset, length);
+        decoder.onOutput(sessionId, buffer, offset, length);
         if (sessionId != EVENT) {
             final byte[] bytes = new byte[length];
             buffer.getBytes(offset, bytes);
@@ -198,10 +206,10 @@ final class PlayCell implements OutputSink, Replica, Desk {
         send(feedWriter, feedIngress);
         venue.tick();
         position += 64;
+        decoder.beginEntry(position, nowNs);
         host.onTimer(position, nowNs);
-        history.onApplied(host);
+        decoder.endEntry();
         deliver();
-        history.onCaughtUp(host);
     }
 
     private void move(int id) {
@@ -248,7 +256,6 @@ final class PlayCell implements OutputSink, Replica, Desk {
         writer.commit(input.encode(writer::begin));
         send(writer, ingress);
         venue.tick();
-        history.onCaughtUp(host);
     }
 
     @Override

@@ -6,8 +6,7 @@ import io.lockstep.edge.model.Json;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Channel;
 import io.lockstep.edge.view.Cursor;
-import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.statemachine.wire.Names;
+import io.lockstep.events.decode.EventDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -16,14 +15,14 @@ import org.junit.jupiter.api.Test;
 
 /** An edge that comes when the beginning of the log is gone. */
 final class SnapshotTest {
-    private static long profit(CellHistory history, EngineHost host) {
-        return history.earnings().now(host.state(), new Names(host.state())).values().stream()
+    private static long profit(CellHistory history) {
+        return history.profits().byAsset().values().stream()
                 .mapToLong(profit -> profit.totalUnits())
                 .sum();
     }
 
-    private static String totals(CellHistory history, EngineHost host) {
-        return new String(Json.bytes(history.profits().totals(host.state())), StandardCharsets.UTF_8);
+    private static String totals(CellHistory history) {
+        return new String(Json.bytes(history.profits().totals()), StandardCharsets.UTF_8);
     }
 
     private static Set<Long> openOrders(CellHistory history) {
@@ -40,15 +39,15 @@ final class SnapshotTest {
         }
         final CellHistory late = new CellHistory(PlayCell.SOURCE);
         final boolean isTold = cell.ask(host -> {
-            late.onBegunFromSnapshot(host, host.position());
+            final EventDecoder decoder = new EventDecoder(host, late);
             assertThat(openOrders(late))
                     .isNotEmpty()
                     .hasSize(host.state().orders().openCount())
                     .isEqualTo(openOrders(cell.history()));
-            assertThat(profit(late, host)).isNotZero().isEqualTo(profit(cell.history(), host));
-            late.onApplied(host);
-            assertThat(totals(late, host)).contains("\"today\":\"0\"", "\"todaySince\":\"2023-11-14T22:13:");
-            assertThat(totals(cell.history(), host)).doesNotContain("\"today\":\"0\"", "todaySince");
+            assertThat(profit(late)).isNotZero().isEqualTo(profit(cell.history()));
+            decoder.endEntry();
+            assertThat(totals(late)).contains("\"today\":\"0\"", "\"todaySince\":\"2023-11-14T22:13:");
+            assertThat(totals(cell.history())).doesNotContain("\"today\":\"0\"", "todaySince");
             return true;
         });
         assertThat(isTold).isTrue();

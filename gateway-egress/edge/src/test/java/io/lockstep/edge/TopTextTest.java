@@ -14,7 +14,7 @@ final class TopTextTest {
         for (int i = 0; i < 200; i++) {
             cell.tick(cell.nowNs() + 50_000_000);
         }
-        final TopText text = new TopText(cell.history().earnings());
+        final TopText text = new TopText(cell.history().profits());
         final List<String> lines = cell.ask(host -> text.lines(host, 2));
         assertThat(String.join("\n", lines))
                 .contains(
@@ -29,7 +29,7 @@ final class TopTextTest {
     @Test
     void shouldSayThatDisksAreNearlyFull() throws IOException {
         final PlayCell cell = new PlayCell(1_700_000_000_000_000_000L, 1);
-        final TopText text = new TopText(cell.history().earnings());
+        final TopText text = new TopText(cell.history().profits());
         final List<String> lines = cell.ask(host -> {
             host.state().disks().heard(0, DiskSpace.LITTLE);
             return text.lines(host, 0);

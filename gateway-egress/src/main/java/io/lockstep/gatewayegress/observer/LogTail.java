@@ -12,15 +12,10 @@ import io.lockstep.archivetools.log.LogListener;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 
 /**
@@ -35,7 +30,6 @@ final class LogTail implements AutoCloseable {
     }
 
     private static final int FRAGMENTS = 64;
-    private static final Pattern COUNTER_ID = Pattern.compile("\"commitPositionCounterId\":(-?[0-9]+)");
 
     private final AeronArchive archive;
     private final RemoteReplay received;
@@ -97,18 +91,12 @@ final class LogTail implements AutoCloseable {
             throws IOException {
         try (HttpClient client =
                 HttpClient.newBuilder().connectTimeout(patience).build()) {
-            final URI uri = URI.create("http://" + cluster.status(memberId) + "/status");
-            final String body = client.send(
-                            HttpRequest.newBuilder(uri).timeout(patience).build(), HttpResponse.BodyHandlers.ofString())
-                    .body();
-            final Matcher matcher = COUNTER_ID.matcher(body);
-            if (!matcher.find() || matcher.group(1).startsWith("-")) {
+            final int id =
+                    StatusPages.status(client, cluster, memberId, patience).commitPositionCounterId();
+            if (id < 0) {
                 throw new IOException("member " + memberId + " has committed nothing yet");
             }
-            return Integer.parseInt(matcher.group(1));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            return id;
         }
     }
 

@@ -1,7 +1,6 @@
 package io.lockstep.gatewayegress.venue;
 
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 
 /**
  * How a session stands, for status and metrics; what is counted is counted since the start.
@@ -14,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * @param stops how often the venue said to stop
  * @param ends of connections
  * @param renewals of the account's stream
- * @param anomaliesByKind as members of a JSON object
+ * @param anomaliesByKind by the lowercase name of the kind
  */
 public record SessionFigures(
         boolean isUp,
@@ -29,30 +28,4 @@ public record SessionFigures(
         long ends,
         long renewals,
         long anomalies,
-        String anomaliesByKind) {
-    /** As a JSON object. */
-    public String json() {
-        return String.format(
-                Locale.ROOT,
-                "{\"up\":%b,\"condition\":\"%s\",\"clockOffsetMicros\":%d,\"clockRoundTripMicros\":%d,"
-                        + "\"usedWeight\":%d,\"weightLimit\":%d,\"waited\":%d,\"ordersOverBudget\":%d,\"stops\":%d,"
-                        + "\"ends\":%d,\"renewals\":%d,\"anomalies\":{%s}}",
-                isUp,
-                plain(condition),
-                TimeUnit.NANOSECONDS.toMicros(clockOffsetNs),
-                TimeUnit.NANOSECONDS.toMicros(clockRoundTripNs),
-                usedWeight,
-                weightLimit,
-                waited,
-                ordersOverBudget,
-                stops,
-                ends,
-                renewals,
-                anomaliesByKind);
-    }
-
-    /** It may quote the venue. */
-    private static String plain(String text) {
-        return text.replaceAll("[^ -~]|[\"\\\\]", "?");
-    }
-}
+        Map<String, Long> anomaliesByKind) {}

@@ -25,7 +25,8 @@ final class MarginReporterTest extends AccountFixture {
         lease(8);
         run(2);
         assertThat(margins).containsExactly("3 8 ISOLATED 5" + BRACKETS, "4 8 ISOLATED 5" + BRACKETS);
-        assertThat(session.anomalies().json()).doesNotContainPattern("unknown_field\":[1-9]");
+        assertThat(session.anomalies().byKind().getOrDefault("unknown_field", 0L))
+                .isZero();
     }
 
     @Test

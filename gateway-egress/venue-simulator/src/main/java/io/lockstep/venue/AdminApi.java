@@ -3,6 +3,7 @@ package io.lockstep.venue;
 import com.sun.net.httpserver.HttpExchange;
 import io.lockstep.process.StatusServer;
 import io.lockstep.process.net.Mailbox;
+import io.lockstep.process.status.StatusJson;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.request.Json;
 import io.lockstep.venue.faults.Fault;
@@ -79,7 +80,7 @@ final class AdminApi {
                 }
                 answer(exchange, OK, atTheVenue(() -> {
                     rates.forEach(faults::rate);
-                    return Json.bytes(VenueStatus.faultJson(faults.counts()));
+                    return StatusJson.write(faults.counts()).getBytes(StandardCharsets.UTF_8);
                 }));
             } catch (IllegalArgumentException e) {
                 answer(exchange, BAD, error(String.valueOf(e.getMessage())));

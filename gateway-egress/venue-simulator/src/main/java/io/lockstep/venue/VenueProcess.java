@@ -100,7 +100,7 @@ public final class VenueProcess implements WorkLoop.Worker {
                 config.httpHost(),
                 config.httpPort(),
                 VenueMetrics.registry(() -> status),
-                () -> status.json(),
+                () -> status,
                 () -> !hardlyAnyRoom.isBelow());
         statusServer.watch(free);
         statusServer.livesWhile(pulse::isFelt);

@@ -3,6 +3,7 @@ package io.lockstep.process;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.lockstep.process.status.StatusJson;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.exporter.common.TextFormat;
 import io.prometheus.client.hotspot.DefaultExports;
@@ -11,6 +12,7 @@ import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
@@ -41,11 +43,11 @@ public final class StatusServer implements AutoCloseable {
      * Starts it.
      *
      * @param port 0 is any free one
-     * @param statusJson makes the body of /status
+     * @param status supplies the record for /status; it is called on the server's thread
      * @param isHealthy decides on /health
      */
     public StatusServer(
-            String host, int port, CollectorRegistry registry, Supplier<String> statusJson, Supplier<Boolean> isHealthy)
+            String host, int port, CollectorRegistry registry, Supplier<?> status, Supplier<Boolean> isHealthy)
             throws IOException {
         this.registry = registry;
         DefaultExports.register(registry);
@@ -58,7 +60,8 @@ public final class StatusServer implements AutoCloseable {
         server.setExecutor(executor);
         server.createContext(
                 "/metrics", exchange -> answer(exchange, 200, TextFormat.CONTENT_TYPE_004, text(registry)));
-        server.createContext("/status", exchange -> answer(exchange, 200, "application/json", statusJson.get()));
+        server.createContext(
+                "/status", exchange -> answer(exchange, 200, "application/json", StatusJson.write(status.get())));
         server.createContext("/health", exchange -> {
             final boolean healthy = isAlive.getAsBoolean() && isHealthy.get();
             final String more = warning.get();
@@ -73,6 +76,8 @@ public final class StatusServer implements AutoCloseable {
             answer(exchange, alive ? 200 : 503, "text/plain", alive ? "ok\n" : "stands still\n");
         });
         server.start();
+        executor.execute(
+                () -> StatusJson.write(Map.of())); // loads Jackson now, so that the first request does not time out
     }
 
     private static HttpServer listen(String host, int port) throws IOException {

@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -31,8 +32,7 @@ final class StatusServerTest {
     @Test
     void shouldTellOneThatWaitsFromOneThatHangs() throws IOException, InterruptedException {
         final AtomicBoolean isReady = new AtomicBoolean();
-        try (StatusServer server =
-                new StatusServer("127.0.0.1", 0, new CollectorRegistry(), () -> "{}", isReady::get)) {
+        try (StatusServer server = new StatusServer("127.0.0.1", 0, new CollectorRegistry(), Map::of, isReady::get)) {
             final Pulse pulse = new Pulse();
             server.livesWhile(pulse::isFelt);
             assertThat(code(server, "/health/live")).isEqualTo(200);
@@ -49,8 +49,7 @@ final class StatusServerTest {
     void shouldNameAPortThatIsInUse() throws IOException {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             final int port = other.getLocalPort();
-            assertThatThrownBy(
-                            () -> new StatusServer("127.0.0.1", port, new CollectorRegistry(), () -> "{}", () -> true))
+            assertThatThrownBy(() -> new StatusServer("127.0.0.1", port, new CollectorRegistry(), Map::of, () -> true))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("port " + port + " at 127.0.0.1")
                     .hasMessageContaining("http-port");

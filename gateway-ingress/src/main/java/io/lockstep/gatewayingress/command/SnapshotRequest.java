@@ -2,12 +2,13 @@ package io.lockstep.gatewayingress.command;
 
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
+import io.lockstep.process.status.MemberStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -16,8 +17,6 @@ import java.util.stream.IntStream;
  * it whole, its status page says so.
  */
 final class SnapshotRequest {
-    private static final String TAKEN = "snapshotPosition";
-    private static final String NO_ROOM = "\"disksOfCell\":\"HARDLY_ANY\"";
 
     private final ClusterAddress cluster;
     private final long askedAt;
@@ -30,25 +29,25 @@ final class SnapshotRequest {
      */
     SnapshotRequest(ClusterAddress cluster) throws IOException {
         this.cluster = cluster;
-        final Collection<String> pages = StatusPages.ask(cluster).values();
-        if (pages.stream().anyMatch(page -> page.contains(NO_ROOM))) {
+        final Collection<MemberStatus> statuses = StatusPages.ask(cluster).values();
+        if (statuses.stream().anyMatch(MemberStatus::areDisksNearlyFull)) {
             throw new IOException(
                     "the disks of most members are nearly full, and a snapshot might not fit. Free disk space first");
         }
         missing = IntStream.range(0, cluster.members().size()).boxed().toList();
-        askedAt = pages.stream()
-                .flatMapToLong(page -> StatusPages.number(page, "commitPosition").stream())
+        askedAt = statuses.stream()
+                .mapToLong(MemberStatus::commitPosition)
                 .max()
                 .orElse(Long.MAX_VALUE); // nobody says: then nobody's snapshot is known to be a later one
     }
 
     /** Asks the members. */
     boolean isDone() {
-        final Map<Integer, String> pages = StatusPages.ask(cluster);
+        final Map<Integer, MemberStatus> statuses = StatusPages.ask(cluster);
         final List<Integer> without = new ArrayList<>();
         for (final int id : missing) {
-            final OptionalLong taken = StatusPages.number(pages.getOrDefault(id, ""), TAKEN);
-            if (taken.isEmpty() || taken.getAsLong() < askedAt) {
+            final Optional<Long> taken = Optional.ofNullable(statuses.get(id)).map(MemberStatus::snapshotPosition);
+            if (taken.isEmpty() || taken.get() < askedAt) {
                 without.add(id);
             }
         }

@@ -2,13 +2,12 @@ package io.lockstep.gatewayingress.command;
 
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
+import io.lockstep.process.status.MemberStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +18,6 @@ public final class StrategyVersions {
     /** Where every kind is already called as the log is to call it. */
     public static final StrategyVersions NONE = new StrategyVersions(Map.of(), List.of());
 
-    private static final Pattern LIST = Pattern.compile("\"strategies\":\\[([^]]*)]");
-    private static final Pattern ITEM = Pattern.compile("\"([^\"]*)\"");
     private static final char BEFORE_VERSION = '@';
 
     private final Map<Integer, List<String>> ofMembers;
@@ -41,20 +38,16 @@ public final class StrategyVersions {
     static StrategyVersions ask(ClusterAddress cluster) {
         final Map<Integer, List<String>> answers = new TreeMap<>();
         final List<String> silent = new ArrayList<>();
-        final Map<Integer, String> pages = StatusPages.ask(cluster);
+        final Map<Integer, MemberStatus> statuses = StatusPages.ask(cluster);
         for (int id = 0; id < cluster.members().size(); id++) {
-            final Matcher list = LIST.matcher(pages.getOrDefault(id, ""));
-            if (list.find()) {
-                answers.put(id, items(list.group(1)));
+            final MemberStatus status = statuses.get(id);
+            if (status != null && status.strategies() != null) {
+                answers.put(id, status.strategies());
             } else {
                 silent.add(Integer.toString(id));
             }
         }
         return new StrategyVersions(answers, silent);
-    }
-
-    private static List<String> items(String list) {
-        return ITEM.matcher(list).results().map(item -> item.group(1)).toList();
     }
 
     /**

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import org.agrona.concurrent.status.CountersReader;
 
 /** A feed's metrics and status. Its counts are written by the feed's thread and may be a moment old when read. */
@@ -89,32 +88,5 @@ final class FeedMetrics extends Collector {
         return protocols.stream()
                 .flatMap(protocol -> protocol.status().stream())
                 .toList();
-    }
-
-    static String statusJson(
-            List<FeedProtocol<?>> protocols, MarketDataWriter market, LogWriter writer, boolean finished) {
-        final String books =
-                books(protocols).stream().map(FeedMetrics::bookJson).collect(Collectors.joining(","));
-        return String.format(
-                "{\"connected\":%b,\"finished\":%b,\"acknowledged\":%d,\"conflated\":%d,\"resends\":%d,"
-                        + "\"unknownFields\":%d,\"books\":[%s]}",
-                writer.isConnected(),
-                finished,
-                writer.acknowledged(),
-                market.conflated(),
-                writer.resends(),
-                protocols.stream()
-                        .mapToLong(protocol -> protocol.unknownFields().total())
-                        .sum(),
-                books);
-    }
-
-    private static String bookJson(BookStatus status) {
-        return String.format(
-                "{\"instrument\":%d,\"symbol\":\"%s\",\"venue\":\"%s\",\"phase\":\"%s\"}",
-                status.instrument().instrumentId(),
-                status.instrument().symbol(),
-                status.instrument().venue(),
-                status.phase());
     }
 }

@@ -62,7 +62,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
 
     private boolean finishedTold;
     private long timerNs;
-    private volatile String status = "{}";
+    private volatile FeedProcessStatus status = FeedProcessStatus.STARTING;
 
     /**
      * @param keys the instruments to start with
@@ -153,7 +153,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         protocols.subList(0, definedGroups).forEach(protocol -> protocol.onTimer(nowNs));
         health.sample();
         final boolean isFinished = groups.stream().allMatch(each -> each.feed().isFinished());
-        status = FeedMetrics.statusJson(protocols, market, writer, isFinished);
+        status = FeedProcessStatus.of(protocols, market, writer, isFinished);
         if (isFinished && !finishedTold) {
             finishedTold = true;
             LOG.info("the source has ended: {}", FeedMetrics.books(protocols));

@@ -33,7 +33,7 @@ final class SnapshotRequestTest {
         try {
             final String address = "127.0.0.1:" + (member.getAddress().getPort() - STATUS);
             final SnapshotRequest request = new SnapshotRequest(new ClusterAddress(List.of(address), "127.0.0.1"));
-            page = "{\"snapshotPosition\":4096}";
+            page = "{\"role\":\"FOLLOWER\",\"snapshotPosition\":4096}";
             assertThat(request.isDone()).isFalse();
             assertThatThrownBy(request::mustBeDone).hasMessageContaining("have not confirmed it");
         } finally {

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.binance.BinanceProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.process.status.StatusJson;
 import io.prometheus.client.CollectorRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -45,7 +46,7 @@ final class FeedMetricsTest {
         assertThat(registry.getSampleValue(
                         "lockstep_feed_frames_total", new String[] {"venue"}, new String[] {"BINANCE_SPOT"}))
                 .isEqualTo(3);
-        assertThat(FeedMetrics.statusJson(List.of(protocol), market, writer, false))
+        assertThat(StatusJson.write(FeedProcessStatus.of(List.of(protocol), market, writer, false)))
                 .contains("\"unknownFields\":3,");
     }
 

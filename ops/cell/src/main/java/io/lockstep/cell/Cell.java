@@ -1,9 +1,10 @@
 package io.lockstep.cell;
 
-import io.aeron.cluster.ElectionState;
 import io.lockstep.codecs.Principals;
+import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.gatewayingress.command.PrincipalsMain;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.status.StatusJson;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
@@ -22,8 +23,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +35,6 @@ public final class Cell implements AutoCloseable {
 
     /** Eight JVMs on a machine that is busy with other things. */
     private static final long START_NS = TimeUnit.SECONDS.toNanos(150);
-
-    private static final Pattern ROLE = Pattern.compile("\"role\":\"(\\w+)\"");
-    private static final Pattern LEASE = Pattern.compile("\"epoch\":([1-9][0-9]*)");
-    private static final Pattern POSITION = Pattern.compile("\"position\":([0-9]+)");
-
-    private static final Pattern ELECTION = Pattern.compile("\"electionState\":([0-9]+)");
 
     /** What a member says of itself. */
     public record MemberStatus(int id, boolean isAlive, String role, long position, boolean isElecting) {
@@ -262,16 +255,20 @@ public final class Cell implements AutoCloseable {
     }
 
     private boolean hasLease(int gatewayId) {
-        return LEASE.matcher(gatewayStatus(gatewayId)).find();
+        return accounts(gatewayId).stream().anyMatch(account -> account.epoch() > 0);
     }
 
     private boolean isElected(int gatewayId) {
-        final String status = gatewayStatus(gatewayId);
-        return status.contains("\"elected\":true") && !status.contains("\"elected\":false");
+        final List<GatewayStatus.Account> accounts = accounts(gatewayId);
+        return !accounts.isEmpty() && accounts.stream().allMatch(GatewayStatus.Account::elected);
     }
 
-    private String gatewayStatus(int gatewayId) {
-        return gateways.get(gatewayId - 1).isAlive() ? get(addresses.gatewayStatus(gatewayId)) : "";
+    /** Empty if the gateway does not respond. */
+    private List<GatewayStatus.Account> accounts(int gatewayId) {
+        final String body = gateways.get(gatewayId - 1).isAlive() ? get(addresses.gatewayStatus(gatewayId)) : "";
+        return StatusJson.read(body, GatewayStatus.class)
+                .map(GatewayStatus::accounts)
+                .orElse(List.of());
     }
 
     /** What elects a gateway; null where there is only one. */
@@ -348,15 +345,13 @@ public final class Cell implements AutoCloseable {
         for (int id = 0; id < MEMBERS; id++) {
             final boolean isAlive = members.get(id).isAlive();
             final String body = isAlive ? get(URI.create("http://" + address().status(id) + "/status")) : "";
-            final Matcher role = ROLE.matcher(body);
-            final Matcher position = POSITION.matcher(body);
-            final Matcher election = ELECTION.matcher(body);
-            all.add(new MemberStatus(
-                    id,
-                    isAlive,
-                    role.find() ? role.group(1) : "",
-                    position.find() ? Long.parseLong(position.group(1)) : 0,
-                    election.find() && Integer.parseInt(election.group(1)) != ElectionState.CLOSED.code()));
+            final var status = StatusJson.read(body, io.lockstep.process.status.MemberStatus.class)
+                    .orElse(null);
+            all.add(
+                    status == null
+                            ? new MemberStatus(id, isAlive, "", 0, false)
+                            : new MemberStatus(
+                                    id, isAlive, status.role().name(), status.position(), status.isElecting()));
         }
         return all;
     }

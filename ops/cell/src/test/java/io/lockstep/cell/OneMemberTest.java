@@ -16,6 +16,7 @@ import io.lockstep.edge.desk.ClusterDesk;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Outcomes.Outcome;
 import io.lockstep.edge.view.Replica;
+import io.lockstep.gatewayegress.observer.EventFollower;
 import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.gatewayingress.command.OperatorConfig;
@@ -333,13 +334,14 @@ final class OneMemberTest {
 
     private static Observer observer(ClusterAddress cluster, MediaDriver driver, CellHistory history)
             throws IOException {
+        final EventFollower follower = new EventFollower(history);
         return new Observer(
                 source(cluster),
                 driver.aeronDirectoryName(),
                 Strategies::create,
-                history,
+                follower,
                 (position, timeNs, hash) -> {},
-                history);
+                follower);
     }
 
     private static final class Client implements ClusterLink.Listener, AutoCloseable {

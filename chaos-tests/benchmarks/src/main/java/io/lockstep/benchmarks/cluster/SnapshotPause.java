@@ -5,10 +5,12 @@ import io.lockstep.benchmarks.workload.EngineSetup;
 import io.lockstep.benchmarks.workload.RandomWalkMarket;
 import io.lockstep.codecs.log.BestQuoteEncoder;
 import io.lockstep.process.log.StatusPages;
+import io.lockstep.process.status.MemberStatus;
 import io.lockstep.statemachine.engine.session.Role;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 
 /** How long a feed waits for real members that write a snapshot of many open orders through their archives. */
 final class SnapshotPause {
@@ -53,7 +55,7 @@ final class SnapshotPause {
         venue.answerAll(log);
         log.settle();
         log.requireNothingRejected();
-        if (!awaitAll("openOrders", orders)) {
+        if (!awaitAll(MemberStatus::openOrders, orders)) {
             throw new IOException("the engine has fewer open orders than the benchmark submitted");
         }
     }
@@ -92,19 +94,19 @@ final class SnapshotPause {
         snapshots++;
         log.requestSnapshot(snapshots);
         final double millis = longestWaitMillis();
-        if (!awaitAll("snapshots", snapshots)) {
+        if (!awaitAll(MemberStatus::snapshots, snapshots)) {
             throw new IOException("snapshot " + snapshots + " was not taken by all members");
         }
         return millis;
     }
 
     /** @return whether a field of every member's status comes to that */
-    private boolean awaitAll(String field, long value) throws IOException {
+    private boolean awaitAll(ToLongFunction<MemberStatus> field, long value) throws IOException {
         for (int second = 0; second < MOST_SECONDS; second++) {
-            final Collection<String> pages = StatusPages.ask(cluster.address()).values();
+            final Collection<MemberStatus> pages =
+                    StatusPages.ask(cluster.address()).values();
             if (pages.size() == cluster.address().members().size()
-                    && pages.stream()
-                            .allMatch(page -> StatusPages.number(page, field).orElse(0) == value)) {
+                    && pages.stream().allMatch(page -> field.applyAsLong(page) == value)) {
                 return true;
             }
             longestWaitMillis();

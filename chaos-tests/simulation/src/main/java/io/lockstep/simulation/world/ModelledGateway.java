@@ -236,7 +236,7 @@ public final class ModelledGateway implements ClusterLink.Listener {
                 .append(", in doubt ")
                 .append(account.gateway.inDoubt())
                 .append(", venue ")
-                .append(account.gateway.venueFigures(place.clockNs.getAsLong()).json())
+                .append(account.gateway.venueFigures(place.clockNs.getAsLong()))
                 .append("; "));
         return text.toString();
     }

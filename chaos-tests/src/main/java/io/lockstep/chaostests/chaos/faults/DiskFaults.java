@@ -5,7 +5,7 @@ import io.lockstep.chaostests.chaos.containers.ContainerProcess;
 import io.lockstep.chaostests.chaos.faults.Fault.Struck;
 import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.process.log.StatusPages;
-import io.lockstep.statemachine.engine.risk.DiskSpace;
+import io.lockstep.process.status.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,8 +64,7 @@ final class DiskFaults {
             for (ContainerProcess member : cell.members()) { // again, since members make room as their old log goes
                 cell.disk(member).fillButFor(HARDLY_ANY_PERMILLE);
             }
-            return StatusPages.ask(cell.cell().address()).values().stream()
-                    .anyMatch(page -> StatusPages.word(page, "disksOfCell").equals(DiskSpace.HARDLY_ANY.name()));
+            return StatusPages.ask(cell.cell().address()).values().stream().anyMatch(MemberStatus::areDisksNearlyFull);
         });
         return new Struck("the disks of all members are nearly full", () -> {
             for (ContainerProcess member : cell.members()) {

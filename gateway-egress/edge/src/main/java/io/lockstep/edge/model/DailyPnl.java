@@ -10,4 +10,4 @@ public record DailyPnl(
         String strategy,
         String shard,
         int account,
-        @JsonUnwrapped Pnl pnl) {}
+        @JsonUnwrapped PnlAmounts pnl) {}

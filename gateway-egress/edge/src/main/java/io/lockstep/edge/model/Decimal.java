@@ -2,6 +2,7 @@ package io.lockstep.edge.model;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.lockstep.commands.json.Doc;
+import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.math.BigDecimal;
@@ -10,9 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** An exact decimal number, which JSON carries as a string. */
 @Doc("An exact decimal number, or \"unknown\" for an amount that exceeds the engine's range")
 public record Decimal(@JsonValue String text) {
+    public static Decimal of(BigDecimal number) {
+        return new Decimal(number.toPlainString());
+    }
+
     /** In the quote asset, with at least the decimals of the price step. */
     public static Decimal price(Instrument instrument, long ticks) {
-        return of(ticks, instrument.priceExponent(), instrument.priceStepTicks());
+        return of(EngineUnits.price(instrument, ticks));
     }
 
     /** Null for 0, which the engine uses for an absent price. */
@@ -22,19 +27,14 @@ public record Decimal(@JsonValue String text) {
 
     /** In the base asset or in contracts, with at least the decimals of the quantity step. */
     public static Decimal quantity(Instrument instrument, long lots) {
-        return of(lots, instrument.quantityExponent(), instrument.quantityStepLots());
+        return of(EngineUnits.quantity(instrument, lots));
     }
 
     /** An amount of any asset, without trailing zeros. */
     public static Decimal money(long units) {
-        return units == Money.OVERFLOW ? new Decimal("unknown") : of(units, Instrument.UNIT_EXPONENT, 0);
-    }
-
-    private static Decimal of(long value, int exponent, long step) {
-        final BigDecimal number = BigDecimal.valueOf(value, -exponent).stripTrailingZeros();
-        final int stepScale =
-                BigDecimal.valueOf(step, -exponent).stripTrailingZeros().scale();
-        return new Decimal(number.setScale(Math.max(number.scale(), stepScale)).toPlainString());
+        return units == Money.OVERFLOW
+                ? new Decimal("unknown")
+                : of(EngineUnits.money(units).stripTrailingZeros());
     }
 
     @Override

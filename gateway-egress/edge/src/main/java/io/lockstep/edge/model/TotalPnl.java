@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 @Doc("The cell's PnL in one asset")
 public record TotalPnl(
-        @JsonUnwrapped Pnl pnl,
+        @JsonUnwrapped PnlAmounts pnl,
         @Doc("PnL since midnight UTC") Decimal today,
 
         @Doc("Start of today's PnL, if the edge started from a snapshot after midnight") @Nullable

@@ -7,6 +7,7 @@ import io.lockstep.edge.model.GatewayLease;
 import io.lockstep.edge.model.Json;
 import io.lockstep.edge.model.ShardPosition;
 import io.lockstep.edge.model.TrialBalance;
+import io.lockstep.events.pnl.Pnl;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
@@ -41,10 +42,7 @@ final class Accounts {
     static ShardPosition position(EngineState state, Shard shard) {
         final Instrument instrument = shard.instrument();
         final Position position = shard.position();
-        final long twiceMidTicks = shard.book().twiceMidTicks();
-        final long open = position.units() == 0 || twiceMidTicks == 0
-                ? 0
-                : position.unrealisedUnits(instrument, twiceMidTicks / 2);
+        final long open = Pnl.unrealisedUnits(shard);
         final long fees = ThirdAssetFees.allInSettlement(state, shard);
         final long total =
                 open == Money.OVERFLOW ? open : position.realisedUnits() + open - fees + position.fundingUnits();

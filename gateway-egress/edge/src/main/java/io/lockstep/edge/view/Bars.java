@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a number went: its first, highest, lowest and last value in each second of the last hour and each minute of the last three
- * days. Written by the observer's thread, read by all.
+ * Open, high, low and close of a value, by second for an hour and by minute for three days. The observer's thread writes it, and any
+ * thread may read it.
  */
 public final class Bars {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
@@ -16,7 +16,7 @@ public final class Bars {
     private static final int SECONDS = 3_600;
     private static final int MINUTES = 3 * 24 * 60;
 
-    /** A stretch of time in which the number was known. */
+    /** An interval in which the value was known. */
     public record Bar(long startNs, long open, long high, long low, long close) {
         private Bar with(long value) {
             return new Bar(startNs, open, Math.max(high, value), Math.min(low, value), value);

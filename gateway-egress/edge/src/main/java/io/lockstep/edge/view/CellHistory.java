@@ -1,42 +1,38 @@
 package io.lockstep.edge.view;
 
-import io.lockstep.codecs.outbox.CheckpointDecoder;
-import io.lockstep.codecs.outbox.InputAckDecoder;
-import io.lockstep.codecs.outbox.InputRejectedDecoder;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
-import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
-import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.edge.model.Fill;
 import io.lockstep.edge.model.JournalEntry;
-import io.lockstep.edge.model.Json;
 import io.lockstep.edge.model.OperationalEvent;
 import io.lockstep.edge.model.Order;
 import io.lockstep.edge.model.Rejection;
 import io.lockstep.edge.model.ShardPosition;
-import io.lockstep.gatewayegress.observer.Observer;
+import io.lockstep.events.Event;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.InputResult;
+import io.lockstep.events.MarketTrade;
+import io.lockstep.events.NewTerm;
+import io.lockstep.events.pnl.PnlAttribution;
+import io.lockstep.events.stream.EventContext;
+import io.lockstep.events.stream.EventListener;
 import io.lockstep.statemachine.engine.session.Sources;
-import io.lockstep.statemachine.wire.EngineHost;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What happened in a cell, beside how it stands now: an observer of its log tells it. Events are made when the entry that led to
- * them is applied as a whole, so nobody sees half of one.
+ * The edge's view of what happened in a cell, built from the shared events. The events of a log entry are applied together at its end,
+ * so no client sees half of an entry.
  */
-public final class CellHistory implements Observer.Follower {
+public final class CellHistory implements EventListener {
     private static final Logger LOG = LoggerFactory.getLogger(CellHistory.class);
 
-    /** Edges write into the log under so many numbers, one for each person. */
+    /** The number of source IDs under which edges write to the log, one for each principal. */
     public static final int SOURCES = 16;
-
-    /** Outputs from here on are events, those before answers to somebody. */
-    private static final int FIRST_EVENT = 30;
 
     private final int firstSource;
     private final EventLog<Order> orderUpdates = new EventLog<>(Channel.ORDERS.capacity());
@@ -47,123 +43,104 @@ public final class CellHistory implements Observer.Follower {
     private final EventLog<OperationalEvent> events = new EventLog<>(Channel.EVENTS.capacity());
     private final Orders orders = new Orders();
     private final Market market = new Market();
-    private final Earnings earnings = new Earnings();
+    private final PnlAttribution attribution = new PnlAttribution();
+    private final Profits profits = new Profits(attribution);
     private final Outcomes outcomes = new Outcomes();
     private final TradingStatistics statistics = new TradingStatistics();
     private final OrderLatency latency = new OrderLatency();
     private final FeeRates feeRates = new FeeRates();
-
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final List<DirectBuffer> said = new ArrayList<>();
-    private @Nullable EntryReader reader;
+    private final List<Event> entryEvents = new ArrayList<>();
+    private @Nullable EventContext context;
     private volatile int leader = -1;
     private volatile Runnable onNews = () -> {};
 
-    /** @param firstSource the first number under which edges write into the log */
+    /** @param firstSource the first source ID under which edges write to the log */
     public CellHistory(int firstSource) {
         this.firstSource = firstSource;
     }
 
     @Override
-    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        header.wrap(buffer, offset);
-        if (isOfInterest(header.templateId(), buffer, offset)) {
-            final byte[] bytes = new byte[length];
-            buffer.getBytes(offset, bytes);
-            said.add(new UnsafeBuffer(bytes));
-        }
+    public Set<EventKind> kinds() {
+        final Set<EventKind> kinds = EventKind.notices();
+        kinds.addAll(attribution.kinds());
+        kinds.addAll(EntryProjector.KINDS);
+        kinds.add(EventKind.MARKET_TRADE);
+        return kinds;
     }
 
+    /** A snapshot restores the open orders and the outcomes of commands, but no earlier events. */
     @Override
-    public void onInput(long timeNs, DirectBuffer buffer, int offset, int length) {
-        market.onInput(timeNs, buffer, offset, length);
-    }
-
-    private boolean isOfInterest(int templateId, DirectBuffer buffer, int offset) {
-        if (templateId >= FIRST_EVENT) {
-            return templateId != CheckpointDecoder.TEMPLATE_ID;
+    public void onStart(EventContext started) {
+        context = started;
+        entryEvents.clear();
+        attribution.onStart(started);
+        if (started.position() == 0) {
+            return;
         }
-        if (templateId == PlaceOrderDecoder.TEMPLATE_ID) {
-            return true;
-        }
-        // These begin with the source's number.
-        final boolean isAnswer = templateId == InputAckDecoder.TEMPLATE_ID
-                || templateId == InputRejectedDecoder.TEMPLATE_ID
-                || templateId == OrdersOpenedDecoder.TEMPLATE_ID;
-        final int source = isAnswer
-                ? buffer.getShort(offset + MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN) & 0xFFFF
-                : -1;
-        return source >= firstSource && source < firstSource + SOURCES;
-    }
-
-    @Override
-    public void onApplied(EngineHost host) {
-        if (reader == null) {
-            reader = new EntryReader(this, host.state());
-        }
-        if (!said.isEmpty()) {
-            read(reader, host.position());
-        }
-        market.onApplied(host.state());
-        earnings.onApplied(host.state(), reader.names());
-    }
-
-    /** What is open is known again; what happened before is not. */
-    @Override
-    public void onBegunFromSnapshot(EngineHost host, long position) {
-        final EntryReader begun = new EntryReader(this, host.state());
-        reader = begun;
-        said.clear();
         for (final Channel channel : Channel.values()) {
-            channel(channel).reset(host.position());
+            channel(channel).reset(started.position());
         }
         orders.clear();
-        statistics.reset(host.state().clock().nowNs());
+        statistics.reset(started.state().clock().nowNs());
         for (int id = firstSource; id < firstSource + SOURCES; id++) {
-            final Sources.Source source = host.state().sources().find(id);
+            final Sources.Source source = started.state().sources().find(id);
             if (source != null) {
-                outcomes.restore(source, host.position());
+                outcomes.restore(source, started.position());
             }
         }
-        try {
-            begun.describeOpenOrders();
-            earnings.begin(host.state(), begun.names());
-        } catch (RuntimeException e) {
-            LOG.error("cannot display the snapshot at position {}", host.position(), e);
-        }
-        onNews.run();
+        project(started, EntryProjector::restoreOpenOrders);
     }
 
-    /** Whoever looks on must not stop the observer, which others need as well. */
-    private void read(EntryReader by, long position) {
-        try {
-            by.read(position, said);
-        } catch (RuntimeException e) {
-            LOG.error("cannot display the event at position {}", position, e);
-        } finally {
-            said.clear();
-            onNews.run();
+    /** The stream continues from a snapshot, and clients that missed events are sent a snapshot of their channel. */
+    @Override
+    public void onGap(long from, long to) {}
+
+    @Override
+    public void onEntryStart(long position, long timeNs) {
+        attribution.onEntryStart(position, timeNs);
+    }
+
+    @Override
+    public void onEvent(Event event) {
+        attribution.onEvent(event);
+        switch (event) {
+            case MarketTrade trade ->
+                market.onTrade(Objects.requireNonNull(context).state(), trade);
+            case InputResult result -> {
+                if (result.sourceId() >= firstSource && result.sourceId() < firstSource + SOURCES) {
+                    entryEvents.add(result);
+                }
+            }
+            case NewTerm term -> {
+                leader = term.leaderMemberId();
+                entryEvents.add(term);
+            }
+            default -> entryEvents.add(event);
         }
     }
 
     @Override
-    public void onNewTerm(long position, long timeNs, long termId, int leaderMemberId) {
-        leader = leaderMemberId;
-        statistics.onEvent("NewTerm", timeNs);
-        events.append(
-                position,
-                new OperationalEvent(
-                        Json.time(timeNs),
-                        "NewTerm",
-                        "term " + termId + ": member " + leaderMemberId + " is the leader"));
+    public void onEntryEnd(long position, long timeNs) {
+        final EventContext current = Objects.requireNonNull(context);
+        if (!entryEvents.isEmpty()) {
+            project(current, projector -> projector.apply(entryEvents));
+            entryEvents.clear();
+        }
+        market.onApplied(current.state());
+        profits.sample(current.state().clock().nowNs());
+    }
+
+    /** An error in the view must not stop the observer, which also reports the outcomes of commands. */
+    private void project(EventContext current, Consumer<EntryProjector> step) {
+        try {
+            step.accept(new EntryProjector(this, current));
+        } catch (RuntimeException e) {
+            LOG.error("cannot display the events at log position {}", current.position(), e);
+        }
         onNews.run();
     }
 
-    /** Whatever is new was told at once: where much happens, the log's end may not be reached for long. */
-    @Override
-    public void onCaughtUp(EngineHost host) {}
-
-    /** Is called, on the observer's thread, when there are new events; it must not wait. */
+    /** Sets the callback for new events. It runs on the observer's thread, and must not block. */
     public void setOnNews(Runnable newOnNews) {
         onNews = newOnNews;
     }
@@ -177,6 +154,15 @@ public final class CellHistory implements Observer.Follower {
             case JOURNAL -> journal;
             case EVENTS -> events;
         };
+    }
+
+    /** The member that was elected last; -1 before the first election. */
+    public int leader() {
+        return leader;
+    }
+
+    public int firstSource() {
+        return firstSource;
     }
 
     EventLog<Order> orderUpdates() {
@@ -203,19 +189,6 @@ public final class CellHistory implements Observer.Follower {
         return events;
     }
 
-    public Profits profits() {
-        return new Profits(earnings);
-    }
-
-    /** Who was elected last; -1 where nobody was yet. */
-    public int leader() {
-        return leader;
-    }
-
-    public int firstSource() {
-        return firstSource;
-    }
-
     public Orders orders() {
         return orders;
     }
@@ -224,8 +197,8 @@ public final class CellHistory implements Observer.Follower {
         return market;
     }
 
-    public Earnings earnings() {
-        return earnings;
+    public Profits profits() {
+        return profits;
     }
 
     public Outcomes outcomes() {

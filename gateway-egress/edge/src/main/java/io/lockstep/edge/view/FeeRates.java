@@ -1,10 +1,11 @@
 package io.lockstep.edge.view;
 
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import io.lockstep.codecs.outbox.Liquidity;
+import io.lockstep.events.Fill;
+import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.Liquidity;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,14 +17,16 @@ public final class FeeRates {
     private final Map<Key, Long> latestPpm = new ConcurrentHashMap<>();
 
     /** Ignores a fee in a third asset, whose rate would need that asset's price. */
-    void onFill(FillAppliedDecoder fill, Instrument instrument, String feeAsset) {
-        final long units = fill.quantityLots() * instrument.unitsPerLot();
+    void onFill(Fill fill, Instrument instrument) {
+        final String feeAsset = fill.feeAsset();
+        final long units = EngineUnits.lots(instrument, fill.quantity()) * instrument.unitsPerLot();
         final boolean isInBase = instrument.kind().isSpot() && feeAsset.equals(instrument.baseAsset());
-        final long basis = isInBase ? units : Math.abs(instrument.valueUnits(fill.priceTicks(), units));
+        final long basis =
+                isInBase ? units : Math.abs(instrument.valueUnits(EngineUnits.ticks(instrument, fill.price()), units));
         if (basis > 0 && (isInBase || feeAsset.equals(instrument.settleAsset()))) {
             latestPpm.put(
-                    new Key(fill.shardId(), fill.liquidity() == Liquidity.MAKER),
-                    Math.round((double) fill.feeUnits() * Money.PPM / basis));
+                    new Key(fill.shard().id(), fill.liquidity() == Liquidity.MAKER),
+                    Math.round((double) EngineUnits.units(fill.fee()) * Money.PPM / basis));
         }
     }
 

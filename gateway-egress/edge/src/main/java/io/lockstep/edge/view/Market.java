@@ -1,7 +1,7 @@
 package io.lockstep.edge.view;
 
-import io.lockstep.codecs.log.MessageHeaderDecoder;
-import io.lockstep.codecs.log.TradeDecoder;
+import io.lockstep.events.MarketTrade;
+import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
@@ -11,10 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** How the prices of the traded instruments went. */
+/** The candles and volumes of the traded instruments. */
 public final class Market {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -31,12 +30,11 @@ public final class Market {
 
     private final Map<Integer, Bars> byInstrument = new ConcurrentHashMap<>();
     private final Map<Integer, Volumes> volumes = new ConcurrentHashMap<>();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final TradeDecoder trade = new TradeDecoder();
+
     private List<Watched> watched = List.of();
     private long secondNs;
 
-    /** An entry of the log was applied. A price counts in ticks. */
+    /** Samples the prices, in ticks, after a log entry. */
     void onApplied(EngineState state) {
         final long nowNs = state.clock().nowNs();
         final boolean isNewSecond = nowNs - secondNs >= SECOND_NS;
@@ -53,7 +51,7 @@ public final class Market {
         }
     }
 
-    /** The last trade; before the first one the middle of the best quote. */
+    /** The last trade's price, or the mid price before the first trade. */
     private static long price(Book book) {
         return book.lastTradeTicks() > 0 ? book.lastTradeTicks() : book.twiceMidTicks() / 2;
     }
@@ -78,14 +76,11 @@ public final class Market {
     }
 
     /** Counts the public trades of traded instruments. The engine does not keep their quantities. */
-    void onInput(long timeNs, DirectBuffer buffer, int offset, int length) {
-        final boolean isTrade = length >= MessageHeaderDecoder.ENCODED_LENGTH + TradeDecoder.BLOCK_LENGTH
-                && header.wrap(buffer, offset).templateId() == TradeDecoder.TEMPLATE_ID
-                && header.schemaId() == TradeDecoder.SCHEMA_ID;
-        if (isTrade
-                && byInstrument.containsKey(
-                        trade.wrapAndApplyHeader(buffer, offset, header).instrumentId())) {
-            volumes(trade.instrumentId()).onTrade(timeNs, trade.tradeId(), trade.quantityLots());
+    void onTrade(EngineState state, MarketTrade trade) {
+        final int id = trade.instrument().id();
+        final Book book = state.books().find(id);
+        if (book != null && byInstrument.containsKey(id)) {
+            volumes(id).onTrade(trade.timeNs(), EngineUnits.lots(book.instrument(), trade.quantity()));
         }
     }
 

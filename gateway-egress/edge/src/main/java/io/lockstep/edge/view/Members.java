@@ -1,44 +1,39 @@
 package io.lockstep.edge.view;
 
-import io.lockstep.edge.model.Json;
 import io.lockstep.edge.model.Member;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.log.StatusPages;
+import io.lockstep.process.status.MemberStatus;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the cluster's members say of themselves, asked once a second while somebody wants to know. */
+/** Polls the members' status once a second, while a client has requested it within the last five seconds. */
 public final class Members implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Members.class);
-
-    private static final Duration PATIENCE = Duration.ofMillis(800);
+    private static final Duration TIMEOUT = Duration.ofMillis(800);
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long WANTED_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** Longer than a poll in which every member times out. */
+    private static final long REFRESH_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(8);
 
-    /** More than all members need to be silent. */
-    private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(8);
-
-    /** What they said, and when they were asked. */
-    private record Said(List<Member> answers, long askedNs) {}
+    private record Poll(List<Member> members, long startNs) {}
 
     private final ClusterAddress cluster;
     private final LongSupplier clock;
     private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
     private final Thread thread;
-    private volatile Said latest;
-    private volatile long wantedNs;
+    private volatile Poll latest;
+    private volatile long requestedNs;
     private volatile boolean running = true;
 
     public Members(ClusterAddress cluster) {
@@ -49,59 +44,59 @@ public final class Members implements AutoCloseable {
     Members(ClusterAddress cluster, LongSupplier clock) {
         this.cluster = cluster;
         this.clock = clock;
-        wantedNs = clock.getAsLong();
-        latest = new Said(List.of(), wantedNs - 2 * WANTED_NS);
+        requestedNs = clock.getAsLong();
+        latest = new Poll(List.of(), requestedNs - 2 * MAX_AGE_NS);
         thread = Thread.ofVirtual().name("members").start(this::run);
     }
 
     private void run() {
         while (running) {
             final long nowNs = clock.getAsLong();
-            if (nowNs - wantedNs < WANTED_NS) {
-                latest = new Said(askAll(), nowNs);
+            if (nowNs - requestedNs < MAX_AGE_NS) {
+                latest = new Poll(
+                        IntStream.range(0, cluster.members().size())
+                                .mapToObj(this::poll)
+                                .toList(),
+                        nowNs);
             }
             LockSupport.parkNanos(PERIOD_NS);
         }
     }
 
-    /** For those who ask only now and then: what the members said when somebody asked last may be hours old. Waits for new answers. */
+    /** Waits for a new poll if the latest one is old, as it is for a script that requests the status once an hour. */
     public void refresh() {
-        wantedNs = clock.getAsLong();
-        final long untilNs = System.nanoTime() + REFRESH_NS;
-        while (running && wantedNs - latest.askedNs() > WANTED_NS && System.nanoTime() < untilNs) {
+        requestedNs = clock.getAsLong();
+        final long untilNs = System.nanoTime() + REFRESH_TIMEOUT_NS;
+        while (running && requestedNs - latest.startNs() > MAX_AGE_NS && System.nanoTime() < untilNs) {
             LockSupport.unpark(thread);
             LockSupport.parkNanos(PAUSE_NS);
         }
     }
 
-    private List<Member> askAll() {
-        final List<Member> answers = new ArrayList<>();
-        for (int id = 0; id < cluster.members().size(); id++) {
-            answers.add(ask(id));
-        }
-        return answers;
-    }
-
-    /** Empty where it does not answer. */
-    private Member ask(int id) {
+    private Member poll(int id) {
         try {
-            final HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + cluster.status(id) + "/status"))
-                    .timeout(PATIENCE)
-                    .build();
-            return Json.MAPPER.readValue(
-                    http.send(request, HttpResponse.BodyHandlers.ofString()).body(), Member.class);
+            final MemberStatus status = StatusPages.status(http, cluster, id, TIMEOUT);
+            final boolean isMember = status.role() != MemberStatus.Role.BACKUP;
+            return new Member(
+                    id,
+                    isMember ? Member.Role.valueOf(status.role().name()) : Member.Role.SILENT,
+                    status.position(),
+                    status.commitPosition(),
+                    status.leadershipTerm(),
+                    status.electionState(),
+                    status.hashReportsAgreed(),
+                    status.hashReportsContradicted(),
+                    status.snapshots());
         } catch (IOException e) {
-            LOG.debug("member {} does not answer: {}", id, e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            LOG.debug("cannot read the status of member {}: {}", id, e.toString());
+            return new Member(id, Member.Role.SILENT, null, null, null, null, null, null, null);
         }
-        return new Member(id, Member.Role.SILENT, null, null, null, null, null, null, null);
     }
 
-    /** The latest responses, by member ID. */
+    /** The result of the latest poll, by member ID. */
     public List<Member> latest() {
-        wantedNs = clock.getAsLong();
-        return latest.answers();
+        requestedNs = clock.getAsLong();
+        return latest.members();
     }
 
     @Override

@@ -3,77 +3,98 @@ package io.lockstep.edge.view;
 import io.lockstep.edge.model.DailyPnl;
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.Json;
-import io.lockstep.edge.model.Pnl;
+import io.lockstep.edge.model.PnlAmounts;
 import io.lockstep.edge.model.TotalPnl;
-import io.lockstep.edge.view.Earnings.Owner;
-import io.lockstep.edge.view.Earnings.Profit;
-import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.wire.Names;
+import io.lockstep.events.pnl.Pnl;
+import io.lockstep.events.pnl.PnlAttribution;
+import io.lockstep.events.pnl.PnlKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** PnL by day and in total. */
+/** Presents the shared PnL attribution by day and in total, and samples it once a second for the PnL curves. */
 public final class Profits {
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final Earnings earnings;
+    private final PnlAttribution attribution;
+    private final Map<String, Bars> curves = new ConcurrentHashMap<>();
+    private long sampledSecondNs;
 
-    Profits(Earnings earnings) {
-        this.earnings = earnings;
+    Profits(PnlAttribution attribution) {
+        this.attribution = attribution;
+    }
+
+    void sample(long nowNs) {
+        if (nowNs - sampledSecondNs >= SECOND_NS) {
+            sampledSecondNs = nowNs - nowNs % SECOND_NS;
+            byAsset()
+                    .forEach((asset, pnl) ->
+                            curves.computeIfAbsent(asset, _ -> new Bars()).onValue(nowNs, pnl.totalUnits()));
+        }
+    }
+
+    /** Like the other queries, it must be called between two log entries. */
+    public Map<String, Pnl> byAsset() {
+        return byAsset(_ -> true);
+    }
+
+    private Map<String, Pnl> byAsset(Predicate<PnlKey> filter) {
+        final Map<String, Pnl> sums = new TreeMap<>();
+        attribution.totals().forEach((key, pnl) -> {
+            if (filter.test(key)) {
+                sums.merge(key.asset(), pnl, Pnl::plus);
+            }
+        });
+        return sums;
     }
 
     /** The newest day first. */
-    public List<DailyPnl> byDay(EngineState state) {
-        return earnings.now(state, new Names(state)).entrySet().stream()
-                .map(row -> daily(row.getKey(), row.getValue()))
-                .sorted(Comparator.comparing(DailyPnl::day)
-                        .reversed()
-                        .thenComparing(DailyPnl::strategy)
-                        .thenComparing(DailyPnl::shard))
-                .toList();
-    }
-
-    private static DailyPnl daily(Owner owner, Profit profit) {
-        return new DailyPnl(owner.day(), owner.strategy(), owner.shard(), owner.account(), pnl(owner.asset(), profit));
-    }
-
-    private static Pnl pnl(String asset, Profit profit) {
-        return new Pnl(
-                asset,
-                Decimal.money(profit.totalUnits()),
-                Decimal.money(profit.closedUnits()),
-                Decimal.money(profit.openUnits()),
-                Decimal.money(profit.feesUnits()),
-                Decimal.money(profit.fundingUnits()));
+    List<DailyPnl> byDay() {
+        final List<DailyPnl> rows = new ArrayList<>();
+        attribution
+                .totals()
+                .forEach((key, pnl) -> rows.add(new DailyPnl(
+                        key.day(), key.strategy(), key.shard(), key.account(), amounts(key.asset(), pnl))));
+        rows.sort(Comparator.comparing(DailyPnl::day)
+                .reversed()
+                .thenComparing(DailyPnl::strategy)
+                .thenComparing(DailyPnl::shard));
+        return rows;
     }
 
     /** One row for each asset. */
-    public List<TotalPnl> totals(EngineState state) {
-        final Map<String, Profit> all = new TreeMap<>();
-        final Map<String, Profit> today = new TreeMap<>();
-        earnings.now(state, new Names(state)).forEach((owner, profit) -> {
-            all.merge(owner.asset(), profit, Profit::plus);
-            if (owner.day().equals(earnings.today())) {
-                today.merge(owner.asset(), profit, Profit::plus);
-            }
-        });
-        final List<TotalPnl> totals = new ArrayList<>();
-        all.forEach((asset, profit) -> totals.add(new TotalPnl(
-                pnl(asset, profit),
-                Decimal.money(today.getOrDefault(asset, Profit.NOTHING).totalUnits()),
-                earnings.todaySinceNs() == 0 ? null : Json.time(earnings.todaySinceNs()),
-                Decimal.money(Math.max(peak(asset), profit.totalUnits())))));
-        return totals;
+    public List<TotalPnl> totals() {
+        final Map<String, Pnl> today = byAsset(key -> key.day().equals(attribution.today()));
+        final List<TotalPnl> rows = new ArrayList<>();
+        byAsset()
+                .forEach((asset, pnl) -> rows.add(new TotalPnl(
+                        amounts(asset, pnl),
+                        Decimal.money(today.getOrDefault(asset, Pnl.ZERO).totalUnits()),
+                        attribution.todaySinceNs() == 0 ? null : Json.time(attribution.todaySinceNs()),
+                        Decimal.money(Math.max(peak(asset), pnl.totalUnits())))));
+        return rows;
+    }
+
+    private static PnlAmounts amounts(String asset, Pnl pnl) {
+        return new PnlAmounts(
+                asset,
+                Decimal.money(pnl.totalUnits()),
+                Decimal.money(pnl.realisedUnits()),
+                Decimal.money(pnl.unrealisedUnits()),
+                Decimal.money(pnl.feesUnits()),
+                Decimal.money(pnl.fundingUnits()));
     }
 
     /** The cumulative PnL in 10^-8 of an asset; null if it has none. */
     public @Nullable Bars curve(String asset) {
-        return earnings.totals().get(asset);
+        return curves.get(asset);
     }
 
     private long peak(String asset) {

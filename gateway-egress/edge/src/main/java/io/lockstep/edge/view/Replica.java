@@ -4,9 +4,9 @@ import io.lockstep.statemachine.wire.EngineHost;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** An engine that follows the cell's log, and can be looked at between two entries. */
+/** An engine that follows the cell's log, and can be queried between two entries. */
 @FunctionalInterface
 public interface Replica {
-    /** Looks at it, on the caller's thread; quickly, because it stands still meanwhile. */
+    /** Runs a query on the caller's thread. It must be quick, because the replay waits for it. */
     <T extends @Nullable Object> T ask(Function<EngineHost, T> question);
 }

@@ -43,7 +43,7 @@ public final class Sections {
                 "profit",
                 "List PnL by day, strategy, shard and account",
                 new TypeReference<List<DailyPnl>>() {},
-                profits::byDay);
+                _ -> profits.byDay());
         current(
                 "members",
                 "List the status of the cluster members",
@@ -58,10 +58,8 @@ public final class Sections {
                 "report",
                 "Get PnL, fees, and counts of orders, fills, rejections and events",
                 new TypeReference<Report>() {},
-                state -> new Report(
-                        profits.totals(state),
-                        profits.byDay(state),
-                        history.statistics().counts()));
+                _ -> new Report(
+                        profits.totals(), profits.byDay(), history.statistics().counts()));
     }
 
     private void addEngineSections() {
@@ -137,7 +135,7 @@ public final class Sections {
                 state.disks().ofMajority(),
                 state.orders().openCount(),
                 Section.all(state.shards()).stream().mapToInt(Shard::inDoubt).sum(),
-                profits.totals(state),
+                profits.totals(),
                 Accounts.positions(state),
                 Quotes.quotes(state),
                 Strategies.all(state)

@@ -3,6 +3,7 @@ package io.lockstep.edge.view;
 import io.lockstep.codecs.Unit;
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.StrategyInfo;
+import io.lockstep.events.pnl.PnlKey;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -24,7 +25,7 @@ public final class Strategies {
 
     /** The name under which the API shows the owner of an order. */
     static String owner(int strategyId, Names names) {
-        return strategyId == SyntheticOrder.NO_STRATEGY ? "by hand" : names.strategy(strategyId);
+        return strategyId == SyntheticOrder.NO_STRATEGY ? PnlKey.MANUAL : names.strategy(strategyId);
     }
 
     static Stream<StrategySlot> all(EngineState state) {

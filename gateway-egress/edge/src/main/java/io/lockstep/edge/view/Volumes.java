@@ -12,9 +12,6 @@ public final class Volumes {
     private static final int SECONDS = 3_600;
     private static final int MINUTES = 3 * 24 * 60;
 
-    /** Within this time, a trade ID that does not rise is a duplicate from a second feed; after it, the IDs have restarted. */
-    private static final long DUPLICATE_NS = TimeUnit.SECONDS.toNanos(10);
-
     /** The whole market's volume in an interval, and what this cell bought and sold. */
     public record Volume(long startNs, long marketLots, long boughtLots, long soldLots) {
         private Volume plus(Volume other) {
@@ -25,15 +22,9 @@ public final class Volumes {
 
     private final TreeMap<Long, Volume> seconds = new TreeMap<>();
     private final TreeMap<Long, Volume> minutes = new TreeMap<>();
-    private long lastTradeId;
-    private long lastTradeNs;
 
-    synchronized void onTrade(long timeNs, long tradeId, long lots) {
-        if (lots > 0 && (tradeId > lastTradeId || timeNs - lastTradeNs > DUPLICATE_NS)) {
-            lastTradeId = tradeId;
-            lastTradeNs = timeNs;
-            add(new Volume(timeNs, lots, 0, 0));
-        }
+    synchronized void onTrade(long timeNs, long lots) {
+        add(new Volume(timeNs, lots, 0, 0));
     }
 
     synchronized void onFill(long timeNs, boolean isBuy, long lots) {

@@ -1,4 +1,4 @@
-/** What happened in a cell and how it stands, read from its committed log, for people and their programs. */
+/** Projects the cell's events and state into the API's records. */
 @NullMarked
 package io.lockstep.edge.view;
 

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
@@ -53,13 +54,9 @@ public final class Anomalies {
     }
 
     /** As members of a JSON object. */
-    public String json() {
-        final StringBuilder json = new StringBuilder();
-        counts.forEach((kind, count) -> json.append(json.isEmpty() ? "" : ",")
-                .append('"')
-                .append(kind.name().toLowerCase(Locale.ROOT))
-                .append("\":")
-                .append(count));
-        return json.toString();
+    public Map<String, Long> byKind() {
+        final Map<String, Long> byKind = new LinkedHashMap<>();
+        counts.forEach((kind, count) -> byKind.put(kind.name().toLowerCase(Locale.ROOT), count));
+        return byKind;
     }
 }

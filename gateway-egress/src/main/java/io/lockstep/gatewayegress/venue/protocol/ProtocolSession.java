@@ -181,7 +181,7 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
                 life.ends(),
                 life.renewals(),
                 anomalies.total(),
-                anomalies.json());
+                anomalies.byKind());
     }
 
     @Override

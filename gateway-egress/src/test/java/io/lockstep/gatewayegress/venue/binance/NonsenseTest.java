@@ -93,7 +93,7 @@ final class NonsenseTest {
                 .containsExactly("trade " + ScriptedVenue.name(5) + " 9", "order " + ScriptedVenue.name(5) + " FILLED");
         assertThat(venue.session.anomalies().count(Kind.UNKNOWN_EVENT)).isEqualTo(1);
         assertThat(venue.session.anomalies().count(Kind.UNKNOWN_FIELD)).isEqualTo(1);
-        assertThat(venue.session.figures(venue.nowNs).json()).contains("\"unknown_field\":1");
+        assertThat(venue.session.figures(venue.nowNs).anomaliesByKind()).containsEntry("unknown_field", 1L);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.lockstep.venue.faults;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +104,7 @@ public enum Fault {
     }
 
     /** As it stands in settings and in the status: {@code unknown-503-lost}. */
+    @JsonValue
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

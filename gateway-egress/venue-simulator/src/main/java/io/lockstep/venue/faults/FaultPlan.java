@@ -1,5 +1,6 @@
 package io.lockstep.venue.faults;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -25,7 +26,7 @@ public final class FaultPlan {
      * @param ratePpm of a million chances
      * @param chances how often it could have struck since its rate is not 0
      */
-    public record Count(int ratePpm, long chances, long times) {}
+    public record Count(@JsonProperty("ppm") int ratePpm, long chances, long times) {}
 
     private static final class State {
         private final SplittableRandom random;

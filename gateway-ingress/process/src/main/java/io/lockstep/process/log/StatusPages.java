@@ -1,5 +1,7 @@
 package io.lockstep.process.log;
 
+import io.lockstep.process.status.MemberStatus;
+import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -7,72 +9,71 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What the members say of themselves, outside of the log. */
+/** Reads the members' status servers. */
 public final class StatusPages {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
-    private static final Duration PATIENCE_WITH_ONE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration SINGLE_MEMBER_TIMEOUT = Duration.ofSeconds(10);
     private static final int NOT_FOUND = 404;
 
     private StatusPages() {}
 
-    /** Asks all members. Those that do not answer are missing. */
-    public static Map<Integer, String> ask(ClusterAddress cluster) {
-        final Map<Integer, String> pages = new TreeMap<>();
-        try (HttpClient http = HttpClient.newBuilder().connectTimeout(PATIENCE).build()) {
+    /** The status of each member that responds, by member ID. */
+    public static Map<Integer, MemberStatus> ask(ClusterAddress cluster) {
+        final Map<Integer, MemberStatus> statuses = new TreeMap<>();
+        try (HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
             for (int id = 0; id < cluster.members().size(); id++) {
                 try {
-                    pages.put(id, get(http, cluster, id, "/status", PATIENCE).body());
+                    statuses.put(id, status(http, cluster, id, TIMEOUT));
                 } catch (IOException _) {
-                    // it does not run, or shows its page to its own machine only
+                    // it is not running, or its status server listens only on its own machine
                 }
             }
         }
-        return pages;
+        return statuses;
+    }
+
+    /** @throws IOException if the member does not respond with a status */
+    public static MemberStatus status(ClusterAddress cluster, int id) throws IOException {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return status(http, cluster, id, SINGLE_MEMBER_TIMEOUT);
+        }
+    }
+
+    /** @throws IOException if the member does not respond with a status */
+    public static MemberStatus status(HttpClient http, ClusterAddress cluster, int id, Duration timeout)
+            throws IOException {
+        return StatusJson.read(get(http, cluster, id, "/status", timeout).body(), MemberStatus.class)
+                .orElseThrow(() -> new IOException("the response from http://" + cluster.status(id)
+                        + "/status is not the status of a member: check the setting members"));
     }
 
     /**
-     * Asks one member for another of its pages.
+     * Reads another page of one member.
      *
-     * @return null where it has no such page
-     * @throws IOException where it does not answer
+     * @return null if it has no such page
+     * @throws IOException if it does not respond
      */
     public static @Nullable String ask(ClusterAddress cluster, int id, String path) throws IOException {
         try (HttpClient http = HttpClient.newHttpClient()) {
-            final HttpResponse<String> answer = get(http, cluster, id, path, PATIENCE_WITH_ONE);
+            final HttpResponse<String> answer = get(http, cluster, id, path, SINGLE_MEMBER_TIMEOUT);
             return answer.statusCode() == NOT_FOUND ? null : answer.body();
         }
     }
 
     private static HttpResponse<String> get(
-            HttpClient http, ClusterAddress cluster, int id, String path, Duration patience) throws IOException {
+            HttpClient http, ClusterAddress cluster, int id, String path, Duration timeout) throws IOException {
         final URI page = URI.create("http://" + cluster.status(id) + path);
         try {
             return http.send(
-                    HttpRequest.newBuilder(page).timeout(patience).build(), HttpResponse.BodyHandlers.ofString());
+                    HttpRequest.newBuilder(page).timeout(timeout).build(), HttpResponse.BodyHandlers.ofString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } catch (IOException e) {
             throw new IOException("member " + id + " does not respond at " + page, e);
         }
-    }
-
-    /** A name on a page; empty where there is none. */
-    public static String word(String page, String field) {
-        final Matcher matcher = Pattern.compile('"' + field + "\":\"(\\w*)\"").matcher(page);
-        return matcher.find() ? matcher.group(1) : "";
-    }
-
-    /** A number on a page. */
-    public static OptionalLong number(String page, String field) {
-        final Matcher matcher =
-                Pattern.compile('"' + field + "\":(-?[0-9]{1,18})\\b").matcher(page);
-        return matcher.find() ? OptionalLong.of(Long.parseLong(matcher.group(1))) : OptionalLong.empty();
     }
 }

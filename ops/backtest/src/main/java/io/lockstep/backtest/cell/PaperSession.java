@@ -378,7 +378,7 @@ final class PaperSession implements VenueSession {
 
     @Override
     public SessionFigures figures(long nowNs) {
-        return new SessionFigures(true, "", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, "");
+        return new SessionFigures(true, "", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Map.of());
     }
 
     @Override

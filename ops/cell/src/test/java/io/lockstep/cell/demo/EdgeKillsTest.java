@@ -34,9 +34,10 @@ final class EdgeKillsTest {
     private static final int KILLS = Integer.getInteger("kills", 3);
     private static final List<String> CHANNELS = List.of("orders", "fills", "positions", "decisions", "events");
 
-    private static final Path CLIENT = Path.of(System.getProperty("lockstep.root", "../.."), "gateway-egress/edge/target/web/run-client.js");
+    private static final Path CLIENT =
+            Path.of(System.getProperty("lockstep.root", "../.."), "gateway-egress/edge/target/web/run-client.js");
 
-@TempDir
+    @TempDir
     private Path directory;
 
     @SuppressWarnings("NullAway.Init")
@@ -140,23 +141,29 @@ final class EdgeKillsTest {
     }
 
     /** The client's types are generated from openapi.json, and it validates the responses against their schemas. */
-private void shouldTradeWithTheGeneratedClient(URI link, String key) throws IOException {
- if (!Files.exists(CLIENT)) {
-  assertThat(System.getenv("CI")).as("check-web installs the generated client").isNull();
-  System.out.println("skipping the generated client: run gateway-egress/edge/check-web first");
-  return;
- }
- final Path output = directory.resolve("client.log");
- final Process client = new ProcessBuilder("node", CLIENT.toString(), "http://" + link.getAuthority(), key).redirectErrorStream(true).redirectOutput(output.toFile()).start();
- try {
-  await("the generated client to exit", () -> !client.isAlive());
- } finally {
-  client.destroyForcibly();
- }
- assertThat(Files.readString(output)).containsPattern("placed: BUY 0\\.0010* by hand");
-}
+    private void shouldTradeWithTheGeneratedClient(URI link, String key) throws IOException {
+        if (!Files.exists(CLIENT)) {
+            assertThat(System.getenv("CI"))
+                    .as("check-web installs the generated client")
+                    .isNull();
+            System.out.println("skipping the generated client: run gateway-egress/edge/check-web first");
+            return;
+        }
+        final Path output = directory.resolve("client.log");
+        final Process client = new ProcessBuilder("node", CLIENT.toString(), "http://" + link.getAuthority(), key)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            await("the generated client to exit", () -> !client.isAlive());
+        } finally {
+            client.destroyForcibly();
+        }
+        assertThat(Files.readString(output)).containsPattern("placed: BUY 0\\.0010* by hand");
+    }
 
-@Test @Timeout(value = 1, unit = TimeUnit.HOURS) // for hundreds of kills
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS) // for hundreds of kills
     void shouldTellEveryEventOnceAndInOrder() throws IOException, InterruptedException {
         final String program = Chromium.find();
         if (program != null) {
@@ -169,9 +176,9 @@ private void shouldTradeWithTheGeneratedClient(URI link, String key) throws IOEx
         }
         final Follower fills = followers.get(CHANNELS.indexOf("fills"));
         final long startPosition = trading.observer().position();
-await("a fill on the stream", () -> fills.position() > startPosition);
-shouldTradeWithTheGeneratedClient(link, key);
-for (int kill = 0; kill < KILLS; kill++) {
+        await("a fill on the stream", () -> fills.position() > startPosition);
+        shouldTradeWithTheGeneratedClient(link, key);
+        for (int kill = 0; kill < KILLS; kill++) {
             switch (kill % 3) {
                 case 0 -> {
                     edge.kill();

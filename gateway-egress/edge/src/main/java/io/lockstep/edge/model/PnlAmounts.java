@@ -3,7 +3,7 @@ package io.lockstep.edge.model;
 import io.lockstep.commands.json.Doc;
 
 @Doc("PnL in one asset")
-public record Pnl(
+public record PnlAmounts(
         String asset,
         @Doc("Total PnL after fees and funding") Decimal profit,
         @Doc("Realised PnL before fees and funding") Decimal closed,
