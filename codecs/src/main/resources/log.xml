@@ -42,7 +42,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.lockstep.codecs.log" id="1101" version="3" semanticVersion="1.2"
+                   package="io.lockstep.codecs.log" id="1101" version="4" semanticVersion="1.3"
                    description="Inputs" byteOrder="littleEndian">
     <xi:include href="types.xml"/>
     <types>
@@ -165,6 +165,31 @@
         <field name="name" id="6" type="Name" description="For people."/>
     </sbe:message>
 
+    <sbe:message name="PortfolioDefined" id="81" sinceVersion="4" description="A strategy on 1 to 200 different shards, stopped. A portfolio strategy that exists is replaced in its present state.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="strategyId" id="2" type="StrategyId"/>
+        <field name="kind" id="3" type="Name" description="With the version of its jar."/>
+        <field name="name" id="4" type="Name"/>
+        <group name="shards" id="5" dimensionType="groupSizeEncoding">
+            <field name="shardId" id="1" type="ShardId"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="HistorySupplied" id="82" sinceVersion="4" description="Consecutive past bars for a portfolio strategy. They must overlap its bars or end at most two bars before them, so the newest message comes first.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="strategyId" id="2" type="StrategyId"/>
+        <field name="shardId" id="3" type="ShardId"/>
+        <field name="lengthNs" id="4" type="DurationNs" description="One of the strategy's time frames."/>
+        <field name="lastOpenNs" id="5" type="TimeNs" description="When the last of these bars opened. It may still be open."/>
+        <group name="bars" id="6" dimensionType="groupSizeEncoding" description="The oldest first.">
+            <field name="openTicks" id="1" type="Ticks"/>
+            <field name="highTicks" id="2" type="Ticks"/>
+            <field name="lowTicks" id="3" type="Ticks"/>
+            <field name="closeTicks" id="4" type="Ticks"/>
+            <field name="volumeLots" id="5" type="Lots"/>
+        </group>
+    </sbe:message>
+
     <sbe:message name="StrategyParameterSet" id="15" description="A parameter of a strategy, at once.">
         <field name="origin" id="1" type="origin"/>
         <field name="strategyId" id="2" type="StrategyId"/>
@@ -271,6 +296,16 @@
         <field name="accountId" id="2" type="AccountId"/>
         <field name="scopeKind" id="3" type="Scope"/>
         <field name="scopeId" id="4" type="ScopeId"/>
+    </sbe:message>
+
+    <sbe:message name="ShardStatusQuery" id="54" sinceVersion="4" description="Response: ShardStatusInfo.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="shardId" id="2" type="ShardId"/>
+    </sbe:message>
+
+    <sbe:message name="PortfolioQuery" id="58" sinceVersion="4" description="Response: a PortfolioLegInfo for each shard of a portfolio strategy; nothing for another strategy.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="strategyId" id="2" type="StrategyId"/>
     </sbe:message>
 
     <sbe:message name="ChangeDecided" id="27" description="A second person consents to a pending change, or anybody drops it.">

@@ -543,4 +543,35 @@
         <field name="gatewayId" id="2" type="GatewayId" description="The lease holder; 65535 is none."/>
         <field name="count" id="3" type="uint32"/>
     </sbe:message>
+
+    <sbe:message name="ShardStatusInfo" id="15" description="Response to ShardStatusQuery.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="positionLots" id="2" type="Lots"/>
+        <field name="quantityStepLots" id="3" type="Lots"/>
+        <field name="maxQuantityLots" id="4" type="Lots"/>
+        <field name="marketStepLots" id="5" type="Lots" description="0 is none."/>
+        <field name="marketMaxLots" id="6" type="Lots" description="0 is none."/>
+        <field name="bidTicks" id="7" type="Ticks"/>
+        <field name="askTicks" id="8" type="Ticks"/>
+        <field name="settleAsset" id="9" type="Asset"/>
+        <field name="reportingAsset" id="10" type="Asset" description="Empty if it is not set."/>
+    </sbe:message>
+
+    <sbe:message name="PortfolioLegInfo" id="16" description="Response to PortfolioQuery: the strategy's own position, exits and bars on one shard.">
+        <field name="strategyId" id="1" type="StrategyId"/>
+        <field name="shardId" id="2" type="ShardId"/>
+        <field name="unitsPerLot" id="3" type="Units" description="Of the base asset."/>
+        <field name="positionLots" id="4" type="Lots"/>
+        <field name="pnlUnits" id="5" type="Units" description="Realised and unrealised, after fees and funding."/>
+        <field name="stopTicks" id="6" type="Ticks" description="0 is none."/>
+        <field name="takeTicks" id="7" type="Ticks" description="0 is none."/>
+        <field name="trailingPpm" id="8" type="PartsPerMillion" description="0 is none."/>
+        <group name="timeframes" id="9" dimensionType="groupSizeEncoding" description="The longest first.">
+            <field name="lengthNs" id="1" type="DurationNs"/>
+            <field name="openNs" id="2" type="TimeNs" description="When the bar that is being built opened."/>
+            <field name="warmupBars" id="3" type="int32"/>
+            <field name="keptBars" id="4" type="int32" description="The most that are kept."/>
+            <field name="closedBars" id="5" type="int32"/>
+        </group>
+    </sbe:message>
 </sbe:messageSchema>

@@ -13,7 +13,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.lockstep.codecs.snapshot" id="1103" version="3" semanticVersion="1.2"
+                   package="io.lockstep.codecs.snapshot" id="1103" version="4" semanticVersion="1.3"
                    description="The engine's state" byteOrder="littleEndian">
     <xi:include href="types.xml"/>
     <types>
@@ -310,6 +310,26 @@
     <sbe:message name="TradeIdsRow" id="10" description="Trades of the latest shard that were applied, oldest first.">
         <group name="trades" id="1" dimensionType="groupSizeEncoding">
             <field name="tradeId" id="1" type="TradeId"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="PortfolioRow" id="60" sinceVersion="4" description="Defines a portfolio strategy. Its state rows and its StrategyRow follow.">
+        <field name="strategyId" id="1" type="StrategyId"/>
+        <field name="kind" id="2" type="Name"/>
+        <field name="name" id="3" type="Name"/>
+        <group name="shards" id="4" dimensionType="groupSizeEncoding">
+            <field name="shardId" id="1" type="ShardId"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="PortfolioStateRow" id="61" sinceVersion="4" description="A part of one block of a portfolio strategy's state: a position, a target, exits, bars, an indicator or a variable.">
+        <field name="strategyId" id="1" type="StrategyId"/>
+        <field name="block" id="2" type="int32" description="Its place in the order of declaration."/>
+        <field name="keyHash" id="3" type="int32" description="Java's hash code of the block's key."/>
+        <field name="blockSize" id="4" type="int32"/>
+        <field name="firstIndex" id="5" type="int32"/>
+        <group name="numbers" id="6" dimensionType="groupSizeEncoding">
+            <field name="value" id="1" type="int64"/>
         </group>
     </sbe:message>
 

@@ -27,6 +27,9 @@ public record Unit(Kind kind, int exponent, String symbol) {
     /** A ratio in parts per million. */
     public static final Unit PPM = new Unit(Kind.RATIO, 0, "ppm");
 
+    /** Ends the engine's name of a parameter that is a plain decimal, counted in 10^-8. Users neither type nor see it. */
+    public static final String DECIMAL_SUFFIX = ":dec";
+
     private static final int MONEY_EXPONENT = -8;
     private static final int MAX_SHOWN_LENGTH = 40;
     private static final Pattern VALUE =
@@ -38,7 +41,8 @@ public record Unit(Kind kind, int exponent, String symbol) {
         AMOUNT,
         DURATION,
         RATIO,
-        COUNT
+        COUNT,
+        DECIMAL
     }
 
     /** A unit of time: its symbol, and a pattern of all accepted spellings. */
@@ -70,7 +74,9 @@ public record Unit(Kind kind, int exponent, String symbol) {
      * @param moneyAsset the asset of names that end with Units
      */
     public static Unit of(String name, Unit lots, String moneyAsset) {
-        if (endsWith(name, "Lots")) {
+        if (name.endsWith(DECIMAL_SUFFIX)) {
+            return new Unit(Kind.DECIMAL, MONEY_EXPONENT, "");
+        } else if (endsWith(name, "Lots")) {
             return lots;
         } else if (endsWith(name, "Units")) {
             return money(moneyAsset);
@@ -88,6 +94,11 @@ public record Unit(Kind kind, int exponent, String symbol) {
     /** The unit that a name ends with, where no instrument is involved. */
     public static Unit of(String name) {
         return of(name, amount(0, "lots"), "");
+    }
+
+    /** A parameter's name as users type it and see it. */
+    public static String plainName(String name) {
+        return name.endsWith(DECIMAL_SUFFIX) ? name.substring(0, name.length() - DECIMAL_SUFFIX.length()) : name;
     }
 
     private static boolean endsWith(String name, String suffix) {
@@ -141,6 +152,9 @@ public record Unit(Kind kind, int exponent, String symbol) {
                 Optional.ofNullable(RATIO_EXPONENTS.get(written))
                         .map(power ->
                                 BigDecimal.ONE.scaleByPowerOfTen(power - RATIO_EXPONENTS.getOrDefault(symbol, 0)));
+            case DECIMAL ->
+                Optional.ofNullable(RATIO_EXPONENTS.get(written))
+                        .map(power -> BigDecimal.ONE.scaleByPowerOfTen(power - exponent));
             case AMOUNT, COUNT -> Optional.empty();
         };
     }
@@ -162,6 +176,7 @@ public record Unit(Kind kind, int exponent, String symbol) {
             case DURATION -> "a duration such as 500ms, 2s or 1min";
             case RATIO -> "a ratio such as 0.1%, 10bp or 1000ppm";
             case COUNT -> "a whole number";
+            case DECIMAL -> "a number such as 2.5 or 10%";
         };
     }
 

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Parameter;
@@ -71,4 +72,10 @@ public interface Answers {
 
     /** Precedes a risk status during a recovery. */
     void recoveryInfo(long sessionId, RecoveryState recovery);
+
+    /** @param reportingAssetId {@link Assets#NONE} if it is not set */
+    void shardStatus(long sessionId, Shard shard, Assets assets, int reportingAssetId);
+
+    /** One response for each leg. */
+    void portfolioLegs(long sessionId, StrategyPortfolio portfolio);
 }

@@ -150,7 +150,15 @@ public enum Behaviour {
     CELL_IDENTITY(
             6,
             "The cell has an identity, the log records a fingerprint of each session's secret, and archives require authentication.",
-            "Clients can refuse a different cell, and revoking a secret closes its sessions.");
+            "Clients can refuse a different cell, and revoking a secret closes its sessions."),
+    PORTFOLIOS(
+            7,
+            "Portfolio strategies trade up to 200 shards, keep their own positions, and warm up from history in the log. A new version replaces a running one.",
+            "Older builds run only strategies with one or two legs."),
+    CLOSING_DISPLACES_EXITS(
+            7,
+            "If only its own bracket targets keep a strategy's market order from closing a position, the engine cancels or shrinks those exits and then sends the order.",
+            "On spot the target reserves the coins, so a sale on a signal was rejected.");
 
     private final int level;
     private final String what;

@@ -8,12 +8,14 @@ import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderLegs;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
+import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.Proposals;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
@@ -25,6 +27,7 @@ final class CommandHandler implements CommandInputs {
     private final Books books;
     private final Slots<Shard> shards;
     private final Assets assets;
+    private final Valuation valuation;
     private final RiskScopes scopes;
     private final SyntheticOrders orders;
     private final Proposals proposals;
@@ -39,6 +42,7 @@ final class CommandHandler implements CommandInputs {
             Books books,
             Slots<Shard> shards,
             Assets assets,
+            Valuation valuation,
             RiskScopes scopes,
             SyntheticOrders orders,
             Proposals proposals,
@@ -51,6 +55,7 @@ final class CommandHandler implements CommandInputs {
         this.books = books;
         this.shards = shards;
         this.assets = assets;
+        this.valuation = valuation;
         this.scopes = scopes;
         this.orders = orders;
         this.proposals = proposals;
@@ -235,5 +240,28 @@ final class CommandHandler implements CommandInputs {
             }
         }
         return RejectReason.UNKNOWN_ACCOUNT;
+    }
+
+    @Override
+    public RejectReason onShardStatusQuery(long sessionId, int shardId) {
+        final Shard shard = shards.find(shardId);
+        if (shard == null) {
+            return RejectReason.UNKNOWN_SHARD;
+        }
+        out.shardStatus(sessionId, shard, assets, valuation.reportingAssetId());
+        return RejectReason.NONE;
+    }
+
+    @Override
+    public RejectReason onPortfolioQuery(long sessionId, int strategyId) {
+        final StrategySlot strategy = strategies.find(strategyId);
+        if (strategy == null) {
+            return RejectReason.UNKNOWN_STRATEGY;
+        }
+        final StrategyPortfolio portfolio = strategy.portfolio();
+        if (portfolio != null) {
+            out.portfolioLegs(sessionId, portfolio);
+        }
+        return RejectReason.NONE;
     }
 }

@@ -56,4 +56,10 @@ public interface CommandInputs {
 
     /** How many of an account's attempts within a scope may be open at the venue. */
     RejectReason onOpenAttemptsQuery(long sessionId, int accountId, Scope scope, int scopeId);
+
+    /** Reports a shard's position, quote and quantity rules to the session. */
+    RejectReason onShardStatusQuery(long sessionId, int shardId);
+
+    /** Reports each leg of a portfolio strategy to the session, and nothing for another strategy. */
+    RejectReason onPortfolioQuery(long sessionId, int strategyId);
 }

@@ -10,6 +10,8 @@ import io.lockstep.statemachine.engine.market.InstrumentDefinition;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
+import io.lockstep.statemachine.engine.portfolio.HistoryBars;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.LimitValidator;
 import io.lockstep.statemachine.engine.risk.MarginMode;
@@ -20,6 +22,7 @@ import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
 /** What operators, and for instruments feeds, define. */
 final class ConfigurationHandler implements ConfigurationInputs {
@@ -178,7 +181,45 @@ final class ConfigurationHandler implements ConfigurationInputs {
         if (shard == null || (otherShard == null && otherShardId != Shard.NONE)) {
             return RejectReason.UNKNOWN_SHARD;
         }
-        final RejectReason reason = strategies.define(strategyId, kind, name, shard, otherShard);
+        final Slots<Shard> legs = new Slots<>();
+        legs.add(shard);
+        if (otherShard != null) {
+            legs.add(otherShard);
+        }
+        return define(strategyId, kind, name, legs);
+    }
+
+    @Override
+    public RejectReason onPortfolio(int strategyId, int[] shardIds, String kind, String name) {
+        if (shardIds.length == 0 || shardIds.length > StrategyPortfolio.MAX_LEGS) {
+            return RejectReason.INVALID_VALUE;
+        }
+        final Slots<Shard> legs = new Slots<>();
+        final Slots<Shard> byId = new Slots<>();
+        for (int shardId : shardIds) {
+            final Shard shard = shards.find(shardId);
+            if (shard == null || byId.find(shardId) != null) {
+                return shard == null ? RejectReason.UNKNOWN_SHARD : RejectReason.INVALID_VALUE;
+            }
+            legs.add(shard);
+            byId.put(shardId, shard);
+        }
+        return define(strategyId, kind, name, legs);
+    }
+
+    @Override
+    public RejectReason onHistory(HistoryBars history) {
+        final StrategySlot slot = strategies.find(history.strategyId());
+        final StrategyPortfolio portfolio = slot == null ? null : slot.portfolio();
+        final Shard shard = shards.find(history.shardId());
+        if (portfolio == null || shard == null) {
+            return portfolio == null ? RejectReason.UNKNOWN_STRATEGY : RejectReason.UNKNOWN_SHARD;
+        }
+        return portfolio.onHistory(shard, history);
+    }
+
+    private RejectReason define(int strategyId, String kind, String name, Slots<Shard> legs) {
+        final RejectReason reason = strategies.define(strategyId, kind, name, legs);
         if (reason == RejectReason.NONE) {
             scopes.define(Scope.STRATEGY, strategyId);
         }

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.market.InstrumentDefinition;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
+import io.lockstep.statemachine.engine.portfolio.HistoryBars;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskLimitsView;
@@ -36,6 +37,12 @@ public interface ConfigurationInputs {
      * @param otherShardId {@link Shard#NONE} is none
      */
     RejectReason onStrategy(int strategyId, int shardId, int otherShardId, String kind, String name);
+
+    /** A strategy on up to 200 different shards; only a portfolio strategy may have more than two. */
+    RejectReason onPortfolio(int strategyId, int[] shardIds, String kind, String name);
+
+    /** Past bars with which a portfolio strategy warms up. */
+    RejectReason onHistory(HistoryBars history);
 
     RejectReason onStrategyParameter(int strategyId, String parameter, long value);
 }

@@ -17,6 +17,7 @@ import io.lockstep.statemachine.engine.order.Triggers;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.outbox.Outbox;
+import io.lockstep.statemachine.engine.portfolio.Rebalancer;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.risk.Disks;
@@ -75,6 +76,7 @@ public final class Engine implements Inputs {
     private final LossReview lossReview;
     private final ChangeDesk changes;
     private final ProposalDesk proposalDesk;
+    private final Rebalancer rebalancer;
     private final Recovery recovery;
     private final MarketHandler market;
     private final GatewayHandler gateways;
@@ -90,6 +92,7 @@ public final class Engine implements Inputs {
         risk = new RiskEngine(clock, scopes, portfolio, margins, levels);
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
+        rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk);
         final Supervision supervision = new Supervision(clock, scopes, shards, desk, levels, out);
         final Bookkeeper bookkeeper = new Bookkeeper(ledger, levels, out);
         final Tolerances tolerances = new Tolerances(levels, scopes, shards);
@@ -124,6 +127,7 @@ public final class Engine implements Inputs {
                 books,
                 shards,
                 assets,
+                valuation,
                 scopes,
                 orders,
                 proposals,
@@ -165,9 +169,9 @@ public final class Engine implements Inputs {
     public void onTime(long timeNs) {
         clock.advance(timeNs);
         outbox.cause(0);
-        while (strategies.isBarDue()) {
-            strategies.onBars();
-            proposalDesk.carryOutAll();
+        while (strategies.agenda().nextDueNs() <= clock.nowNs()) {
+            strategies.onDue();
+            carryOutProposals();
         }
         while (timers.nextDeadlineNs() <= clock.nowNs()) {
             final TimerKind kind = timers.firstKind();
@@ -180,13 +184,13 @@ public final class Engine implements Inputs {
                 case ORDER_SLICE -> desk.onSliceTimer(subject);
                 case RISK_REVIEW -> lossReview.onTimer();
             }
-            proposalDesk.carryOutAll();
+            carryOutProposals();
         }
     }
 
     /** When a timer or a bar is due next. */
     public long nextDueNs() {
-        return Math.min(timers.nextDeadlineNs(), strategies.nextBarNs());
+        return Math.min(timers.nextDeadlineNs(), strategies.agenda().nextDueNs());
     }
 
     @Override
@@ -228,7 +232,7 @@ public final class Engine implements Inputs {
             }
         }
         leases.onSessionClosed(sessionId);
-        proposalDesk.carryOutAll();
+        carryOutProposals();
     }
 
     @Override
@@ -238,7 +242,11 @@ public final class Engine implements Inputs {
 
     @Override
     public RejectReason carryOutProposals() {
-        return proposalDesk.carryOutAll();
+        final RejectReason reason = proposalDesk.carryOutAll();
+        for (int pass = 0; rebalancer.work(pass); pass++) {
+            proposalDesk.carryOutAll();
+        }
+        return reason;
     }
 
     @Override

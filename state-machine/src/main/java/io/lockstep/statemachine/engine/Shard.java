@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
+import io.lockstep.statemachine.engine.portfolio.ShardOwners;
 import io.lockstep.statemachine.engine.risk.Exposure;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RecentOrders;
@@ -34,6 +35,7 @@ public final class Shard {
     private int leverage;
     private final MarginBrackets reportedBrackets = new MarginBrackets();
     private final SeenIds tradeIds = new SeenIds();
+    private final ShardOwners owners = new ShardOwners();
     private int inDoubt;
     private int reduceOnlyOrders;
 
@@ -79,6 +81,11 @@ public final class Shard {
 
     public Position position() {
         return accounts.position();
+    }
+
+    /** The portfolio strategies that trade it. */
+    public ShardOwners owners() {
+        return owners;
     }
 
     public Exposure exposure() {

@@ -23,6 +23,13 @@ public final class Slots<T> {
         end = Math.max(end, id + 1);
     }
 
+    /** Frees a number; {@link #end} stays. */
+    public void remove(int id) {
+        if (id < end) {
+            things[id] = null;
+        }
+    }
+
     /** Gives it the number behind the last. */
     public void add(T thing) {
         put(end, thing);

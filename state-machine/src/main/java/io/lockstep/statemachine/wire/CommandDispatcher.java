@@ -11,7 +11,9 @@ import io.lockstep.codecs.log.InstrumentQueryDecoder;
 import io.lockstep.codecs.log.LevelRaisedDecoder;
 import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
+import io.lockstep.codecs.log.PortfolioQueryDecoder;
 import io.lockstep.codecs.log.RiskStatusQueryDecoder;
+import io.lockstep.codecs.log.ShardStatusQueryDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.log.TradingStateSetDecoder;
@@ -43,6 +45,8 @@ final class CommandDispatcher {
     private final InstrumentQueryDecoder instrumentQuery = new InstrumentQueryDecoder();
     private final OpenAttemptsQueryDecoder openAttemptsQuery = new OpenAttemptsQueryDecoder();
     private final LevelRaisedDecoder levelRaised = new LevelRaisedDecoder();
+    private final ShardStatusQueryDecoder shardStatusQuery = new ShardStatusQueryDecoder();
+    private final PortfolioQueryDecoder portfolioQuery = new PortfolioQueryDecoder();
     private final ParametersQueryDecoder parametersQuery = new ParametersQueryDecoder();
 
     CommandDispatcher(CommandInputs inputs, Targets targets) {
@@ -129,6 +133,13 @@ final class CommandDispatcher {
                         : inputs.onLevelRaised(levelRaised
                                 .wrap(buffer, body, blockLength, version)
                                 .level());
+            default -> dispatchQuery(sessionId, templateId, buffer, body, blockLength, version);
+        };
+    }
+
+    private RejectReason dispatchQuery(
+            long sessionId, int templateId, DirectBuffer buffer, int body, int blockLength, int version) {
+        return switch (templateId) {
             case RiskStatusQueryDecoder.TEMPLATE_ID -> inputs.onRiskStatusQuery(sessionId);
             case OpenAttemptsQueryDecoder.TEMPLATE_ID ->
                 blockLength < OpenAttemptsQueryDecoder.BLOCK_LENGTH
@@ -141,6 +152,22 @@ final class CommandDispatcher {
                         : inputs.onParametersQuery(
                                 sessionId,
                                 parametersQuery
+                                        .wrap(buffer, body, blockLength, version)
+                                        .strategyId());
+            case ShardStatusQueryDecoder.TEMPLATE_ID ->
+                blockLength < ShardStatusQueryDecoder.BLOCK_LENGTH
+                        ? RejectReason.MALFORMED
+                        : inputs.onShardStatusQuery(
+                                sessionId,
+                                shardStatusQuery
+                                        .wrap(buffer, body, blockLength, version)
+                                        .shardId());
+            case PortfolioQueryDecoder.TEMPLATE_ID ->
+                blockLength < PortfolioQueryDecoder.BLOCK_LENGTH
+                        ? RejectReason.MALFORMED
+                        : inputs.onPortfolioQuery(
+                                sessionId,
+                                portfolioQuery
                                         .wrap(buffer, body, blockLength, version)
                                         .strategyId());
             default -> RejectReason.MALFORMED;

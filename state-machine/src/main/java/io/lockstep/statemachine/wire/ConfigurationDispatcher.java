@@ -1,8 +1,10 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.codecs.log.HistorySuppliedDecoder;
 import io.lockstep.codecs.log.InstrumentDefinedDecoder;
 import io.lockstep.codecs.log.LimitSetDecoder;
 import io.lockstep.codecs.log.MarginBracketsSetDecoder;
+import io.lockstep.codecs.log.PortfolioDefinedDecoder;
 import io.lockstep.codecs.log.ReportingAssetSetDecoder;
 import io.lockstep.codecs.log.RiskLimitSetDecoder;
 import io.lockstep.codecs.log.RiskLimitsSetDecoder;
@@ -30,6 +32,7 @@ final class ConfigurationDispatcher {
 
     private final ConfigurationInputs inputs;
     private final Targets targets;
+    private final PortfolioDispatcher portfolios;
     private final RiskLimitSetDecoder riskLimitSet = new RiskLimitSetDecoder();
     private final ShardMarginSetDecoder shardMarginSet = new ShardMarginSetDecoder();
     private final ReportingAssetSetDecoder reportingAssetSet = new ReportingAssetSetDecoder();
@@ -44,6 +47,7 @@ final class ConfigurationDispatcher {
     ConfigurationDispatcher(ConfigurationInputs inputs, Targets targets) {
         this.inputs = inputs;
         this.targets = targets;
+        portfolios = new PortfolioDispatcher(inputs);
     }
 
     RejectReason dispatch(
@@ -81,6 +85,9 @@ final class ConfigurationDispatcher {
                                 StrategyParameterSetDecoder.BLOCK_LENGTH)
                         ? RejectReason.MALFORMED
                         : onParameter(strategyParameterSet.wrap(buffer, body, blockLength, version));
+            case PortfolioDefinedDecoder.TEMPLATE_ID ->
+                portfolios.onDefined(buffer, body, length, blockLength, version);
+            case HistorySuppliedDecoder.TEMPLATE_ID -> portfolios.onHistory(buffer, body, length, blockLength, version);
             default -> dispatchRisk(sessionId, templateId, buffer, body, length, blockLength, version);
         };
     }

@@ -39,8 +39,6 @@ public final class InputDispatcher {
     /** While a member does not know a message, no member answers it otherwise than that one does. */
     private static final int DISKS_SINCE_LEVEL = Behaviour.FULL_DISKS.level();
 
-    private static final int FIRST_ID_OF_LEVEL_2 = 50;
-    private static final int FIRST_ID_OF_LEVEL_6 = 53;
     private static final int LEVEL_6 = 6;
 
     /** Told of what concerns the host and not the engine. */
@@ -226,8 +224,8 @@ public final class InputDispatcher {
 
     /** During an upgrade, every member rejects a new message exactly as a member of the older build does. */
     private boolean isUnknownToAMember(int templateId) {
-        return templateId >= FIRST_ID_OF_LEVEL_2
-                && !levels.isKnownToAll(templateId >= FIRST_ID_OF_LEVEL_6 ? LEVEL_6 : Targets.SINCE_LEVEL);
+        final int level = InputTable.sinceLevel(templateId);
+        return level > Levels.FIRST && !levels.isKnownToAll(level);
     }
 
     private RejectReason carryOut(

@@ -26,6 +26,7 @@ import io.lockstep.codecs.log.FeedStatusDecoder;
 import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.FundsMovedDecoder;
 import io.lockstep.codecs.log.GateClosedDecoder;
+import io.lockstep.codecs.log.HistorySuppliedDecoder;
 import io.lockstep.codecs.log.HoldingsSampledDecoder;
 import io.lockstep.codecs.log.InstrumentDefinedDecoder;
 import io.lockstep.codecs.log.InstrumentQueryDecoder;
@@ -42,6 +43,8 @@ import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
 import io.lockstep.codecs.log.OrderFiltersSetDecoder;
 import io.lockstep.codecs.log.OutboxResumeDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
+import io.lockstep.codecs.log.PortfolioDefinedDecoder;
+import io.lockstep.codecs.log.PortfolioQueryDecoder;
 import io.lockstep.codecs.log.PositionReportDecoder;
 import io.lockstep.codecs.log.ReportingAssetSetDecoder;
 import io.lockstep.codecs.log.RiskLimitSetDecoder;
@@ -49,6 +52,7 @@ import io.lockstep.codecs.log.RiskLimitsSetDecoder;
 import io.lockstep.codecs.log.RiskStatusQueryDecoder;
 import io.lockstep.codecs.log.ShardDefinedDecoder;
 import io.lockstep.codecs.log.ShardMarginSetDecoder;
+import io.lockstep.codecs.log.ShardStatusQueryDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
 import io.lockstep.codecs.log.StrategyDefinedDecoder;
 import io.lockstep.codecs.log.StrategyParameterSetDecoder;
@@ -57,12 +61,17 @@ import io.lockstep.codecs.log.ToleranceSetDecoder;
 import io.lockstep.codecs.log.TradeDecoder;
 import io.lockstep.codecs.log.TradingStateSetDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.session.Role;
 import java.util.Arrays;
 
 /** For each sequenced input: the family that decodes it, and the role that may send it. */
 final class InputTable {
     private record Row(InputFamily family, Role sender) {}
+
+    private static final int FIRST_ID_OF_LEVEL_2 = 50;
+    private static final int FIRST_ID_OF_LEVEL_6 = 53;
 
     private static final Row UNLISTED = new Row(HOST, OPERATOR);
     private static final Row[] ROWS = new Row[256];
@@ -90,6 +99,8 @@ final class InputTable {
         add(ShardMarginSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
         add(ReportingAssetSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
         add(ToleranceSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(PortfolioDefinedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(HistorySuppliedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
 
         add(StrategyCommandDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(TradingStateSetDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
@@ -108,6 +119,8 @@ final class InputTable {
         add(CorrectionRequestedDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(LedgerQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(OpenAttemptsQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(ShardStatusQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(PortfolioQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
 
         add(BestQuoteDecoder.TEMPLATE_ID, MARKET, FEED);
         add(TradeDecoder.TEMPLATE_ID, MARKET, FEED);
@@ -136,8 +149,8 @@ final class InputTable {
      * same, so a new message takes an id that is reserved for its role.
      */
     private static void addReservedIds() {
-        reserve(CONFIGURATION, OPERATOR, 81, 82, 83, 84, 85, 86, 87, 88, 89);
-        reserve(COMMANDS, OPERATOR, 54, 58, 59);
+        reserve(CONFIGURATION, OPERATOR, 83, 84, 85, 86, 87, 88, 89);
+        reserve(COMMANDS, OPERATOR, 59);
         reserve(MARKET, FEED, 36, 37, 38, 39, 70, 71, 73, 74, 75, 76, 77, 78, 79);
         reserve(GATEWAYS, GATEWAY, 60, 61, 63, 64, 66, 67, 68, 69);
     }
@@ -161,6 +174,17 @@ final class InputTable {
 
     static Role sender(int templateId) {
         return row(templateId).sender();
+    }
+
+    /** The behaviour level that every member must know before any of them accepts a message. */
+    static int sinceLevel(int templateId) {
+        return switch (templateId) {
+            case ShardStatusQueryDecoder.TEMPLATE_ID,
+                    PortfolioQueryDecoder.TEMPLATE_ID,
+                    PortfolioDefinedDecoder.TEMPLATE_ID,
+                    HistorySuppliedDecoder.TEMPLATE_ID -> Behaviour.PORTFOLIOS.level();
+            default -> templateId >= FIRST_ID_OF_LEVEL_6 ? 6 : templateId >= FIRST_ID_OF_LEVEL_2 ? 2 : Levels.FIRST;
+        };
     }
 
     private static Row row(int templateId) {

@@ -26,6 +26,7 @@ public final class InputText {
     private final Family configuration;
     private final Family commands;
     private final LedgerText ledger;
+    private final PortfolioText portfolios;
 
     public InputText(Names names) {
         market = new MarketText(names);
@@ -33,6 +34,7 @@ public final class InputText {
         configuration = new ConfigurationText(names);
         commands = new CommandText(names);
         ledger = new LedgerText(names);
+        portfolios = new PortfolioText(names);
     }
 
     /** One input. */
@@ -82,6 +84,10 @@ public final class InputText {
     }
 
     private LogLine ofFamily(DirectBuffer buffer, int offset) {
+        final LogLine ofPortfolio = portfolios.input(buffer, offset, header);
+        if (ofPortfolio != null) {
+            return ofPortfolio;
+        }
         if (LedgerDispatcher.handles(header.templateId())) {
             return ledger.input(buffer, offset, header);
         }

@@ -35,6 +35,7 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Parameter;
@@ -61,6 +62,7 @@ public final class OutputEncoder extends LedgerEncoder implements Outputs {
     private final CancelAttemptEncoder cancelAttempt = new CancelAttemptEncoder();
     private final ResolveOrderEncoder resolveOrder = new ResolveOrderEncoder();
 
+    private final PositionStatusWriter positions = new PositionStatusWriter(this);
     private final RiskStatusWriter riskStatus = new RiskStatusWriter(this);
     private final RecoveryWriter recovery = new RecoveryWriter(this);
 
@@ -198,6 +200,16 @@ public final class OutputEncoder extends LedgerEncoder implements Outputs {
     @Override
     public void recoveryInfo(long sessionId, RecoveryState state) {
         recovery.findings(sessionId, state);
+    }
+
+    @Override
+    public void shardStatus(long sessionId, Shard shard, Assets assets, int reportingAssetId) {
+        positions.shard(sessionId, shard, assets, reportingAssetId);
+    }
+
+    @Override
+    public void portfolioLegs(long sessionId, StrategyPortfolio portfolio) {
+        positions.legs(sessionId, portfolio);
     }
 
     @Override

@@ -14,12 +14,14 @@ public final class OutputText {
     private final AnswerText answers;
     private final EventText events;
     private final LedgerText ledger;
+    private final PortfolioText portfolios;
     private final RiskStatusText riskStatus;
 
     public OutputText(Names names) {
         answers = new AnswerText(names);
         events = new EventText(names);
         ledger = new LedgerText(names);
+        portfolios = new PortfolioText(names);
         riskStatus = new RiskStatusText(names);
     }
 
@@ -34,6 +36,15 @@ public final class OutputText {
                 ledger.output(buffer, offset, header.templateId(), header.blockLength(), header.version());
         if (ofLedger != null) {
             return ofLedger;
+        }
+        final LogLine ofPortfolio = portfolios.output(
+                buffer,
+                offset + MessageHeaderDecoder.ENCODED_LENGTH,
+                header.templateId(),
+                header.blockLength(),
+                header.version());
+        if (ofPortfolio != null) {
+            return ofPortfolio;
         }
         final boolean isAnswer = header.templateId() < FIRST_EVENT
                 || header.templateId() == OpenAttemptsInfoDecoder.TEMPLATE_ID

@@ -24,6 +24,8 @@ import io.lockstep.codecs.snapshot.OrderFiltersRowDecoder;
 import io.lockstep.codecs.snapshot.OrderIdsRowDecoder;
 import io.lockstep.codecs.snapshot.OrderRowDecoder;
 import io.lockstep.codecs.snapshot.OutboxRowDecoder;
+import io.lockstep.codecs.snapshot.PortfolioRowDecoder;
+import io.lockstep.codecs.snapshot.PortfolioStateRowDecoder;
 import io.lockstep.codecs.snapshot.RateRowDecoder;
 import io.lockstep.codecs.snapshot.RecentOrderRowDecoder;
 import io.lockstep.codecs.snapshot.RecoveryRowDecoder;
@@ -203,6 +205,10 @@ public final class SnapshotReader {
                 ReconciliationTables.readChange(wrap(new LedgerChangeRowDecoder(), buffer, at), state);
             case ScopeRowDecoder.TEMPLATE_ID -> scopes.scope(wrap(new ScopeRowDecoder(), buffer, at));
             case StrategyRowDecoder.TEMPLATE_ID -> strategies.row(wrap(new StrategyRowDecoder(), buffer, at));
+            case PortfolioRowDecoder.TEMPLATE_ID ->
+                PortfolioTables.read(wrap(new PortfolioRowDecoder(), buffer, at), engine);
+            case PortfolioStateRowDecoder.TEMPLATE_ID ->
+                PortfolioTables.read(wrap(new PortfolioStateRowDecoder(), buffer, at), state);
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
             case OrderRowDecoder.TEMPLATE_ID -> OrderTables.readOrder(wrap(orderRow, buffer, at), state);
             case OutboxRowDecoder.TEMPLATE_ID -> OrderTables.readOutbox(wrap(outboxRow, buffer, at), state);

@@ -8,6 +8,7 @@ import io.lockstep.codecs.snapshot.StrategyRowEncoder;
 import io.lockstep.statemachine.engine.Engine;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.strategy.Calculation;
 import io.lockstep.statemachine.engine.strategy.Memory;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -36,6 +37,10 @@ final class StrategyTables {
             for (int id = 0; id < state.strategies().end(); id++) {
                 final StrategySlot slot = state.strategies().find(id);
                 if (slot != null) {
+                    final StrategyPortfolio portfolio = slot.portfolio();
+                    if (portfolio != null) {
+                        PortfolioTables.write(rows, slot, portfolio.blocks());
+                    }
                     int remembered = 0;
                     do {
                         remembered = row(slot, remembered);
@@ -92,8 +97,11 @@ final class StrategyTables {
         }
 
         int row(StrategyRowDecoder row) {
-            SnapshotReader.must(engine.configuration()
-                    .onStrategy(row.strategyId(), row.shardId(), row.otherShardId(), row.kind(), row.name()));
+            final StrategySlot known = state.strategies().find(row.strategyId());
+            if (known == null || known.portfolio() == null) {
+                SnapshotReader.must(engine.configuration()
+                        .onStrategy(row.strategyId(), row.shardId(), row.otherShardId(), row.kind(), row.name()));
+            }
             final StrategySlot slot = SnapshotReader.latest(state.strategies().find(row.strategyId()));
             final StrategyContext context = slot.context();
             slot.setState(require(StrategyState.values(), row.stateRaw()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.story.PairTrading;
+import io.lockstep.statemachine.story.PortfolioStrategies;
 import io.lockstep.statemachine.story.RandomTrading;
 import io.lockstep.statemachine.story.RecordedStories;
 import java.io.IOException;
@@ -55,7 +56,7 @@ final class RecordedInputsTest {
             return files.filter(file -> file.toString().endsWith(".gz"))
                     .sorted()
                     .map(file -> DynamicTest.dynamicTest(
-                            file.getFileName().toString(), () -> replay(file, new KeptStrategies())))
+                            file.getFileName().toString(), () -> replay(file, new PortfolioStrategies())))
                     .toList();
         }
     }

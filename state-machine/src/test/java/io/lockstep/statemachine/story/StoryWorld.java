@@ -26,7 +26,6 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.recorded.InputRecorder;
-import io.lockstep.statemachine.recorded.KeptStrategies;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.Names;
@@ -58,7 +57,7 @@ public final class StoryWorld {
     private long venueSequence = 1;
 
     public StoryWorld() {
-        this(new KeptStrategies());
+        this(new PortfolioStrategies());
     }
 
     public StoryWorld(StrategyFactory strategies) {
@@ -125,7 +124,10 @@ public final class StoryWorld {
     }
 
     private void execute(String[] w) {
-        if (!new StoryRisk(this).execute(w) && !new StoryLevels(this).execute(w) && !new StoryBooks(this).execute(w)) {
+        if (!new StoryRisk(this).execute(w)
+                && !new StoryLevels(this).execute(w)
+                && !new StoryBooks(this).execute(w)
+                && !new StoryPortfolios(this).execute(w)) {
             executeConfiguration(w);
         }
     }

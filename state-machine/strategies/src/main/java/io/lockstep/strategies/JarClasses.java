@@ -1,6 +1,7 @@
 package io.lockstep.strategies;
 
 import io.lockstep.statemachine.engine.strategy.Strategy;
+import io.lockstep.strategies.check.PortfolioJars;
 import io.lockstep.strategies.steps.StepCounting;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -32,10 +33,12 @@ final class JarClasses extends ClassLoader {
 
     private final NavigableMap<String, byte[]> classes;
     private final StepCounting steps;
+    private final boolean usesPortfolioApi;
 
     private JarClasses(NavigableMap<String, byte[]> classes) {
         super(JarClasses.class.getClassLoader());
         this.classes = classes;
+        usesPortfolioApi = PortfolioJars.usesApi(classes.values());
         steps = new StepCounting(this::open, classes::containsKey);
     }
 
@@ -135,7 +138,7 @@ final class JarClasses extends ClassLoader {
         if (content == null) {
             throw new ClassNotFoundException(name);
         }
-        final byte[] counted = steps.count(content);
+        final byte[] counted = steps.count(usesPortfolioApi ? PortfolioJars.withStrictMath(content) : content);
         return defineClass(name, counted, 0, counted.length);
     }
 }

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.strategies.check.Finding;
 import io.lockstep.strategies.check.JarCheck;
+import io.lockstep.strategyapi.PortfolioStrategy;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
@@ -12,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A jar with strategies: each public class that implements {@link Strategy} and has a public constructor with one
- * {@link StrategyContext}.
+ * A jar with strategies: each public class that implements {@link PortfolioStrategy} or {@link Strategy}, and has
+ * the public constructor that the interface asks for.
  */
 public record StrategyJar(Path file, String version, List<StrategyKind> kinds) {
     /** @throws StrategyJarException that says what is wrong with it */
@@ -32,7 +33,7 @@ public record StrategyJar(Path file, String version, List<StrategyKind> kinds) {
         final String version = classes.version();
         final List<StrategyKind> kinds = new ArrayList<>();
         for (final String className : classes.classes().keySet()) {
-            final Constructor<? extends Strategy> constructor = constructor(file, classes, className);
+            final Constructor<?> constructor = constructor(file, classes, className);
             if (constructor != null) {
                 final String name =
                         StrategyKind.nameOf(constructor.getDeclaringClass().getSimpleName());
@@ -41,8 +42,9 @@ public record StrategyJar(Path file, String version, List<StrategyKind> kinds) {
             }
         }
         if (kinds.isEmpty()) {
-            throw new StrategyJarException(file + " has no strategy: a public class that implements Strategy, with a"
-                    + " public constructor that takes a StrategyContext");
+            throw new StrategyJarException(
+                    file
+                            + " has no strategy: a public class that implements PortfolioStrategy, with a public constructor that takes a Portfolio (or Strategy and StrategyContext)");
         }
         return new StrategyJar(file, version, List.copyOf(kinds));
     }
@@ -64,16 +66,16 @@ public record StrategyJar(Path file, String version, List<StrategyKind> kinds) {
      *
      * @return null for a class that is no strategy
      */
-    private static @Nullable Constructor<? extends Strategy> constructor(
-            Path file, JarClasses classes, String className) {
+    private static @Nullable Constructor<?> constructor(Path file, JarClasses classes, String className) {
         try {
             final Class<?> type = Class.forName(className, true, classes);
-            if (!Strategy.class.isAssignableFrom(type)
+            final boolean isPortfolio = PortfolioStrategy.class.isAssignableFrom(type);
+            if (!(isPortfolio || Strategy.class.isAssignableFrom(type))
                     || !Modifier.isPublic(type.getModifiers())
                     || Modifier.isAbstract(type.getModifiers())) {
                 return null;
             }
-            return type.asSubclass(Strategy.class).getConstructor(StrategyContext.class);
+            return type.getConstructor(isPortfolio ? io.lockstep.strategyapi.Portfolio.class : StrategyContext.class);
         } catch (NoSuchMethodException e) {
             return null;
         } catch (ClassNotFoundException | LinkageError e) {

@@ -3,7 +3,10 @@ package io.lockstep.strategies;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.statemachine.hosting.HostedStrategy;
 import io.lockstep.strategies.steps.CountedStrategy;
+import io.lockstep.strategies.steps.Steps;
+import io.lockstep.strategyapi.PortfolioStrategy;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param name as people write it: {@code mean-reversion} for the class {@code MeanReversion}
  * @param version the first digits of a digest over the jar's classes: a jar that may decide otherwise has another
  */
-public record StrategyKind(String name, String version, Path jar, Constructor<? extends Strategy> constructor) {
+public record StrategyKind(String name, String version, Path jar, Constructor<?> constructor) {
     /** With its version it must fit into the log. */
     private static final int LONGEST_NAME = 32 - 9;
 
@@ -28,6 +31,11 @@ public record StrategyKind(String name, String version, Path jar, Constructor<? 
     /** As the log calls it: {@code mean-reversion@1a2b3c4d}. */
     public String id() {
         return name + Strategies.BEFORE_VERSION + version;
+    }
+
+    /** Whether it is written against the portfolio API. */
+    public boolean isPortfolio() {
+        return PortfolioStrategy.class.isAssignableFrom(constructor.getDeclaringClass());
     }
 
     /** Whether its code calls {@code otherShard} or {@code otherHolding}, as a two-leg strategy does. */
@@ -65,12 +73,14 @@ public record StrategyKind(String name, String version, Path jar, Constructor<? 
 
     /** @throws RuntimeException what its constructor throws: it cannot trade where it was put, and says so on every member */
     Strategy create(StrategyContext context) {
-        return new CountedStrategy(context, this::construct);
+        return isPortfolio()
+                ? new HostedStrategy(context, portfolio -> (PortfolioStrategy) construct(portfolio), Steps.limiter())
+                : new CountedStrategy(context, given -> (Strategy) construct(given));
     }
 
-    private Strategy construct(StrategyContext context) {
+    private Object construct(Object argument) {
         try {
-            return constructor.newInstance(context);
+            return constructor.newInstance(argument);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof RuntimeException thrown) {
                 throw thrown;

@@ -71,7 +71,11 @@ public final class Bookkeeper {
     public boolean bookFunding(Shard shard, long amountUnits, long transactionId) {
         group.begin(shard.account().accountId(), PostingReason.FUNDING, transactionId);
         group.move(shard.accounts().funding, shard.accounts().wallet, amountUnits);
-        return post(shard);
+        final boolean isPosted = post(shard);
+        if (isPosted) {
+            shard.owners().onFunding(shard, amountUnits);
+        }
+        return isPosted;
     }
 
     /** Into the venue account, or with a negative amount out of it. */

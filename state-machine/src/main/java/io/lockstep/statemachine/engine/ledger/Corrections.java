@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.TradingState;
 
@@ -63,10 +64,12 @@ public final class Corrections {
             return RejectReason.WRONG_STATE;
         }
         final ShardAccounts accounts = shard.accounts();
+        final long unitsBefore = shard.position().units();
         final long walletBefore = accounts.wallet.lowUnits();
         if (!bookkeeper.bookPositionAdjustment(shard, by.amount(), by.priceTicks(), changeId)) {
             return RejectReason.CAPACITY;
         }
+        shard.owners().onTrade(shard, SyntheticOrder.NO_STRATEGY, by.priceTicks(), unitsBefore, 0);
         accounts.heldQuantity.comparison().corrected(by.amountUnits());
         accounts.wallet.comparison().corrected(accounts.wallet.lowUnits() - walletBefore);
         out.positionChanged(shard);

@@ -115,6 +115,8 @@ public final class Executions implements Leases.Listener {
                 ? shard.instrument().settleAssetId()
                 : assets.idOf(fill.feeAssetHead(), fill.feeAssetTail());
         final long signedLots = side.sign() * fill.quantityLots();
+        final long unitsBefore = shard.position().units();
+        final long feesBefore = shard.position().feesUnits();
         final boolean isCountable = order == null || Money.add(order.filledLots, fill.quantityLots()) != Money.OVERFLOW;
         if (!isCountable
                 || !bookkeeper.bookFill(
@@ -126,6 +128,14 @@ public final class Executions implements Leases.Listener {
 
         // From here on the fill must succeed.
         shard.tradeIds().add(fill.tradeId(), limits.of(Limit.TRADE_IDS));
+        final int ownerId = order == null ? SyntheticOrder.NO_STRATEGY : order.strategyId;
+        shard.owners()
+                .onTrade(
+                        shard,
+                        ownerId,
+                        fill.priceTicks(),
+                        unitsBefore,
+                        shard.position().feesUnits() - feesBefore);
         bookkeeper.rememberFill(shard, signedLots, fill, shard.tradeIds().isLate(fill.tradeId()));
         out.fillApplied(shard, side, feeAssetId, fill);
         out.positionChanged(shard);
@@ -227,10 +237,15 @@ public final class Executions implements Leases.Listener {
         if (from != next || next == OrderState.PARTIALLY_FILLED || requestsChanged) {
             out.attemptChanged(order);
         }
+        final Shard shard = order.shard();
+        final boolean releasesExit = next.isFinal() && Brackets.isExit(order);
         if (event == ExecutionKind.CANCEL_REJECTED && !order.isEnded()) {
             desk.worker().changed(order); // it lives on, or its end is on its way: asking again would not help
         } else {
             goOn(order);
+        }
+        if (releasesExit) {
+            desk.closingOrders().onExitReleased(shard);
         }
     }
 

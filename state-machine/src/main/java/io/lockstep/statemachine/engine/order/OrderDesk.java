@@ -34,6 +34,7 @@ public final class OrderDesk {
     private final EngineClock clock;
     private final OrderChecks checks;
     private final OrderWorker worker;
+    private final ClosingOrders closingOrders;
     private final Levels levels;
     private final SyntheticOrder[] opened = new SyntheticOrder[MOST_LEGS];
 
@@ -58,6 +59,11 @@ public final class OrderDesk {
         this.levels = levels;
         checks = new OrderChecks(clock, risk, levels);
         worker = new OrderWorker(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, listener, levels);
+        closingOrders = new ClosingOrders(orders, worker);
+    }
+
+    ClosingOrders closingOrders() {
+        return closingOrders;
     }
 
     OrderWorker worker() {
@@ -71,12 +77,17 @@ public final class OrderDesk {
      * @param count how many they are: a bracket may lack one of its exits
      */
     public RejectReason open(ListKind kind, Proposal[] legs, int count) {
+        return open(kind, legs, count, false);
+    }
+
+    /** @param isFirstHeld whether the first order waits for {@link #release} */
+    RejectReason open(ListKind kind, Proposal[] legs, int count, boolean isFirstHeld) {
         if (!orders.hasRoom(count) || !timers.hasRoom(count * TIMERS_PER_ORDER)) {
             return RejectReason.CAPACITY;
         }
         RejectReason reason = checks.checkList(kind, legs, count);
         for (int leg = 0; reason == RejectReason.NONE && leg < count; leg++) {
-            reason = checks.check(legs[leg], isHeld(kind, leg));
+            reason = checks.check(legs[leg], isFirstHeld || isHeld(kind, leg));
         }
         if (reason != RejectReason.NONE) {
             return reason;
@@ -90,7 +101,7 @@ public final class OrderDesk {
         }
         link(kind, count);
         for (int leg = 0; leg < count; leg++) {
-            worker.begin(opened[leg], isHeld(kind, leg));
+            worker.begin(opened[leg], isFirstHeld || isHeld(kind, leg));
         }
         return RejectReason.NONE;
     }
@@ -188,8 +199,32 @@ public final class OrderDesk {
     }
 
     /** Ends an order as soon as its present attempt is off the book. */
-    void cancel(SyntheticOrder order) {
+    public void cancel(SyntheticOrder order) {
         worker.cancel(order, RejectReason.NONE);
+    }
+
+    /** Sends a held order with a quantity, if it passes the risk checks. Without a quantity it ends for lack of balance. */
+    public void release(SyntheticOrder order, long quantityLots) {
+        if (quantityLots == 0) {
+            worker.cancel(order, RejectReason.BALANCE);
+        } else {
+            order.terms.quantityLots = quantityLots;
+            worker.release(order);
+        }
+    }
+
+    /** Sends a triggered order that has waited for others to end, if it passes the risk checks. */
+    public void start(SyntheticOrder order) {
+        worker.checkAndStart(order);
+    }
+
+    /** Gives a waiting trailing stop a distance, and the best price so far; 0 if there is none yet. */
+    public void trail(SyntheticOrder order, long trailingPpm, long bestTicks) {
+        triggers.remove(order);
+        order.terms.trailingPpm = trailingPpm;
+        order.extremeTicks = bestTicks;
+        order.terms.triggerTicks = bestTicks == 0 ? 0 : TriggerList.trailed(order, bestTicks);
+        triggers.add(order);
     }
 
     /** Cancels every open order within a scope; those first that the end of another would bring to life. */
@@ -222,6 +257,9 @@ public final class OrderDesk {
     /** Whether it does nothing but close what there is, at a price that somebody chose for that. */
     private static boolean guards(SyntheticOrder order) {
         final Shard shard = order.shard();
+        if (shard.owners().isExit(order) || ClosingOrders.isClosing(order)) {
+            return true;
+        }
         final boolean onlyCloses =
                 order.terms.reduceOnly || shard.instrument().kind().isSpot();
         final boolean isStop = order.terms.type.isTriggered() && order.terms.algorithm != Algorithm.TWAP && onlyCloses;

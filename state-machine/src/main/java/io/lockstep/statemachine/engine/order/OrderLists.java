@@ -38,7 +38,7 @@ final class OrderLists {
 
     /** Whether somebody relies on an order that is due to close something, so that it is not given up lightly. */
     boolean isReliedOn(SyntheticOrder order) {
-        return isCoveredExit(order) || (keepsDueStops() && DueStops.closes(order));
+        return isCoveredExit(order) || ClosingOrders.isClosing(order) || (keepsDueStops() && DueStops.closes(order));
     }
 
     /** An order is due. @return whether another one must leave the book first; it is told to */
@@ -47,7 +47,7 @@ final class OrderLists {
             Brackets.fit(order);
         } else if (isReliedOn(order)) {
             dueStops.fit(order);
-            return dueStops.mustWait(order);
+            return !ClosingOrders.isClosing(order) && dueStops.mustWait(order);
         }
         return false;
     }
@@ -68,6 +68,9 @@ final class OrderLists {
     boolean mustWaitForPartner(SyntheticOrder order) {
         if (isCoveredExit(order)) {
             return brackets.mustWait(order);
+        }
+        if (order.shard().owners().isExit(order)) {
+            return true; // the rebalancer clears the way, and starts it
         }
         final SyntheticOrder partner = open(order.partnerId);
         if (partner == null) {

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.Proposal;
@@ -50,11 +51,7 @@ public final class ProposalDesk {
         RejectReason reason = RejectReason.NONE;
         Proposal proposal = next();
         while (proposal != null) {
-            reason = carryOut(proposal);
-            if (reason != RejectReason.NONE) {
-                out.proposalRejected(proposal, reason);
-            }
-            strategies.onDecided(proposal, reason);
+            reason = report(proposal, carryOut(proposal));
             proposal = next();
         }
         return reason;
@@ -74,6 +71,10 @@ public final class ProposalDesk {
     /** The others of its list were proposed right behind it; where one is missing, there is no list. */
     private RejectReason open(Proposal first) {
         legs[0] = first;
+        final PortfolioLeg owner = first.shard().owners().find(first.strategyId());
+        if (owner != null) {
+            return openLimitOrder(first, owner);
+        }
         final int count = first.putExits(legs);
         if (count > 1) {
             for (int leg = 1; leg < count; leg++) {
@@ -90,7 +91,46 @@ public final class ProposalDesk {
             moveToSteps(other);
             legs[leg] = other;
         }
-        return desk.open(kind, legs, kind.legs());
+        final RejectReason reason = desk.open(kind, legs, kind.legs());
+        if (kind == ListKind.SINGLE && mayDisplaceExits(first, reason)) {
+            desk.closingOrders().open(first);
+            return RejectReason.NONE;
+        }
+        return reason;
+    }
+
+    private boolean mayDisplaceExits(Proposal proposal, RejectReason reason) {
+        return (reason == RejectReason.BALANCE || reason == RejectReason.REDUCE_ONLY)
+                && proposal.strategyId() != SyntheticOrder.NO_STRATEGY
+                && levels.has(Behaviour.CLOSING_DISPLACES_EXITS)
+                && desk.closingOrders().isBlockedByTargets(proposal);
+    }
+
+    /** The only orders that a portfolio strategy proposes itself. */
+    private RejectReason openLimitOrder(Proposal proposal, PortfolioLeg leg) {
+        if (leg.holdsLimitOrders()) {
+            return desk.open(ListKind.SINGLE, legs, 1, true);
+        }
+        final long lots = leg.allowedLots(proposal.terms());
+        if (lots == 0 && proposal.quantityLots() > 0) {
+            return RejectReason.BALANCE;
+        }
+        proposal.terms().quantityLots = lots;
+        return desk.open(ListKind.SINGLE, legs, 1);
+    }
+
+    /** Decides at once on a market order or an exit for a portfolio, whether or not its strategy is running. */
+    public RejectReason openForPortfolio(Proposal proposal) {
+        legs[0] = proposal;
+        return report(proposal, desk.open(ListKind.SINGLE, legs, 1));
+    }
+
+    private RejectReason report(Proposal proposal, RejectReason reason) {
+        if (reason != RejectReason.NONE) {
+            out.proposalRejected(proposal, reason);
+        }
+        strategies.onDecided(proposal, reason);
+        return reason;
     }
 
     /** A strategy calculates in ticks; an operator, who means what he says, is told. */

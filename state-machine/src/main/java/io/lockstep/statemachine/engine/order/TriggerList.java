@@ -116,7 +116,7 @@ final class TriggerList {
     }
 
     /** Behind the best price, toward the worse side; at least a tick, so that standing still triggers nothing. */
-    private static long trailed(SyntheticOrder order, long extremeTicks) {
+    static long trailed(SyntheticOrder order, long extremeTicks) {
         final long distance = Math.max(1, Money.multiplyDivide(extremeTicks, order.terms.trailingPpm, PPM));
         return extremeTicks + order.terms.side.sign() * distance;
     }

@@ -31,9 +31,7 @@ public final class Portfolio {
             case SHARD -> shard.shardId() == scope.id();
             case STRATEGY -> {
                 final StrategySlot slot = strategies.find(scope.id());
-                yield slot == null
-                        || slot.context().shard() == shard
-                        || slot.context().otherShard() == shard;
+                yield slot == null || slot.trades(shard);
             }
         };
     }

@@ -61,7 +61,7 @@ final class BarList {
                 return bars.lengthNs();
             }
             bars.onCandle(clock.nowNs(), candle);
-            runtime.expectBar(bars.dueNs());
+            runtime.agenda().expect(bars.dueNs());
         }
         return 0;
     }

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TriggerBy;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /**
@@ -48,7 +49,8 @@ public final class CandleInputs {
     public boolean hasBars() {
         for (int id = 0; id < strategies.end(); id++) {
             final StrategySlot slot = strategies.find(id);
-            if (slot != null && !slot.context().bars().isEmpty()) {
+            if (slot != null
+                    && (slot.portfolio() != null || !slot.context().bars().isEmpty())) {
                 return true;
             }
         }
@@ -65,8 +67,10 @@ public final class CandleInputs {
                 strategies.subscriptions(book.instrument().instrumentId());
         for (int i = 0; subscriptions != null && i < subscriptions.size(); i++) {
             final StrategySlot slot = subscriptions.strategy(i);
-            final long unfitNs =
-                    slot.isActive() ? slot.context().bars().onCandle(subscriptions.shard(i), candle, strategies) : 0;
+            final StrategyPortfolio portfolio = slot.portfolio();
+            final long unfitNs = portfolio != null
+                    ? portfolio.onCandle(subscriptions.shard(i), candle)
+                    : slot.isActive() ? slot.context().bars().onCandle(subscriptions.shard(i), candle, strategies) : 0;
             if (unfitNs != 0) {
                 return unfitNs;
             }

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.strategy;
 
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderTerms;
@@ -25,8 +26,11 @@ public final class Proposal {
         EXIT
     }
 
-    /** So often a stop is sent again, a second later, where the venue refuses it. */
-    private static final int STOP_RETRIES = 60;
+    /** How often a stop that the venue rejects is sent again, a second later each time. */
+    public static final int STOP_RETRIES = 60;
+
+    /** The default of {@link #retryUnsentFor}. It covers a gateway failover and the proof that the venue never received the order. */
+    public static final long RETRY_UNSENT_NS = 30_000_000_000L;
 
     private final SyntheticOrders orders;
     private Kind kind = Kind.SUBMIT;
@@ -35,6 +39,7 @@ public final class Proposal {
     private long orderId;
     private final OrderTerms terms = new OrderTerms();
     private ListKind listKind = ListKind.SINGLE;
+    private RejectReason rejection = RejectReason.NONE;
 
     /** What closes it again: made when first wanted, then used again. */
     private @Nullable Proposal stop;
@@ -51,6 +56,7 @@ public final class Proposal {
         kind = newKind;
         strategyId = newStrategyId;
         orderId = newOrderId;
+        rejection = RejectReason.NONE;
         shard = null;
         listKind = ListKind.SINGLE;
         hasStop = false;
@@ -153,6 +159,15 @@ public final class Proposal {
     public Proposal retryUnsentFor(long durationNs) {
         terms.retryWindowNs(durationNs);
         return this;
+    }
+
+    /** Why it was rejected, during {@link Strategy#onRejected}. */
+    public RejectReason rejection() {
+        return rejection;
+    }
+
+    void reject(RejectReason reason) {
+        rejection = reason;
     }
 
     public Kind kind() {

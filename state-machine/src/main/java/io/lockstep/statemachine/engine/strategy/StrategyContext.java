@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.PortfolioHost;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
@@ -27,10 +28,8 @@ public final class StrategyContext {
     private static final long BP = 10_000;
     private static final long MANY_STEPS = 1_000_000;
 
-    /** Covers a gateway failover followed by the proof that the venue never received the order. */
-    private static final long RETRY_UNSENT_NS = 30_000_000_000L;
-
     private final int strategyId;
+    private final PortfolioHost host;
     private final Shard shard;
     private final @Nullable Shard otherShard;
     private final Holding holding;
@@ -52,8 +51,7 @@ public final class StrategyContext {
 
     StrategyContext(
             int strategyId,
-            Shard shard,
-            @Nullable Shard otherShard,
+            PortfolioHost host,
             Levels levels,
             EngineClock clock,
             Timers timers,
@@ -61,8 +59,9 @@ public final class StrategyContext {
             Proposals proposals,
             StrategyTraces traces) {
         this.strategyId = strategyId;
-        this.shard = shard;
-        this.otherShard = otherShard;
+        this.host = host;
+        shard = host.shards().get(0);
+        otherShard = host.shards().end() == 2 ? host.shards().get(1) : null;
         holding = new Holding(shard);
         otherHolding = otherShard == null ? null : new Holding(otherShard);
         this.levels = levels;
@@ -288,7 +287,7 @@ public final class StrategyContext {
     public Proposal submit(Shard on, Side side, long quantityLots) {
         return proposals
                 .submit(strategyId, orders.newOrderId(), on, side, quantityLots)
-                .retryUnsentFor(RETRY_UNSENT_NS);
+                .retryUnsentFor(Proposal.RETRY_UNSENT_NS);
     }
 
     /** Proposes a new price and quantity for an open order. */
@@ -323,7 +322,11 @@ public final class StrategyContext {
         return generation;
     }
 
-    /** To be told of what happens. */
+    /** For the engine; a strategy jar that calls it is rejected. */
+    public PortfolioHost host() {
+        return host;
+    }
+
     BarList bars() {
         return bars;
     }

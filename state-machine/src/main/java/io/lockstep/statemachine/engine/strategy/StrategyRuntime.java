@@ -1,8 +1,6 @@
 package io.lockstep.statemachine.engine.strategy;
 
-import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
-import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
@@ -12,6 +10,10 @@ import io.lockstep.statemachine.engine.order.OrderListener;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.PortfolioAgenda;
+import io.lockstep.statemachine.engine.portfolio.PortfolioHost;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.Timers;
@@ -19,21 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The in-memory bus: brings what happens to the strategies that asked for it, in the order of their numbers. */
 public final class StrategyRuntime implements OrderListener {
-    private final Limits limits;
-    private final Levels levels;
-    private final EngineClock clock;
-    private final Timers timers;
-    private final SyntheticOrders orders;
-    private final Proposals proposals;
-    private final Outputs out;
-    private final StrategyFactory factory;
-    private final StrategyTraces traces = new StrategyTraces();
-    private final Slots<StrategySlot> strategies = new Slots<>();
-    private final Slots<Subscriptions> byInstrument = new Slots<>();
-    private int newFaults;
 
-    /** No bar is complete before; 0 where that must be found out. */
-    private long nextBarNs;
+    private final EngineClock clock;
+    private final Outputs out;
+    private final StrategyTraces traces = new StrategyTraces();
+    private final PortfolioAgenda agenda = new PortfolioAgenda();
+    private final StrategyRegistry registry;
+    private final Slots<StrategySlot> strategies;
+    private int newFaults;
 
     public StrategyRuntime(
             Limits limits,
@@ -44,14 +39,23 @@ public final class StrategyRuntime implements OrderListener {
             Proposals proposals,
             Outputs out,
             StrategyFactory factory) {
-        this.limits = limits;
-        this.levels = levels;
         this.clock = clock;
-        this.timers = timers;
-        this.orders = orders;
-        this.proposals = proposals;
         this.out = out;
-        this.factory = factory;
+        registry = new StrategyRegistry(
+                limits,
+                levels,
+                factory,
+                traces,
+                (id, shards) -> new StrategyContext(
+                        id,
+                        new PortfolioHost(id, shards, clock, orders, agenda, traces),
+                        levels,
+                        clock,
+                        timers,
+                        orders,
+                        proposals,
+                        traces));
+        strategies = registry.strategies();
     }
 
     /** From now on it is shown why strategies trade, and why not: for replays and backtests. */
@@ -60,50 +64,17 @@ public final class StrategyRuntime implements OrderListener {
     }
 
     /**
-     * Adds a strategy, stopped. To define the same again changes nothing. One that is stopped may go on as another version of
-     * itself: with its parameters, without what it remembered.
+     * Adds a strategy, stopped. The same definition again changes nothing. A stopped strategy can be replaced by another version of
+     * itself, which keeps its parameters. A portfolio strategy can be replaced in any state, also with other shards, and keeps more.
      */
-    public RejectReason define(int strategyId, String kind, String name, Shard shard, @Nullable Shard otherShard) {
-        if (strategyId >= limits.of(Limit.STRATEGIES)) {
-            return RejectReason.CAPACITY;
+    public RejectReason define(int strategyId, String kind, String name, Slots<Shard> shards) {
+        final StrategySlot before = strategies.find(strategyId);
+        final RejectReason reason = registry.define(strategyId, kind, name, shards);
+        final StrategySlot after = strategies.find(strategyId);
+        if (before != null && after != null && after != before && after.portfolio() != null) {
+            out.strategyChanged(after);
         }
-        final StrategySlot known = strategies.find(strategyId);
-        final boolean isLegFree = !levels.has(Behaviour.BOTH_LEGS_DEFINED);
-        if (known != null && known.isSame(kind, shard) && (isLegFree || known.isPairedWith(otherShard))) {
-            return RejectReason.NONE;
-        } else if (known != null && !known.isOtherVersion(kind, shard, otherShard)) {
-            return RejectReason.CONFLICTING_DEFINITION;
-        } else if (known != null && !known.isStopped()) {
-            return RejectReason.WRONG_STATE;
-        } else if (Strategies.isOfJar(kind) && !levels.has(Behaviour.STRATEGY_JARS)) {
-            return RejectReason.UNKNOWN_STRATEGY;
-        }
-        final StrategyContext context =
-                new StrategyContext(strategyId, shard, otherShard, levels, clock, timers, orders, proposals, traces);
-        final Strategy strategy = create(strategyId, kind, context);
-        if (strategy == null) {
-            return RejectReason.UNKNOWN_STRATEGY;
-        }
-
-        final StrategySlot slot = new StrategySlot(strategyId, kind, name, strategy, context);
-        strategies.put(strategyId, slot);
-        if (known != null) {
-            context.inherit(known.context());
-        }
-        subscribe(slot, shard);
-        if (otherShard != null) {
-            subscribe(slot, otherShard);
-        }
-        return RejectReason.NONE;
-    }
-
-    private @Nullable Strategy create(int strategyId, String kind, StrategyContext context) {
-        try {
-            return factory.create(kind, context);
-        } catch (RuntimeException e) {
-            traces.thrown(strategyId, e);
-            return null;
-        }
+        return reason;
     }
 
     public RejectReason setParameter(int strategyId, String name, long value) {
@@ -164,29 +135,35 @@ public final class StrategyRuntime implements OrderListener {
         enter(strategies.get(strategyId), StrategyState.STOPPED);
     }
 
-    /** Whether there is a bar whose time is over. */
-    public boolean isBarDue() {
-        return clock.nowNs() >= nextBarNs;
+    /** Tracks when the next bar, schedule or retry is due. */
+    public PortfolioAgenda agenda() {
+        return agenda;
     }
 
-    /** When the next bar ends of which a strategy is to hear. */
-    public long nextBarNs() {
-        return nextBarNs;
-    }
-
-    /** Tells of the bars that were complete first; there may be more whose time is over. */
-    public void onBars() {
-        final long dueNs = nextBarNs;
-        nextBarNs = Long.MAX_VALUE;
+    /** Delivers the bars, schedules and retries that were due first; more may be overdue. */
+    public void onDue() {
+        final long dueNs = agenda.takeDueNs();
         for (int id = 0; id < strategies.end(); id++) {
-            final StrategySlot slot = active(id);
+            final StrategySlot slot = strategies.find(id);
             if (slot != null) {
-                try {
-                    nextBarNs = Math.min(nextBarNs, slot.context().bars().tell(slot.strategy(), dueNs));
-                } catch (RuntimeException e) {
-                    fault(slot, e);
-                }
+                onDue(slot, dueNs);
             }
+        }
+    }
+
+    private void onDue(StrategySlot slot, long dueNs) {
+        final StrategyPortfolio portfolio = slot.portfolio();
+        try {
+            if (portfolio != null) {
+                portfolio.advance(dueNs, slot.isActive());
+            } else if (slot.isActive()) {
+                agenda.expect(slot.context().bars().tell(slot.strategy(), dueNs));
+            }
+        } catch (RuntimeException e) {
+            fault(slot, e);
+        }
+        if (portfolio != null) {
+            agenda.expect(portfolio.nextDueNs(slot.isActive()));
         }
     }
 
@@ -229,6 +206,10 @@ public final class StrategyRuntime implements OrderListener {
 
     @Override
     public void onOrder(SyntheticOrder order) {
+        final PortfolioLeg leg = order.shard().owners().find(order.strategyId());
+        if (leg != null) {
+            leg.markChanged();
+        }
         final StrategySlot slot = active(order.strategyId());
         if (slot != null) {
             try {
@@ -255,7 +236,16 @@ public final class StrategyRuntime implements OrderListener {
     public void onDecided(Proposal proposal, RejectReason reason) {
         traces.decided(proposal, reason);
         if (reason != RejectReason.NONE) {
+            proposal.reject(reason);
             onRejected(proposal);
+        }
+    }
+
+    /** Explains to a trace why the engine did not trade a target. */
+    public void note(int strategyId, Shard shard, String message) {
+        final StrategyTrace trace = traces.trace();
+        if (trace != null) {
+            trace.onLog(strategyId, shard.shardId(), message);
         }
     }
 
@@ -316,20 +306,21 @@ public final class StrategyRuntime implements OrderListener {
 
     @Nullable
     Subscriptions subscriptions(int instrumentId) {
-        return byInstrument.find(instrumentId);
-    }
-
-    /** A bar may now be due earlier than was known. */
-    void expectBar(long dueNs) {
-        nextBarNs = Math.min(nextBarNs, dueNs);
+        return registry.subscriptions(instrumentId);
     }
 
     void publish(int instrumentId, MarketEvent event, Side side, long priceTicks, long quantityLots) {
-        final Subscriptions subscriptions = byInstrument.find(instrumentId);
+        final Subscriptions subscriptions = registry.subscriptions(instrumentId);
         for (int i = 0; subscriptions != null && i < subscriptions.size(); i++) {
             final StrategySlot slot = subscriptions.strategy(i);
             if (!MarketEvent.CLOSING_TRADE.equals(event)) { // a candle is one event, traced with its quote
                 traces.market(slot, subscriptions.shard(i));
+            }
+            final StrategyPortfolio portfolio = slot.portfolio();
+            if (portfolio != null && MarketEvent.TRADE.equals(event)) {
+                portfolio.onTrade(subscriptions.shard(i), priceTicks, quantityLots);
+            } else if (portfolio != null && MarketEvent.QUOTE.equals(event)) {
+                portfolio.onQuote(subscriptions.shard(i));
             }
             if (slot.isActive()) {
                 try {
@@ -341,19 +332,9 @@ public final class StrategyRuntime implements OrderListener {
         }
     }
 
-    private void subscribe(StrategySlot slot, Shard shard) {
-        final int instrumentId = shard.instrument().instrumentId();
-        Subscriptions subscriptions = byInstrument.find(instrumentId);
-        if (subscriptions == null) {
-            subscriptions = new Subscriptions();
-            byInstrument.put(instrumentId, subscriptions);
-        }
-        subscriptions.add(slot, shard);
-    }
-
     private void start(StrategySlot slot) {
         slot.context().bars().begin();
-        nextBarNs = 0;
+        agenda.expect(0);
         try {
             slot.strategy().onStart();
         } catch (RuntimeException e) {
@@ -374,7 +355,8 @@ public final class StrategyRuntime implements OrderListener {
         }
     }
 
-    private void fault(StrategySlot slot, RuntimeException thrown) {
+    /** Stops a strategy because of an error. The caller of {@link #takeFaulted} cancels its orders. */
+    public void fault(StrategySlot slot, RuntimeException thrown) {
         traces.thrown(slot.strategyId(), thrown);
         newFaults++;
         slot.setNewFault(true);
@@ -387,6 +369,10 @@ public final class StrategyRuntime implements OrderListener {
             slot.context().forget();
         }
         slot.setState(state);
+        final StrategyPortfolio portfolio = slot.portfolio();
+        if (portfolio != null && !slot.isActive()) {
+            portfolio.onInactive();
+        }
         out.strategyChanged(slot);
     }
 }

@@ -1,6 +1,8 @@
 package io.lockstep.statemachine.engine.strategy;
 
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import org.jspecify.annotations.Nullable;
 
 /** A strategy with its place in the runtime. */
@@ -10,6 +12,7 @@ public final class StrategySlot {
     private final String name;
     private final Strategy strategy;
     private final StrategyContext context;
+    private final @Nullable StrategyPortfolio portfolio;
     private StrategyState state = StrategyState.STOPPED;
     private boolean hasNewFault;
     private @Nullable RuntimeException lastFault;
@@ -20,6 +23,7 @@ public final class StrategySlot {
         this.name = name;
         this.strategy = strategy;
         this.context = context;
+        portfolio = context.host().portfolio();
     }
 
     public int strategyId() {
@@ -75,16 +79,29 @@ public final class StrategySlot {
         return context.bars().hasAnyWithoutShard();
     }
 
-    boolean isSame(String otherKind, Shard shard) {
-        return kind.equals(otherKind) && context.shard() == shard;
+    /** Null unless it is a portfolio strategy. */
+    public @Nullable StrategyPortfolio portfolio() {
+        return portfolio;
     }
 
-    boolean isPairedWith(@Nullable Shard otherShard) {
-        return context.otherShard() == otherShard;
+    /** All its shards, in the order of its definition. Not to be changed. */
+    public Slots<Shard> shards() {
+        return context.host().shards();
     }
 
-    boolean isOtherVersion(String otherKind, Shard shard, @Nullable Shard otherShard) {
-        return Strategies.areVersions(kind, otherKind) && context.shard() == shard && isPairedWith(otherShard);
+    /** Whether a shard is one of its own. */
+    public boolean trades(Shard shard) {
+        return context.shard() == shard
+                || context.otherShard() == shard
+                || shard.owners().find(strategyId) != null;
+    }
+
+    boolean hasShards(Slots<Shard> others) {
+        boolean areSame = others.end() == shards().end();
+        for (int i = 0; areSame && i < others.end(); i++) {
+            areSame = others.get(i) == shards().get(i);
+        }
+        return areSame;
     }
 
     boolean isStopped() {

@@ -33,4 +33,11 @@ public interface StrategyTrace {
 
     /** A strategy threw, and was stopped for it; or its constructor did, and there is none. */
     void onThrown(int strategyId, RuntimeException thrown);
+
+    /**
+     * A portfolio strategy logged a line, or the engine explains why it did not trade one of its targets.
+     *
+     * @param shardId {@code Shard.NONE} if the line concerns the whole portfolio
+     */
+    default void onLog(int strategyId, int shardId, String message) {}
 }

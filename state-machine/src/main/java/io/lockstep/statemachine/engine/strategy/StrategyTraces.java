@@ -5,7 +5,7 @@ import io.lockstep.statemachine.engine.Shard;
 import org.jspecify.annotations.Nullable;
 
 /** Where strategies are shown to whoever wants to know why. Without a trace each call costs one look. */
-final class StrategyTraces {
+public final class StrategyTraces {
     /** Why any order of a strategy would be refused on a shard now; NONE where it would not. */
     interface Gate {
         RejectReason closed(Shard shard, int strategyId);
@@ -17,6 +17,11 @@ final class StrategyTraces {
     void attach(StrategyTrace newTrace, Gate newGate) {
         trace = newTrace;
         gate = newGate;
+    }
+
+    /** Null in a live cell. */
+    public @Nullable StrategyTrace trace() {
+        return trace;
     }
 
     void market(StrategySlot slot, Shard shard) {

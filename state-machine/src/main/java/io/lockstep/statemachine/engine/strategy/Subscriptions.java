@@ -3,48 +3,43 @@ package io.lockstep.statemachine.engine.strategy;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 
-/** Who listens to an instrument, and as which of their shards; in the order of the strategies' numbers. */
+/**
+ * The strategies that receive an instrument's market data, each with its shard. They are ordered by strategy id and not by arrival,
+ * because a member that starts from a snapshot defines them in another order.
+ */
 final class Subscriptions {
-    private Slots<StrategySlot> strategies = new Slots<>();
-    private Slots<Shard> shards = new Slots<>();
+    private record Subscription(StrategySlot strategy, Shard shard) {}
+
+    private Slots<Subscription> all = new Slots<>();
 
     int size() {
-        return strategies.end();
+        return all.end();
     }
 
     StrategySlot strategy(int index) {
-        return strategies.get(index);
+        return all.get(index).strategy;
     }
 
     Shard shard(int index) {
-        return shards.get(index);
+        return all.get(index).shard;
     }
 
-    /**
-     * The order is by number, not by who came first: a replica restored from a snapshot subscribes in another order. Another
-     * version of a strategy takes its place.
-     */
     void add(StrategySlot strategy, Shard shard) {
-        final Slots<StrategySlot> oldStrategies = strategies;
-        final Slots<Shard> oldShards = shards;
-        strategies = new Slots<>();
-        shards = new Slots<>();
-        int from = 0;
-        while (from < oldStrategies.end() && oldStrategies.get(from).strategyId() <= strategy.strategyId()) {
-            move(oldStrategies, oldShards, from++, strategy);
+        int at = size();
+        while (at > 0 && strategy(at - 1).strategyId() > strategy.strategyId()) {
+            all.put(at, all.get(at - 1));
+            at--;
         }
-        strategies.add(strategy);
-        shards.add(shard);
-        while (from < oldStrategies.end()) {
-            move(oldStrategies, oldShards, from++, strategy);
-        }
+        all.put(at, new Subscription(strategy, shard));
     }
 
-    private void move(Slots<StrategySlot> oldStrategies, Slots<Shard> oldShards, int index, StrategySlot added) {
-        final StrategySlot old = oldStrategies.get(index);
-        if (old == added || old.strategyId() != added.strategyId()) {
-            strategies.add(old);
-            shards.add(oldShards.get(index));
+    void remove(StrategySlot strategy) {
+        final Slots<Subscription> kept = new Slots<>();
+        for (int i = 0; i < size(); i++) {
+            if (strategy(i) != strategy) {
+                kept.add(all.get(i));
+            }
         }
+        all = kept;
     }
 }

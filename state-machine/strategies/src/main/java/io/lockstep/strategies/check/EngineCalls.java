@@ -32,10 +32,12 @@ final class EngineCalls {
         if (name.equals("toString")) {
             return type.isEnum() ? Rules.ALLOWED : "it may hold an identity, which differs from member to member";
         }
+        final boolean isForHosts =
+                owner.startsWith(ENGINE + "portfolio.") || name.equals("host") || name.equals("owners");
         final boolean isPromised = owner.startsWith(STRATEGIES)
                 ? !name.startsWith("restore")
                 : !isVoid && !ENGINES_OWN.matcher(name).matches();
-        return isPromised ? Rules.ALLOWED : "it is the engine's own, and not for strategies";
+        return isPromised && !isForHosts ? Rules.ALLOWED : "it is the engine's own, and not for strategies";
     }
 
     private static boolean has(Class<?> type, String name, String parameters) {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * mistakes, not malice: code of strangers is not safe because it passes.
  */
 public final class JarCheck {
-    private static final Rules RULES = new Rules();
+    private static final Rules RULES = new Rules("rules.txt");
+    private static final Rules PORTFOLIO_RULES = new Rules("rules.txt", "portfolio-rules.txt");
     private static final String OBJECT = "java.lang.Object";
     private static final Set<String> OF_EVERY_OBJECT =
             Set.of("hashCode()", "toString()", "getClass()", "equals(Object)", "notify()", "notifyAll()", "wait()");
@@ -28,7 +29,13 @@ public final class JarCheck {
     private final Set<Finding> known = new HashSet<>();
     private final Moments moments = new Moments(this);
 
-    private JarCheck() {}
+    private final boolean usesPortfolioApi;
+    private final Rules rules;
+
+    private JarCheck(boolean usesPortfolioApi) {
+        this.usesPortfolioApi = usesPortfolioApi;
+        rules = usesPortfolioApi ? PORTFOLIO_RULES : RULES;
+    }
 
     /**
      * Checks all classes of a jar, whether they are used or not.
@@ -37,7 +44,7 @@ public final class JarCheck {
      * @throws IllegalArgumentException for a class that is damaged, with its name
      */
     public static List<Finding> findings(Map<String, byte[]> classes) {
-        final JarCheck check = new JarCheck();
+        final JarCheck check = new JarCheck(PortfolioJars.usesApi(classes.values()));
         for (final Map.Entry<String, byte[]> entry : classes.entrySet()) {
             check.forClass(entry.getKey(), () -> {
                 final ClassModel type = ClassFile.of().parse(entry.getValue());
@@ -73,8 +80,9 @@ public final class JarCheck {
                 add(new Finding(className, name, 0, "a finalizer", "each JVM runs it when it likes"));
             }
             method.code()
-                    .ifPresent(
-                            code -> new MethodCheck(this, className, method, floating.isDeclaredFor(name)).check(code));
+                    .ifPresent(code -> new MethodCheck(
+                                    this, className, method, usesPortfolioApi || floating.isDeclaredFor(name))
+                            .check(code));
         }
     }
 
@@ -121,12 +129,12 @@ public final class JarCheck {
     String advice(String owner, String name, String parameters, boolean isVoid) {
         final String declaring = declaring(owner, name + parameters);
         if (!has(declaring)) {
-            return RULES.advice(declaring, name, parameters, isVoid);
+            return rules.advice(declaring, name, parameters, isVoid);
         }
         final boolean isOfRecord =
                 name(type(declaring).superclass().orElse(null)).equals("java.lang.Record");
         return isOfRecord && name.equals("hashCode")
-                ? RULES.advice(OBJECT, name, parameters, isVoid) // it is made of those of its fields
+                ? rules.advice(OBJECT, name, parameters, isVoid) // it is made of those of its fields
                 : Rules.ALLOWED;
     }
 

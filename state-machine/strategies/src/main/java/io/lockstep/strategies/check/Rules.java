@@ -14,8 +14,15 @@ final class Rules {
 
     private final Map<String, String> advice = new HashMap<>();
 
-    Rules() {
-        try (InputStream in = Objects.requireNonNull(Rules.class.getResourceAsStream("rules.txt"))) {
+    /** @param files a line of a later one replaces that of an earlier one */
+    Rules(String... files) {
+        for (final String file : files) {
+            read(file);
+        }
+    }
+
+    private void read(String file) {
+        try (InputStream in = Objects.requireNonNull(Rules.class.getResourceAsStream(file))) {
             new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(this::add);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -40,6 +47,9 @@ final class Rules {
     String advice(String owner, String name, String parameters, boolean isVoid) {
         if (EngineCalls.isOfEngine(owner) && !name.equals("hashCode")) {
             return EngineCalls.advice(owner, name, parameters, isVoid);
+        }
+        if (owner.startsWith("io.lockstep.strategyapi.") && name.equals("hashCode")) {
+            return advice("java.lang.Object", name, parameters, isVoid);
         }
         final String member = owner + "." + name;
         String found = advice.get(member + parameters);

@@ -86,4 +86,9 @@ public final class Steps {
                 .toArray(StackTraceElement[]::new));
         return end;
     }
+
+    /** Grants a strategy the steps for one call. */
+    public static Runnable limiter() {
+        return () -> now().begin(true);
+    }
 }

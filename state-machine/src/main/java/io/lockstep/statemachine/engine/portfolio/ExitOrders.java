@@ -1,0 +1,246 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.order.OrderDesk;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.order.TriggerBy;
+import io.lockstep.statemachine.engine.risk.RiskEngine;
+import io.lockstep.statemachine.engine.strategy.Proposal;
+import io.lockstep.statemachine.engine.time.Timers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one waiting order for each exit of a leg, at the size of the position. These orders reserve nothing at the venue, so they are
+ * moved, resized and cancelled within one input. A triggered one waits until {@link #startTriggered} lets it go.
+ */
+final class ExitOrders {
+    private static final ExitKind[] KINDS = ExitKind.values();
+
+    private final SyntheticOrders orders;
+    private final OrderDesk desk;
+    private final RiskEngine risk;
+    private final PortfolioOrders proposer;
+
+    ExitOrders(SyntheticOrders orders, OrderDesk desk, RiskEngine risk, PortfolioOrders proposer) {
+        this.orders = orders;
+        this.desk = desk;
+        this.risk = risk;
+        this.proposer = proposer;
+    }
+
+    /** Notes what happened to the exit orders since the last pass: a trigger, or a cancellation by an operator or a halt. */
+    void review(PortfolioLeg leg) {
+        final Exits exits = leg.exits();
+        for (ExitKind kind : KINDS) {
+            final long orderId = exits.orderId(kind);
+            final SyntheticOrder order = orderId == SyntheticOrder.NONE ? null : orders.find(orderId);
+            if (order != null && order.isArmed() && !exits.isChanged(kind) && kind != ExitKind.TRAILING_STOP) {
+                exits.setLevel(kind, order.terms().triggerTicks()); // an operator may have amended it
+            } else if (order != null && !order.isEnded()) {
+                if (order.isTriggered() && leg.target().closeOut() != Target.CloseOut.EXIT_TRIGGERED) {
+                    beginCloseOut(leg, order);
+                }
+            } else if (orderId != SyntheticOrder.NONE) {
+                final boolean wasCancelled = order == null || !order.isTriggered();
+                if (wasCancelled && !isHalted(leg) && !exits.isChanged(kind)) {
+                    exits.setLevel(kind, 0);
+                }
+                forget(leg, kind, order);
+            }
+        }
+    }
+
+    private boolean isHalted(PortfolioLeg leg) {
+        return risk.isHalted(leg.shard(), leg.portfolio().strategyId());
+    }
+
+    private void beginCloseOut(PortfolioLeg leg, @Nullable SyntheticOrder triggered) {
+        cancelExcept(leg, triggered);
+        leg.exits().clearLevels();
+        leg.closeOut(Target.CloseOut.EXIT_TRIGGERED);
+    }
+
+    /** Cancels the orders, and keeps the levels. */
+    void disarm(PortfolioLeg leg) {
+        cancelExcept(leg, null);
+    }
+
+    private void cancelExcept(PortfolioLeg leg, @Nullable SyntheticOrder kept) {
+        for (ExitKind kind : KINDS) {
+            final SyntheticOrder order = open(leg, kind);
+            if (order != null && order != kept) {
+                cancel(leg, kind, order);
+            }
+        }
+    }
+
+    private void cancel(PortfolioLeg leg, ExitKind kind, SyntheticOrder order) {
+        forget(leg, kind, order);
+        desk.cancel(order);
+    }
+
+    private static void forget(PortfolioLeg leg, ExitKind kind, @Nullable SyntheticOrder order) {
+        final Exits exits = leg.exits();
+        exits.setOrderId(kind, SyntheticOrder.NONE);
+        if (kind == ExitKind.TRAILING_STOP) {
+            final boolean goesOn =
+                    order != null && exits.level(kind) != 0 && order.side().sign() == -exits.side();
+            exits.setBestTicks(order != null && goesOn ? order.extremeTicks() : 0);
+        }
+    }
+
+    private @Nullable SyntheticOrder open(PortfolioLeg leg, ExitKind kind) {
+        final long orderId = leg.exits().orderId(kind);
+        return orderId == SyntheticOrder.NONE ? null : orders.findOpen(orderId);
+    }
+
+    /** The exit that was triggered and has not ended; null if there is none. */
+    @Nullable
+    SyntheticOrder triggered(PortfolioLeg leg) {
+        for (ExitKind kind : KINDS) {
+            final SyntheticOrder order = open(leg, kind);
+            if (order != null && order.isTriggered()) {
+                return order;
+            }
+        }
+        return null;
+    }
+
+    /** To be called when no other order of the leg is open, so that the position cannot be closed twice. */
+    void startTriggered(PortfolioLeg leg, SyntheticOrder exit) {
+        if (exit.state() != OrderState.WAITING || exit.reservedLots() > 0) {
+            return;
+        }
+        if (leg.side() != -exit.side().sign()) {
+            desk.cancel(exit);
+            return;
+        }
+        resize(leg, exit);
+        if (exit.sliceTimerId() == Timers.NONE) {
+            desk.start(exit);
+        }
+    }
+
+    private void resize(PortfolioLeg leg, SyntheticOrder exit) {
+        final long lots = exitLots(leg);
+        if (exit.leavesLots() != lots) {
+            desk.replace(exit, 0, exit.filledLots() + lots);
+        }
+    }
+
+    /** A position above the maximum order is closed by its exit and further market orders. */
+    private static long exitLots(PortfolioLeg leg) {
+        return Math.abs(OrderSizes.firstPart(leg.shard(), leg.lots(), true));
+    }
+
+    /** Brings the orders in line with the levels and the position. */
+    void update(PortfolioLeg leg) {
+        final Exits exits = leg.exits();
+        final int side = leg.side();
+        final int targetSide = Long.signum(leg.target().value());
+        exits.bindChanges(targetSide == 0 ? side : targetSide);
+        if (exits.side() == 0) {
+            exits.setSide(side);
+        }
+        final SyntheticOrder working = orders.findOpen(leg.target().orderId());
+        final boolean protects = side != 0 && side == exits.side();
+        if (!protects) {
+            exits.setBestTicks(0);
+            if (!awaitsEntry(leg, targetSide, working)) {
+                exits.clearLevels();
+            }
+        }
+        final boolean isBeingClosed =
+                working != null && working.side().sign() == -side && working.leavesLots() >= Math.abs(leg.lots());
+        for (ExitKind kind : KINDS) {
+            if (leg.target().closeOut() != Target.CloseOut.EXIT_TRIGGERED) {
+                update(leg, kind, protects && !isBeingClosed);
+            }
+        }
+        exits.acceptChanges();
+    }
+
+    private static boolean awaitsEntry(PortfolioLeg leg, int targetSide, @Nullable SyntheticOrder working) {
+        final int side = leg.exits().side();
+        if (side == 0) {
+            return working != null || leg.firstLimitOrder() != null;
+        }
+        return targetSide == side || (working != null && working.side().sign() == side);
+    }
+
+    private void update(PortfolioLeg leg, ExitKind kind, boolean isWanted) {
+        final SyntheticOrder order = open(leg, kind);
+        final int side = leg.exits().side();
+        if (order != null && order.isTriggered()) {
+            return; // the next pass begins the close-out
+        }
+        if (order != null
+                && (!isWanted || leg.exits().level(kind) == 0 || order.side().sign() == side)) {
+            cancel(leg, kind, order); // if it protected the other side, the next pass places its successor
+        } else if (!isWanted || leg.exits().level(kind) == 0) {
+            return;
+        } else if (order != null) {
+            resize(leg, order);
+            move(leg, kind, order);
+        } else if (leg.exits().retryNs() == 0) {
+            place(leg, kind);
+        }
+    }
+
+    private void move(PortfolioLeg leg, ExitKind kind, SyntheticOrder order) {
+        if (kind == ExitKind.TRAILING_STOP) {
+            if (order.terms().trailingPpm() != leg.exits().level(kind)) {
+                desk.trail(order, leg.exits().level(kind), order.extremeTicks());
+            }
+        } else if (order.terms().triggerTicks() != triggerTicks(leg, kind)) {
+            if (isReached(leg, kind)) {
+                beginCloseOut(leg, null);
+            } else {
+                desk.amend(order, 0, 0, triggerTicks(leg, kind));
+            }
+        }
+    }
+
+    private void place(PortfolioLeg leg, ExitKind kind) {
+        final Exits exits = leg.exits();
+        if (isHalted(leg)) {
+            exits.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
+            return;
+        }
+        final boolean trails = kind == ExitKind.TRAILING_STOP;
+        if (!trails && isReached(leg, kind)) {
+            beginCloseOut(leg, null);
+            return;
+        }
+        final Proposal proposal = proposer.begin(leg, -exits.side() * exitLots(leg));
+        proposal.terms()
+                .type(kind.orderType(), 0)
+                .trigger(TriggerBy.QUOTE, trails ? 0 : triggerTicks(leg, kind), trails ? exits.level(kind) : 0);
+        if (proposer.decide(proposal) != RejectReason.NONE) {
+            exits.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
+            return;
+        }
+        exits.setOrderId(kind, proposal.orderId());
+        final SyntheticOrder order = open(leg, kind);
+        if (trails && order != null) {
+            final long ticks = OrderSizes.touchTicks(leg.shard(), -exits.side());
+            final boolean isBest = exits.bestTicks() == 0 || exits.side() * (ticks - exits.bestTicks()) > 0;
+            desk.trail(order, exits.level(kind), isBest ? ticks : exits.bestTicks());
+        }
+    }
+
+    /** Rounded to the price step, so that a stop triggers rather sooner. */
+    private static long triggerTicks(PortfolioLeg leg, ExitKind kind) {
+        final long step = leg.shard().instrument().priceStepTicks();
+        final long level = leg.exits().level(kind);
+        return Math.max(1, leg.exits().side() > 0 ? Math.ceilDiv(level, step) : level / step) * step;
+    }
+
+    private static boolean isReached(PortfolioLeg leg, ExitKind kind) {
+        final long priceTicks = OrderSizes.touchTicks(leg.shard(), -leg.exits().side());
+        final long gainTicks = leg.exits().side() * (priceTicks - triggerTicks(leg, kind));
+        return priceTicks > 0 && (kind == ExitKind.STOP_LOSS ? gainTicks <= 0 : gainTicks >= 0);
+    }
+}

@@ -1,0 +1,99 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Shard;
+
+/** The exits that a strategy wants on one leg, and the orders that currently implement them. */
+public final class Exits {
+    private static final int KINDS = 3;
+    private static final int LEVELS = 0;
+    private static final int ORDER_IDS = KINDS;
+    private static final int SIDE = 2 * KINDS;
+    private static final int BEST_TICKS = SIDE + 1;
+    private static final int RETRY_NS = SIDE + 2;
+    private static final int FIELDS = SIDE + 3;
+
+    private final long[] state;
+
+    /** One bit for each kind that was set during the current input. */
+    private int changed;
+
+    Exits(Shard shard, StateBlocks blocks) {
+        state = blocks.declare("the exits on shard " + shard.shardId(), FIELDS);
+    }
+
+    /** The trigger price in ticks, or the distance of a trailing stop in ppm; 0 if there is no such exit. */
+    public long level(ExitKind kind) {
+        return state[LEVELS + kind.ordinal()];
+    }
+
+    void request(ExitKind kind, long level) {
+        setLevel(kind, level);
+        changed |= 1 << kind.ordinal();
+    }
+
+    void setLevel(ExitKind kind, long level) {
+        state[LEVELS + kind.ordinal()] = level;
+    }
+
+    boolean isChanged(ExitKind kind) {
+        return (changed & (1 << kind.ordinal())) != 0;
+    }
+
+    /** Binds the exits that were just set to a side, and drops those that protected the other side. */
+    void bindChanges(int side) {
+        if (changed != 0 && side != side()) {
+            for (int i = 0; side() != 0 && i < KINDS; i++) {
+                state[LEVELS + i] = (changed & (1 << i)) == 0 ? 0 : state[LEVELS + i];
+            }
+            setSide(side);
+            setBestTicks(0);
+        }
+    }
+
+    void acceptChanges() {
+        changed = 0;
+    }
+
+    void clearLevels() {
+        for (int i = 0; i < KINDS; i++) {
+            state[LEVELS + i] = 0;
+        }
+        setSide(0);
+        setBestTicks(0);
+    }
+
+    long orderId(ExitKind kind) {
+        return state[ORDER_IDS + kind.ordinal()];
+    }
+
+    void setOrderId(ExitKind kind, long orderId) {
+        state[ORDER_IDS + kind.ordinal()] = orderId;
+    }
+
+    /** The sign of the position that the levels protect; 0 until that is known. */
+    int side() {
+        return (int) state[SIDE];
+    }
+
+    void setSide(int side) {
+        state[SIDE] = side;
+    }
+
+    /** The best price that the trailing stop had seen when its order last ended; 0 if none. */
+    long bestTicks() {
+        return state[BEST_TICKS];
+    }
+
+    void setBestTicks(long ticks) {
+        state[BEST_TICKS] = ticks;
+    }
+
+    /** When exits that could not be placed are tried again; 0 if none waits. */
+    long retryNs() {
+        return state[RETRY_NS];
+    }
+
+    void setRetryNs(long timeNs) {
+        state[RETRY_NS] = timeNs;
+    }
+}

@@ -1,0 +1,61 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Instrument;
+
+/** One strategy's part of a shard's position, booked at average cost like the ledger. Amounts are in 10^-8 of an asset. */
+public final class OwnPosition {
+    private static final int UNITS = 0;
+    private static final int COST = 1;
+    private static final int REALISED = 2;
+    private static final int FIELDS = 3;
+
+    private final Shard shard;
+    private final long[] state;
+
+    OwnPosition(Shard shard, StateBlocks blocks) {
+        this.shard = shard;
+        state = blocks.declare("the position on shard " + shard.shardId(), FIELDS);
+    }
+
+    /** @param units the change of the position, after any fee in the base asset */
+    void book(long priceTicks, long units, long feeUnits) {
+        final Instrument instrument = shard.instrument();
+        final long held = state[UNITS];
+        long realised = 0;
+        if (Long.signum(held) * Long.signum(units) < 0) {
+            final long closed = Math.min(Math.abs(held), Math.abs(units));
+            realised = instrument.valueUnits(priceTicks, Long.signum(held) * closed)
+                    - Money.multiplyDivide(state[COST], closed, Math.abs(held));
+        }
+        state[UNITS] += units;
+        state[COST] += instrument.valueUnits(priceTicks, units) + realised;
+        state[REALISED] += realised - feeUnits;
+    }
+
+    void bookFunding(long amountUnits) {
+        state[REALISED] += amountUnits;
+    }
+
+    /** Exact, in the base asset; negative if short. */
+    public long units() {
+        return state[UNITS];
+    }
+
+    public long costUnits() {
+        return state[COST];
+    }
+
+    /** After fees and funding. */
+    public long realisedUnits() {
+        return state[REALISED];
+    }
+
+    /** Signed. Without a price, the position is valued at its cost. */
+    public long valueUnits(long priceTicks) {
+        return priceTicks == 0 || units() == 0
+                ? costUnits()
+                : shard.instrument().valueUnits(priceTicks, units());
+    }
+}

@@ -1,0 +1,36 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+/** What is waiting across all strategies, so that an input with nothing to do costs two comparisons. It is derived, and in no snapshot. */
+public final class PortfolioAgenda {
+    /** Nothing is due before this time; 0 if that must be recalculated. */
+    private long nextDueNs;
+
+    private boolean hasWork;
+
+    /** When the next bar, schedule or retry may be due. */
+    public long nextDueNs() {
+        return nextDueNs;
+    }
+
+    public void expect(long dueNs) {
+        nextDueNs = Math.min(nextDueNs, dueNs);
+    }
+
+    /** Returns the due time and forgets it: the caller {@linkplain #expect announces} all later ones again. */
+    public long takeDueNs() {
+        final long dueNs = nextDueNs;
+        nextDueNs = Long.MAX_VALUE;
+        return dueNs;
+    }
+
+    void markWork() {
+        hasWork = true;
+    }
+
+    /** Returns whether a portfolio has changed since the last call. */
+    boolean takeWork() {
+        final boolean hadWork = hasWork;
+        hasWork = false;
+        return hadWork;
+    }
+}

@@ -1,0 +1,114 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.ledger.ShardAccounts;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.strategy.Parameter;
+
+/** A portfolio's equity and cash, in 10^-8 of its settlement asset; {@link Money#OVERFLOW} while a balance is not known. */
+public final class PortfolioFunds {
+    /** Left unspent by a spot purchase, besides the fee, in case the price moves before the order arrives. */
+    private static final long HEADROOM_PPM = 1_000;
+
+    private final StrategyPortfolio portfolio;
+    private final Parameter capital;
+
+    /** One shard of each account. */
+    private final Slots<Shard> wallets = new Slots<>();
+
+    /** @param capital the strategy's allocation; 0 stands for all the cash of its accounts */
+    PortfolioFunds(StrategyPortfolio portfolio, Parameter capital) {
+        this.portfolio = portfolio;
+        this.capital = capital;
+        final Slots<Shard> byAccount = new Slots<>();
+        for (PortfolioLeg leg : portfolio.legs()) {
+            final int accountId = leg.shard().account().accountId();
+            if (byAccount.find(accountId) == null) {
+                byAccount.put(accountId, leg.shard());
+                wallets.add(leg.shard());
+            }
+        }
+    }
+
+    public long equityUnits() {
+        long sum = capital.get();
+        for (int i = 0; capital.get() == 0 && i < wallets.end(); i++) {
+            final ShardAccounts accounts = wallets.get(i).accounts();
+            if (!accounts.isWalletKnown()) {
+                return Money.OVERFLOW;
+            }
+            sum += accounts.walletUnits();
+        }
+        for (PortfolioLeg leg : portfolio.legs()) {
+            if (capital.get() > 0) {
+                sum += leg.pnlUnits();
+            } else if (leg.position().units() != 0) {
+                final long valueUnits = leg.position().valueUnits(leg.priceTicks());
+                sum += isSpot(leg.shard())
+                        ? valueUnits
+                        : valueUnits - leg.position().costUnits();
+            }
+        }
+        return sum;
+    }
+
+    /** Equity less spot positions, the margin of derivative positions, and the strategy's open spot purchases. */
+    public long cashUnits() {
+        long cash = equityUnits();
+        if (cash == Money.OVERFLOW) {
+            return cash;
+        }
+        for (PortfolioLeg leg : portfolio.legs()) {
+            cash -= Math.abs(leg.position().valueUnits(leg.priceTicks()))
+                    / Math.max(1, leg.shard().leverage());
+        }
+        final SyntheticOrders orders = portfolio.orders();
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            cash -= order.strategyId() == portfolio.strategyId() ? reservedUnits(order) : 0;
+        }
+        return cash;
+    }
+
+    /** The largest market purchase on a spot shard that the wallet and the allocation can pay for. */
+    long affordableLots(Shard shard) {
+        long free = shard.accounts().isWalletKnown() ? freeInWallet(shard) : Long.MAX_VALUE / 4;
+        if (capital.get() > 0) {
+            free = Math.min(free, cashUnits());
+        }
+        final long costPpm = Money.PPM + shard.instrument().takerFeePpm() + HEADROOM_PPM;
+        return OrderSizes.lotsWorth(
+                shard,
+                Money.multiplyDivide(Math.max(0, free), Money.PPM, costPpm),
+                shard.book().askTicks());
+    }
+
+    private long freeInWallet(Shard shard) {
+        long free = shard.accounts().walletUnits();
+        final SyntheticOrders orders = portfolio.orders();
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            final boolean isSameWallet = order.shard().account() == shard.account()
+                    && order.shard().instrument().settleAssetId()
+                            == shard.instrument().settleAssetId();
+            free -= isSameWallet ? reservedUnits(order) : 0;
+        }
+        return free;
+    }
+
+    private static long reservedUnits(SyntheticOrder order) {
+        if (order.side() != Side.BUY || !isSpot(order.shard())) {
+            return 0;
+        }
+        final long priceTicks = order.priceTicks() > 0
+                ? order.priceTicks()
+                : order.shard().book().askTicks();
+        return Math.max(0, order.shard().instrument().notionalUnits(priceTicks, order.reservedLots()));
+    }
+
+    private static boolean isSpot(Shard shard) {
+        return shard.instrument().kind().isSpot();
+    }
+}

@@ -1,0 +1,61 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.strategy.Parameter;
+import io.lockstep.statemachine.engine.strategy.StrategyTrace;
+import io.lockstep.statemachine.engine.strategy.StrategyTraces;
+import io.lockstep.statemachine.engine.time.EngineClock;
+import org.jspecify.annotations.Nullable;
+
+/** What the host of a strategy's code needs to make it a portfolio strategy. */
+public final class PortfolioHost {
+    private final int strategyId;
+    private final Slots<Shard> shards;
+    private final EngineClock clock;
+    private final SyntheticOrders orders;
+    private final PortfolioAgenda agenda;
+    private final StrategyTraces traces;
+    private @Nullable StrategyPortfolio portfolio;
+
+    public PortfolioHost(
+            int strategyId,
+            Slots<Shard> shards,
+            EngineClock clock,
+            SyntheticOrders orders,
+            PortfolioAgenda agenda,
+            StrategyTraces traces) {
+        this.strategyId = strategyId;
+        this.shards = shards;
+        this.clock = clock;
+        this.orders = orders;
+        this.agenda = agenda;
+        this.traces = traces;
+    }
+
+    /**
+     * To be called once, while the strategy is constructed.
+     *
+     * @param capital the strategy's allocation in 10^-8 of the settlement asset; 0 stands for all the cash of its accounts
+     */
+    public StrategyPortfolio open(Parameter capital, PortfolioListener listener) {
+        portfolio = new StrategyPortfolio(strategyId, shards, capital, clock, orders, agenda, listener);
+        return portfolio;
+    }
+
+    /** Null for a strategy that trades through proposals alone. */
+    public @Nullable StrategyPortfolio portfolio() {
+        return portfolio;
+    }
+
+    /** All shards of the strategy, in the order of its definition. */
+    public Slots<Shard> shards() {
+        return shards;
+    }
+
+    /** Null in a live cell. */
+    public @Nullable StrategyTrace trace() {
+        return traces.trace();
+    }
+}

@@ -1,0 +1,208 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.order.OrderTerms;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import org.jspecify.annotations.Nullable;
+
+/** One shard of a portfolio, with the strategy's own position, target and exits. Requests take effect after the callback. */
+public final class PortfolioLeg {
+    private final StrategyPortfolio portfolio;
+    private final int index;
+    private final Shard shard;
+    private final OwnPosition position;
+    private final Target target;
+    private final Exits exits;
+
+    /** Whether the rebalancer must look at it; false between inputs. */
+    boolean needsWork;
+
+    /** Whether it is part of the rebalancer's current pass. */
+    boolean isInPass;
+
+    PortfolioLeg(StrategyPortfolio portfolio, int index, Shard shard, StateBlocks blocks) {
+        this.portfolio = portfolio;
+        this.index = index;
+        this.shard = shard;
+        position = new OwnPosition(shard, blocks);
+        target = new Target(shard, blocks);
+        exits = new Exits(shard, blocks);
+    }
+
+    /** @param value lots, or for a weight parts per billion of equity */
+    public void requestTarget(Target.Kind kind, long value) {
+        if (value == 0
+                && position.units() == 0
+                && !target.isPending()
+                && shard.scope().openOrders() == 0) {
+            return; // strategies repeat close() on every bar
+        }
+        if (!target.isPending() && !target.isClosingOut()) {
+            target.setFailures(0);
+        }
+        target.set(
+                value == 0 ? Target.Kind.LOTS : kind,
+                value,
+                portfolio.nowNs(),
+                portfolio.orders().nextOrderId());
+        target.setRetryNs(Math.min(target.retryNs(), portfolio.nowNs() + Rebalancer.RETRY_NS));
+        if (target.retryNs() != 0) {
+            portfolio.agenda().expect(target.retryNs());
+        }
+        markChanged();
+    }
+
+    /** @param level see {@link Exits#level} */
+    public void requestExit(ExitKind kind, long level) {
+        exits.request(kind, level);
+        markChanged();
+    }
+
+    /** Requests the cancellation of the limit orders that have been proposed so far. */
+    public void requestCancelAll() {
+        target.cancelBelow(portfolio.orders().nextOrderId());
+        markChanged();
+    }
+
+    void closeOut(Target.CloseOut cause) {
+        target.set(Target.Kind.NONE, 0, portfolio.nowNs(), portfolio.orders().nextOrderId());
+        target.setCloseOut(cause);
+        target.setFailures(0);
+        target.setRetryNs(0);
+        markChanged();
+    }
+
+    void book(long priceTicks, long units, long feeUnits) {
+        position.book(priceTicks, units, feeUnits);
+        markChanged();
+    }
+
+    public void markChanged() {
+        needsWork = true;
+        portfolio.markChanged();
+    }
+
+    /** The position, rounded toward zero to the step of a market order. */
+    public long lots() {
+        final long units = position.units();
+        return units == 0
+                ? 0
+                : OrderSizes.toStep(shard, units / shard.instrument().unitsPerLot());
+    }
+
+    /** The sign of the position; 0 if it is too small to be closed. */
+    public int side() {
+        final long lots = lots();
+        return lots != 0 && OrderSizes.isTradable(shard, -lots) ? Long.signum(lots) : 0;
+    }
+
+    /** Whether it will have a position once its target is reached. */
+    public boolean isInvested() {
+        return target.isPending() ? target.value() != 0 : !target.isClosingOut() && side() != 0;
+    }
+
+    /** The last trade price, kept within the quote; 0 without market data. */
+    public long priceTicks() {
+        final Book book = shard.book();
+        final long last = book.lastTradeTicks();
+        if (book.twiceMidTicks() == 0) {
+            return last;
+        }
+        return last == 0 ? book.twiceMidTicks() / 2 : Math.max(book.bidTicks(), Math.min(last, book.askTicks()));
+    }
+
+    /** Realised and unrealised, after fees and funding. */
+    public long pnlUnits() {
+        return position.realisedUnits() + position.valueUnits(priceTicks()) - position.costUnits();
+    }
+
+    public boolean isWarm() {
+        for (BarPeriod period : portfolio.periods()) {
+            if (period.series(this).size() < period.warmup()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The oldest open limit order of the strategy on this leg; null if there is none. */
+    public @Nullable SyntheticOrder firstLimitOrder() {
+        return shard.scope().openOrders() == 0
+                ? null
+                : skipOthers(portfolio.orders().firstOpen());
+    }
+
+    /** @param order must still be open */
+    public @Nullable SyntheticOrder nextLimitOrder(SyntheticOrder order) {
+        return skipOthers(portfolio.orders().after(order));
+    }
+
+    private @Nullable SyntheticOrder skipOthers(@Nullable SyntheticOrder from) {
+        SyntheticOrder order = from;
+        while (order != null
+                && (order.shard() != shard
+                        || order.strategyId() != portfolio.strategyId()
+                        || order.terms().type() != OrderType.LIMIT)) {
+            order = portfolio.orders().after(order);
+        }
+        return order;
+    }
+
+    /** Whether a limit order that is being cancelled could still fill. */
+    boolean awaitsCancels() {
+        for (SyntheticOrder order = firstLimitOrder(); order != null; order = nextLimitOrder(order)) {
+            if (target.supersedes(order) || order.goal() == SyntheticOrder.Goal.CANCEL) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a new limit order must be held back, because earlier requests are about to free or change the position. */
+    public boolean holdsLimitOrders() {
+        return target.isPending()
+                || target.isClosingOut()
+                || target.orderId() != SyntheticOrder.NONE
+                || awaitsCancels();
+    }
+
+    /** The quantity that a limit order may have: a spot sale must not offer coins that are not the strategy's own. */
+    public long allowedLots(OrderTerms terms) {
+        final long stepLots = shard.instrument().quantityStepLots();
+        if (terms.side() == Side.BUY || !shard.instrument().kind().isSpot()) {
+            return terms.quantityLots();
+        }
+        long freeLots = position.units() / shard.instrument().unitsPerLot();
+        for (SyntheticOrder order = firstLimitOrder(); order != null; order = nextLimitOrder(order)) {
+            freeLots -= order.side() == Side.SELL ? order.reservedLots() : 0;
+        }
+        return Math.min(terms.quantityLots(), Math.max(0, freeLots) / stepLots * stepLots);
+    }
+
+    StrategyPortfolio portfolio() {
+        return portfolio;
+    }
+
+    public int index() {
+        return index;
+    }
+
+    public Shard shard() {
+        return shard;
+    }
+
+    public OwnPosition position() {
+        return position;
+    }
+
+    public Target target() {
+        return target;
+    }
+
+    public Exits exits() {
+        return exits;
+    }
+}

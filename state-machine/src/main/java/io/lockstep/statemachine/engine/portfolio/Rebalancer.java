@@ -1,0 +1,316 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Limits;
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.OrderDesk;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.ProposalDesk;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.risk.RiskEngine;
+import io.lockstep.statemachine.engine.strategy.Proposal;
+import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
+
+/**
+ * Turns the targets and exits of portfolio strategies into orders. It runs after an input's proposals, for the legs that have changed.
+ * Each pass decides from the current position and open orders, so there is no intermediate step to get stuck in. A leg has at most one
+ * market order at a time.
+ */
+public final class Rebalancer {
+    static final long RETRY_NS = 1_000_000_000L;
+
+    /** The pause doubles with each failure, up to 64 s. */
+    private static final int MAX_DOUBLINGS = 6;
+
+    private static final int MAX_PASSES = 1_000;
+    private static final long PPB = 1_000_000_000L;
+
+    private final SyntheticOrders orders;
+    private final StrategyRuntime strategies;
+    private final OrderDesk desk;
+    private final RiskEngine risk;
+    private final PortfolioOrders proposer;
+    private final ExitOrders exits;
+
+    public Rebalancer(
+            Limits limits,
+            SyntheticOrders orders,
+            StrategyRuntime strategies,
+            ProposalDesk proposals,
+            OrderDesk desk,
+            RiskEngine risk) {
+        this.orders = orders;
+        this.strategies = strategies;
+        this.desk = desk;
+        this.risk = risk;
+        proposer = new PortfolioOrders(limits, orders, proposals);
+        exits = new ExitOrders(orders, desk, risk, proposer);
+    }
+
+    /**
+     * Makes one pass over the portfolios that have changed, and returns whether there were any.
+     *
+     * @param pass the number of earlier passes for this input
+     */
+    public boolean work(int pass) {
+        if (!strategies.agenda().takeWork()) {
+            return false;
+        }
+        for (int id = 0; id < strategies.end(); id++) {
+            final StrategySlot slot = strategies.find(id);
+            final StrategyPortfolio portfolio = slot == null ? null : slot.portfolio();
+            if (slot != null && portfolio != null && portfolio.takeWork()) {
+                if (pass > MAX_PASSES && strategies.mayPropose(id)) {
+                    strategies.fault(
+                            slot,
+                            new IllegalStateException(
+                                    "the strategy answers each rejection with another order, without end"));
+                }
+                work(portfolio);
+                if (slot.state() == StrategyState.EXITING && !isClosingOut(portfolio)) {
+                    slot.context().exited();
+                }
+            }
+        }
+        return true;
+    }
+
+    private void work(StrategyPortfolio portfolio) {
+        boolean isReducing = false;
+        for (PortfolioLeg leg : portfolio.legs()) {
+            leg.isInPass = leg.needsWork;
+            leg.needsWork = false;
+            if (leg.isInPass) {
+                settleOrder(leg);
+                exits.review(leg);
+                cancelSuperseded(leg);
+                convertWeight(leg);
+                reduce(leg);
+            }
+            isReducing |= isReducing(leg);
+        }
+        for (PortfolioLeg leg : portfolio.legs()) {
+            if (!isReducing && leg.target().isPending()) {
+                increase(leg);
+            }
+            if (leg.isInPass) {
+                releaseLimitOrders(leg);
+                exits.update(leg);
+            }
+        }
+    }
+
+    private static boolean isClosingOut(StrategyPortfolio portfolio) {
+        for (PortfolioLeg leg : portfolio.legs()) {
+            if (leg.target().isClosingOut()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Takes note of a market order that has ended. */
+    private void settleOrder(PortfolioLeg leg) {
+        final Target target = leg.target();
+        final SyntheticOrder order = target.orderId() == SyntheticOrder.NONE ? null : orders.find(target.orderId());
+        if (order != null && !order.isEnded()) {
+            if (order.state() == OrderState.WAITING && !target.owns(order.orderId())) {
+                desk.cancel(order); // it has not reached the venue, and is out of date
+            }
+            return;
+        }
+        final boolean wasLast = target.isLastOrder();
+        target.setOrder(SyntheticOrder.NONE, false);
+        if (order == null || !target.owns(order.orderId())) {
+            return;
+        }
+        if (order.state() == OrderState.FILLED) {
+            target.setFailures(0);
+            if (wasLast) {
+                target.drop();
+            }
+        } else if (isHalted(leg)
+                || (order.state() == OrderState.REJECTED && order.side().sign() * leg.lots() >= 0)) {
+            target.drop();
+        } else {
+            backOff(leg, false);
+        }
+    }
+
+    private boolean isHalted(PortfolioLeg leg) {
+        return risk.isHalted(leg.shard(), leg.portfolio().strategyId());
+    }
+
+    private void cancelSuperseded(PortfolioLeg leg) {
+        SyntheticOrder order = leg.firstLimitOrder();
+        while (order != null) {
+            final SyntheticOrder next = leg.nextLimitOrder(order);
+            if (leg.target().supersedes(order) && order.goal() != SyntheticOrder.Goal.CANCEL) {
+                desk.cancel(order);
+            }
+            order = next;
+        }
+    }
+
+    private void convertWeight(PortfolioLeg leg) {
+        final Target target = leg.target();
+        if (target.kind() != Target.Kind.WEIGHT) {
+            return;
+        }
+        final long equityUnits = leg.portfolio().funds().equityUnits();
+        final long amountUnits = Money.multiplyDivide(Math.max(0, equityUnits), target.value(), PPB);
+        if (equityUnits != Money.OVERFLOW && amountUnits != Money.OVERFLOW && leg.priceTicks() > 0) {
+            target.convertWeight(OrderSizes.lotsWorth(leg.shard(), amountUnits, leg.priceTicks()));
+        } else if (target.isExpired(leg.portfolio().nowNs())) {
+            giveUp(leg, "target dropped: the price or the account's balance was unknown for a minute");
+        } else if (target.retryNs() == 0) {
+            target.setRetryNs(proposer.wakeAfter(leg, RETRY_NS));
+        }
+    }
+
+    private void giveUp(PortfolioLeg leg, String note) {
+        strategies.note(leg.portfolio().strategyId(), leg.shard(), note);
+        leg.target().drop();
+        leg.markChanged();
+    }
+
+    /** The signed quantity that takes the position toward zero, and at most to zero; 0 if there is none to trade. */
+    private static long reductionLots(PortfolioLeg leg) {
+        final Target target = leg.target();
+        if (!target.isClosingOut() && (!target.isPending() || target.kind() == Target.Kind.WEIGHT)) {
+            return 0;
+        }
+        final long lots = leg.lots();
+        final long wanted = target.isClosingOut() ? 0 : OrderSizes.toStep(leg.shard(), target.value());
+        final long change = Math.clamp(wanted, Math.min(0, lots), Math.max(0, lots)) - lots;
+        return OrderSizes.isTradable(leg.shard(), change) ? change : 0;
+    }
+
+    /** Whether increases should wait for this leg. One that is failing, or whose outcome is in doubt, does not hold up the others. */
+    private static boolean isReducing(PortfolioLeg leg) {
+        return reductionLots(leg) != 0
+                && leg.target().failures() == 0
+                && leg.shard().inDoubt() == 0;
+    }
+
+    private void reduce(PortfolioLeg leg) {
+        final Target target = leg.target();
+        if (target.orderId() != SyntheticOrder.NONE || leg.awaitsCancels()) {
+            return;
+        }
+        final SyntheticOrder exit = exits.triggered(leg);
+        final long lots = reductionLots(leg);
+        if (exit != null) {
+            exits.startTriggered(leg, exit);
+        } else if (lots == 0) {
+            target.setCloseOut(Target.CloseOut.NONE);
+        } else if (target.retryNs() == 0) {
+            final long part = OrderSizes.firstPart(leg.shard(), lots, true);
+            final boolean isLast =
+                    !target.isClosingOut() && leg.lots() + part == OrderSizes.toStep(leg.shard(), target.value());
+            send(leg, part, isLast, true);
+        }
+    }
+
+    private void increase(PortfolioLeg leg) {
+        final Target target = leg.target();
+        if (target.kind() == Target.Kind.WEIGHT
+                || target.isClosingOut()
+                || target.orderId() != SyntheticOrder.NONE
+                || reductionLots(leg) != 0
+                || leg.awaitsCancels()) {
+            return;
+        }
+        final Shard shard = leg.shard();
+        final long lots = OrderSizes.toStep(shard, target.value()) - leg.lots();
+        if (!OrderSizes.isTradable(shard, lots)) {
+            if (target.value() != 0 && leg.side() == 0) {
+                giveUp(leg, "target not traded: it is below the venue's minimum order");
+            }
+            target.drop();
+            leg.markChanged();
+        } else if (!leg.isWarm()) {
+            giveUp(leg, "target not traded: the instrument is still warming up");
+        } else if (target.isExpired(leg.portfolio().nowNs())) {
+            giveUp(leg, "target dropped: it could not be reached within a minute");
+        } else if (target.retryNs() == 0) {
+            final long affordable = affordableLots(leg, lots);
+            final long part = OrderSizes.firstPart(shard, affordable, false);
+            if (OrderSizes.isTradable(shard, part)) {
+                send(leg, part, part == affordable, false);
+            } else {
+                giveUp(leg, "target not traded: the free cash is below the venue's minimum order");
+            }
+        }
+    }
+
+    private static long affordableLots(PortfolioLeg leg, long lots) {
+        final Shard shard = leg.shard();
+        final boolean isLimited = leg.target().kind() == Target.Kind.WEIGHTED_LOTS
+                && shard.instrument().kind().isSpot()
+                && shard.book().askTicks() > 0;
+        return isLimited ? Math.min(lots, leg.portfolio().funds().affordableLots(shard)) : lots;
+    }
+
+    private void send(PortfolioLeg leg, long lots, boolean isLast, boolean isReduction) {
+        final Target target = leg.target();
+        final RejectReason gate = risk.closed(leg.shard(), leg.portfolio().strategyId());
+        if (target.failures() > 0 && (isTemporary(gate) || (gate == RejectReason.HALTED && target.isClosingOut()))) {
+            target.setRetryNs(proposer.wakeAfter(leg, RETRY_NS)); // the first rejection has reported the obstacle
+            return;
+        }
+        if (lots == -leg.lots() && gate == RejectReason.NONE) {
+            exits.disarm(leg);
+        }
+        final Proposal proposal = proposer.begin(leg, lots).market().retryUnsentFor(Proposal.RETRY_UNSENT_NS);
+        target.setOrder(proposal.orderId(), isLast);
+        final RejectReason reason = proposer.decide(proposal);
+        if (reason == RejectReason.NONE) {
+            return;
+        }
+        target.setOrder(SyntheticOrder.NONE, false);
+        backOff(leg, isTemporary(reason) || !isReduction || reason == RejectReason.HALTED);
+        final boolean isHopeless = reason == RejectReason.HALTED || (!isReduction && !isTemporary(reason));
+        if (isHopeless && target.owns(proposal.orderId())) { // onRejected may have set another target
+            target.drop();
+        }
+        leg.markChanged();
+    }
+
+    /** The pause also bounds a strategy that answers each rejection with a new target. */
+    private void backOff(PortfolioLeg leg, boolean isBrief) {
+        final Target target = leg.target();
+        final long doublings = isBrief ? 0 : Math.min(target.failures(), MAX_DOUBLINGS);
+        target.setRetryNs(proposer.wakeAfter(leg, RETRY_NS << doublings));
+        target.setFailures(target.failures() + 1);
+    }
+
+    private static boolean isTemporary(RejectReason reason) {
+        return switch (reason) {
+            case NO_GATEWAY, STALE_BOOK, STALE_VALUATION, SHARD_IN_DOUBT, ORDER_RATE, MARGIN_UNKNOWN -> true;
+            default -> false;
+        };
+    }
+
+    private void releaseLimitOrders(PortfolioLeg leg) {
+        SyntheticOrder order = leg.firstLimitOrder();
+        if (order == null || leg.holdsLimitOrders()) {
+            return;
+        }
+        while (order != null) {
+            final SyntheticOrder next = leg.nextLimitOrder(order);
+            if (order.isHeld()) {
+                desk.release(order, leg.allowedLots(order.terms()));
+                if (order.isEnded()) {
+                    final Proposal rejected = proposer.describe(order);
+                    strategies.onDecided(rejected, order.reason());
+                }
+            }
+            order = next;
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import org.jspecify.annotations.Nullable;
+
+/** The portfolio strategies that trade a shard. It attributes the shard's fills and funding to their own positions. */
+public final class ShardOwners {
+    private final Slots<PortfolioLeg> legs = new Slots<>();
+
+    /** Null unless this is a portfolio strategy of the shard. */
+    public @Nullable PortfolioLeg find(int strategyId) {
+        return legs.find(strategyId);
+    }
+
+    void put(int strategyId, PortfolioLeg leg) {
+        legs.put(strategyId, leg);
+    }
+
+    void remove(int strategyId) {
+        legs.remove(strategyId);
+    }
+
+    /** Whether an order is the stop-loss, take-profit or trailing stop of a portfolio strategy. */
+    public boolean isExit(SyntheticOrder order) {
+        return order.terms().type().isTriggered() && find(order.strategyId()) != null;
+    }
+
+    /**
+     * To be called after a trade has been booked in the ledger.
+     *
+     * @param strategyId {@link SyntheticOrder#NO_STRATEGY} for an operator's order, a liquidation or a correction
+     * @param unitsBefore the shard's position before the trade
+     */
+    public void onTrade(Shard shard, int strategyId, long priceTicks, long unitsBefore, long feeUnits) {
+        final long units = shard.position().units() - unitsBefore;
+        final PortfolioLeg owner = find(strategyId);
+        if (owner != null) {
+            owner.book(priceTicks, units, feeUnits);
+        } else if (strategyId == SyntheticOrder.NO_STRATEGY && legs.end() > 0) {
+            closeFromOutside(priceTicks, unitsBefore, units);
+        }
+    }
+
+    /**
+     * A trade from outside first offsets the part of the position that no strategy owns, and then closes the strategies' positions.
+     * Otherwise the stop of a position that an operator has closed would open the opposite one.
+     */
+    private void closeFromOutside(long priceTicks, long unitsBefore, long units) {
+        long unowned = unitsBefore;
+        for (int id = 0; id < legs.end(); id++) {
+            final PortfolioLeg leg = find(id);
+            unowned -= leg == null ? 0 : leg.position().units();
+        }
+        long rest = units - closingPart(units, unowned);
+        for (int id = 0; id < legs.end(); id++) {
+            final PortfolioLeg leg = find(id);
+            final long part = leg == null ? 0 : closingPart(rest, leg.position().units());
+            if (leg != null && part != 0) {
+                leg.book(priceTicks, part, 0);
+                rest -= part;
+            }
+        }
+    }
+
+    private static long closingPart(long units, long held) {
+        return Long.signum(units) * Long.signum(held) < 0
+                ? Long.signum(units) * Math.min(Math.abs(units), Math.abs(held))
+                : 0;
+    }
+
+    /** Funding is paid on the net position, and shared in proportion. */
+    public void onFunding(Shard shard, long amountUnits) {
+        final long net = shard.position().units();
+        for (int id = 0; net != 0 && id < legs.end(); id++) {
+            final PortfolioLeg leg = find(id);
+            if (leg != null) {
+                final long share = Long.signum(net) * leg.position().units();
+                final long part = Money.multiplyDivide(amountUnits, share, Math.abs(net));
+                leg.position().bookFunding(part == Money.OVERFLOW ? 0 : part);
+            }
+        }
+    }
+}

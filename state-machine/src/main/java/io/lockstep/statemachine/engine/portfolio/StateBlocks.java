@@ -1,0 +1,63 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Slots;
+import org.agrona.collections.Object2ObjectHashMap;
+
+/** The persistent state of a portfolio strategy, as named arrays. A snapshot stores them in the order of their declaration. */
+public final class StateBlocks {
+    /** Keeps the strategy's part of a snapshot below 32 MB. */
+    private static final int MAX_VALUES = 4_000_000;
+
+    private final Slots<String> keys = new Slots<>();
+    private final Slots<long[]> blocks = new Slots<>();
+    private final Object2ObjectHashMap<String, long[]> byKey = new Object2ObjectHashMap<>();
+    private int totalValues;
+
+    /** @throws IllegalArgumentException if the key is taken, or the state would become too large */
+    public long[] declare(String key, int size) {
+        if (has(key)) {
+            throw new IllegalArgumentException(key + " is declared twice: give each declaration its own name");
+        }
+        if (size < 1) {
+            throw new IllegalArgumentException("the size of " + key + " must be positive, but is " + size);
+        }
+        if (size > MAX_VALUES - totalValues) {
+            throw new IllegalArgumentException(
+                    "a strategy can keep " + MAX_VALUES + " numbers, of which each bar takes 5, but "
+                            + key + " needs " + size + " more than the " + totalValues
+                            + " already declared: use fewer instruments or a shorter warm-up");
+        }
+        final long[] values = new long[size];
+        totalValues += size;
+        keys.add(key);
+        blocks.add(values);
+        byKey.put(key, values);
+        return values;
+    }
+
+    public boolean has(String key) {
+        return byKey.containsKey(key);
+    }
+
+    /** Copies every block that has the same key and size in the previous version. */
+    void inherit(StateBlocks previous) {
+        for (int i = 0; i < count(); i++) {
+            final long[] old = previous.byKey.get(key(i));
+            if (old != null && old.length == values(i).length) {
+                System.arraycopy(old, 0, values(i), 0, old.length);
+            }
+        }
+    }
+
+    public int count() {
+        return blocks.end();
+    }
+
+    public String key(int index) {
+        return keys.get(index);
+    }
+
+    public long[] values(int index) {
+        return blocks.get(index);
+    }
+}

@@ -1,0 +1,317 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.strategy.CandleInputs;
+import io.lockstep.statemachine.engine.strategy.Parameter;
+import io.lockstep.statemachine.engine.time.EngineClock;
+import org.jspecify.annotations.Nullable;
+
+/** The legs, bars and persistent state of one portfolio strategy. Bars are built from its definition on, even while it is stopped. */
+public final class StrategyPortfolio {
+    public static final int MAX_LEGS = 200;
+    public static final int MAX_PERIODS = 8;
+
+    private final int strategyId;
+    private final EngineClock clock;
+    private final SyntheticOrders orders;
+    private final PortfolioAgenda agenda;
+    private final PortfolioListener listener;
+    private final StateBlocks blocks = new StateBlocks();
+    private final PortfolioLeg[] legs;
+    private final PortfolioFunds funds;
+    private BarPeriod[] periods = new BarPeriod[0];
+    private boolean needsWork;
+
+    /** @throws IllegalArgumentException if the shards cannot form a portfolio */
+    public StrategyPortfolio(
+            int strategyId,
+            Slots<Shard> shards,
+            Parameter capital,
+            EngineClock clock,
+            SyntheticOrders orders,
+            PortfolioAgenda agenda,
+            PortfolioListener listener) {
+        this.strategyId = strategyId;
+        this.clock = clock;
+        this.orders = orders;
+        this.agenda = agenda;
+        this.listener = listener;
+        legs = new PortfolioLeg[shards.end()];
+        for (int i = 0; i < legs.length; i++) {
+            requireCompatible(shards.get(i).instrument(), shards.get(0).instrument());
+            legs[i] = new PortfolioLeg(this, i, shards.get(i), blocks);
+        }
+        funds = new PortfolioFunds(this, capital);
+    }
+
+    private static void requireCompatible(Instrument instrument, Instrument first) {
+        if (instrument.kind().isInverse()) {
+            throw new IllegalArgumentException(instrument.symbol()
+                    + " is an inverse contract, but a portfolio trades only spot and linear contracts: leave it out");
+        }
+        if (instrument.settleAssetId() != first.settleAssetId()) {
+            throw new IllegalArgumentException("the instruments of a portfolio must settle in one asset, but "
+                    + first.symbol() + " settles in " + first.settleAsset() + " and " + instrument.symbol() + " in "
+                    + instrument.settleAsset() + ": leave one of them out");
+        }
+    }
+
+    /** Declares a time frame. */
+    public BarPeriod addPeriod(long lengthNs, int warmup) {
+        if (periods.length == MAX_PERIODS) {
+            throw new IllegalArgumentException("a strategy can have at most " + MAX_PERIODS + " time frames");
+        }
+        final BarPeriod added = new BarPeriod(blocks, lengthNs, warmup, clock.nowNs());
+        final BarPeriod[] sorted = new BarPeriod[periods.length + 1];
+        int at = 0;
+        while (at < periods.length && periods[at].lengthNs() > lengthNs) {
+            at++;
+        }
+        System.arraycopy(periods, 0, sorted, 0, at);
+        System.arraycopy(periods, at, sorted, at + 1, periods.length - at);
+        sorted[at] = added;
+        periods = sorted;
+        return added;
+    }
+
+    /** To be called once, after the last declaration. */
+    public void allocateBars() {
+        for (BarPeriod period : periods) {
+            period.allocate(blocks, legs);
+        }
+    }
+
+    /** Whether every leg of the previous version that still has a position or an open order is also a leg of this one. */
+    public boolean canReplace(StrategyPortfolio previous) {
+        for (PortfolioLeg old : previous.legs) {
+            if (indexOf(old.shard()) < 0
+                    && (old.side() != 0 || old.holdsLimitOrders() || old.firstLimitOrder() != null)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private int indexOf(Shard shard) {
+        for (PortfolioLeg leg : legs) {
+            if (leg.shard() == shard) {
+                return leg.index();
+            }
+        }
+        return -1;
+    }
+
+    /** Makes this the owner of its shards, and takes over the positions, exits, bars and matching state of a previous version. */
+    public void install(@Nullable StrategyPortfolio previous) {
+        if (previous != null) {
+            blocks.inherit(previous.blocks);
+            for (BarPeriod period : periods) {
+                inheritBars(period, previous);
+            }
+            for (PortfolioLeg old : previous.legs) {
+                old.shard().owners().remove(strategyId);
+            }
+        }
+        for (PortfolioLeg leg : legs) {
+            leg.shard().owners().put(strategyId, leg);
+        }
+        agenda.expect(0);
+    }
+
+    private void inheritBars(BarPeriod period, StrategyPortfolio previous) {
+        final BarPeriod old = previous.findPeriod(period.lengthNs());
+        period.fitHead();
+        for (PortfolioLeg leg : legs) {
+            final PortfolioLeg oldLeg = leg.shard().owners().find(strategyId);
+            if (old != null && oldLeg != null) {
+                period.series(leg).inherit(old.series(oldLeg));
+            }
+        }
+    }
+
+    private @Nullable BarPeriod findPeriod(long lengthNs) {
+        for (BarPeriod period : periods) {
+            if (period.lengthNs() == lengthNs) {
+                return period;
+            }
+        }
+        return null;
+    }
+
+    public void onTrade(Shard shard, long priceTicks, long lots) {
+        addToBars(shard, priceTicks, priceTicks, priceTicks, priceTicks, lots);
+    }
+
+    /** Mid prices stand in for trades until the first trade arrives. */
+    public void onQuote(Shard shard) {
+        final long midTicks = shard.book().twiceMidTicks() / 2;
+        if (shard.book().lastTradeTicks() == 0 && midTicks > 0) {
+            onTrade(shard, midTicks, 0);
+        }
+    }
+
+    /** @return the length of a bar that cannot be built from such candles; 0 if there is none */
+    public long onCandle(Shard shard, CandleInputs.Candle candle) {
+        for (BarPeriod period : periods) {
+            if (period.lengthNs() != candle.lengthNs() && period.lengthNs() % candle.lengthNs() != 0) {
+                return period.lengthNs();
+            }
+        }
+        addToBars(shard, candle.open(), candle.high(), candle.low(), candle.close(), candle.volumeLots());
+        return 0;
+    }
+
+    private void addToBars(Shard shard, long open, long high, long low, long close, long lots) {
+        final PortfolioLeg leg = shard.owners().find(strategyId);
+        for (int i = 0; leg != null && i < periods.length; i++) {
+            periods[i].series(leg).add(open, high, low, close, lots);
+        }
+    }
+
+    public RejectReason onHistory(Shard shard, HistoryBars history) {
+        final PortfolioLeg leg = shard.owners().find(strategyId);
+        final BarPeriod period = findPeriod(history.lengthNs());
+        if (leg == null || period == null) {
+            return leg == null ? RejectReason.UNKNOWN_SHARD : RejectReason.INVALID_VALUE;
+        }
+        final RejectReason reason = period.series(leg).insert(history);
+        if (reason == RejectReason.NONE) {
+            period.revise();
+        }
+        return reason;
+    }
+
+    /** Runs the retries, bars and schedules that were due by a time. Later ones may be overdue as well. */
+    public void advance(long dueNs, boolean isActive) {
+        for (PortfolioLeg leg : legs) {
+            wakeIfDue(leg, dueNs);
+        }
+        int closed = 0;
+        for (int i = 0; i < periods.length; i++) {
+            closed |= periods[i].dueNs() <= dueNs ? 1 << i : 0;
+        }
+        if (closed != 0) {
+            closeBars(closed, isActive);
+        }
+        if (isActive && listener.nextScheduleNs() <= dueNs) {
+            listener.onSchedule();
+        }
+    }
+
+    private static void wakeIfDue(PortfolioLeg leg, long dueNs) {
+        if (orNever(leg.target().retryNs()) <= dueNs) {
+            leg.target().setRetryNs(0);
+            leg.markChanged();
+        }
+        if (orNever(leg.exits().retryNs()) <= dueNs) {
+            leg.exits().setRetryNs(0);
+            leg.markChanged();
+        }
+    }
+
+    private static long orNever(long timeNs) {
+        return timeNs == 0 ? Long.MAX_VALUE : timeNs;
+    }
+
+    private void closeBars(int closed, boolean isActive) {
+        if (isActive) {
+            listener.beforeBars();
+        }
+        for (int i = 0; i < periods.length; i++) {
+            if ((closed & (1 << i)) != 0) {
+                periods[i].close(clock.nowNs());
+                if (!isActive) {
+                    periods[i].revise();
+                }
+            }
+        }
+        if (isActive) {
+            listener.onBars(closed);
+        }
+    }
+
+    /** When {@link #advance} is needed next. */
+    public long nextDueNs(boolean isActive) {
+        long nextNs = isActive ? listener.nextScheduleNs() : Long.MAX_VALUE;
+        for (BarPeriod period : periods) {
+            nextNs = Math.min(nextNs, period.dueNs());
+        }
+        for (PortfolioLeg leg : legs) {
+            nextNs = Math.min(
+                    nextNs,
+                    Math.min(
+                            orNever(leg.target().retryNs()), orNever(leg.exits().retryNs())));
+        }
+        return nextNs;
+    }
+
+    /** Closes all positions on an operator's request. The rebalancer then stops the strategy. */
+    public void closeAll() {
+        for (PortfolioLeg leg : legs) {
+            if (!leg.target().isClosingOut()) {
+                leg.closeOut(Target.CloseOut.OPERATOR);
+            }
+        }
+    }
+
+    /** The strategy was stopped, paused or faulted: its targets lapse, but its exits go on working. */
+    public void onInactive() {
+        for (PortfolioLeg leg : legs) {
+            leg.target().drop();
+            if (leg.target().closeOut() == Target.CloseOut.OPERATOR) {
+                leg.target().setCloseOut(Target.CloseOut.NONE);
+            }
+            leg.markChanged();
+        }
+    }
+
+    void markChanged() {
+        needsWork = true;
+        agenda.markWork();
+    }
+
+    /** Returns whether a leg has changed since the last call. */
+    boolean takeWork() {
+        final boolean hadWork = needsWork;
+        needsWork = false;
+        return hadWork;
+    }
+
+    /** Not to be changed. */
+    public PortfolioLeg[] legs() {
+        return legs;
+    }
+
+    /** The longest first. Not to be changed. */
+    public BarPeriod[] periods() {
+        return periods;
+    }
+
+    public PortfolioFunds funds() {
+        return funds;
+    }
+
+    public StateBlocks blocks() {
+        return blocks;
+    }
+
+    public int strategyId() {
+        return strategyId;
+    }
+
+    long nowNs() {
+        return clock.nowNs();
+    }
+
+    SyntheticOrders orders() {
+        return orders;
+    }
+
+    PortfolioAgenda agenda() {
+        return agenda;
+    }
+}

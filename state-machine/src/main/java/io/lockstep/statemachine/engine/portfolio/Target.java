@@ -1,0 +1,142 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+
+/** The position that a strategy wants on one leg, and the progress toward it. */
+public final class Target {
+    /** What the value of a target means. Snapshots store the ordinal. */
+    public enum Kind {
+        NONE,
+        LOTS,
+        /** Parts per billion of equity, until the rebalancer has converted them. */
+        WEIGHT,
+        /** Lots that came from a weight, so that a spot purchase may be reduced to the available cash. */
+        WEIGHTED_LOTS
+    }
+
+    /** Why the position must be closed before any target is worked on. Snapshots store the ordinal. */
+    enum CloseOut {
+        NONE,
+        EXIT_TRIGGERED,
+        OPERATOR
+    }
+
+    /** An older signal is not worth a new position. */
+    private static final long INCREASE_WITHIN_NS = 60_000_000_000L;
+
+    private static final Kind[] KINDS = Kind.values();
+    private static final CloseOut[] CLOSE_OUTS = CloseOut.values();
+
+    private static final int KIND = 0;
+    private static final int VALUE = 1;
+    private static final int DEADLINE_NS = 2;
+    private static final int FIRST_ORDER_ID = 3;
+    private static final int CANCEL_BELOW_ID = 4;
+    private static final int ORDER_ID = 5;
+    private static final int IS_LAST_ORDER = 6;
+    private static final int RETRY_NS = 7;
+    private static final int FAILURES = 8;
+    private static final int CLOSE_OUT = 9;
+    private static final int FIELDS = 10;
+
+    private final long[] state;
+
+    Target(Shard shard, StateBlocks blocks) {
+        state = blocks.declare("the target on shard " + shard.shardId(), FIELDS);
+    }
+
+    void set(Kind kind, long value, long nowNs, long nextOrderId) {
+        state[KIND] = kind.ordinal();
+        state[VALUE] = value;
+        state[DEADLINE_NS] = nowNs + INCREASE_WITHIN_NS;
+        state[FIRST_ORDER_ID] = nextOrderId;
+        cancelBelow(nextOrderId);
+    }
+
+    void convertWeight(long lots) {
+        state[KIND] = Kind.WEIGHTED_LOTS.ordinal();
+        state[VALUE] = lots;
+    }
+
+    void drop() {
+        state[KIND] = Kind.NONE.ordinal();
+        state[VALUE] = 0;
+    }
+
+    public Kind kind() {
+        return KINDS[(int) state[KIND]];
+    }
+
+    boolean isPending() {
+        return state[KIND] != 0;
+    }
+
+    /** 0 if there is no target. */
+    public long value() {
+        return state[VALUE];
+    }
+
+    boolean isExpired(long nowNs) {
+        return nowNs > state[DEADLINE_NS];
+    }
+
+    /** Whether an order was sent for the current target, and not for one that has been replaced. */
+    boolean owns(long orderId) {
+        return orderId >= state[FIRST_ORDER_ID];
+    }
+
+    void cancelBelow(long orderId) {
+        state[CANCEL_BELOW_ID] = orderId;
+    }
+
+    /** Whether a limit order is to be cancelled. */
+    boolean supersedes(SyntheticOrder order) {
+        return order.orderId() < state[CANCEL_BELOW_ID] || isClosingOut();
+    }
+
+    /** The market order that is open, or that has ended during this input. */
+    long orderId() {
+        return state[ORDER_ID];
+    }
+
+    /** @param isLast whether its fill completes the target, even if a fee leaves the position slightly short of it */
+    void setOrder(long orderId, boolean isLast) {
+        state[ORDER_ID] = orderId;
+        state[IS_LAST_ORDER] = isLast ? 1 : 0;
+    }
+
+    boolean isLastOrder() {
+        return state[IS_LAST_ORDER] != 0;
+    }
+
+    /** No market order is proposed before this time; 0 if none waits. */
+    long retryNs() {
+        return state[RETRY_NS];
+    }
+
+    void setRetryNs(long timeNs) {
+        state[RETRY_NS] = timeNs;
+    }
+
+    /** Consecutive orders that were rejected or ended unfilled. */
+    long failures() {
+        return state[FAILURES];
+    }
+
+    void setFailures(long count) {
+        state[FAILURES] = count;
+    }
+
+    CloseOut closeOut() {
+        return CLOSE_OUTS[(int) state[CLOSE_OUT]];
+    }
+
+    boolean isClosingOut() {
+        return state[CLOSE_OUT] != 0;
+    }
+
+    void setCloseOut(CloseOut cause) {
+        state[CLOSE_OUT] = cause.ordinal();
+    }
+}

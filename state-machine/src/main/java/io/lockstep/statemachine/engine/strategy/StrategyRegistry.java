@@ -1,0 +1,140 @@
+package io.lockstep.statemachine.engine.strategy;
+
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.statemachine.engine.Limit;
+import io.lockstep.statemachine.engine.Limits;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import org.jspecify.annotations.Nullable;
+
+/** The defined strategies and their subscriptions. It constructs strategies, and replaces one version by the next. */
+final class StrategyRegistry {
+    /** Builds the context of a strategy that is about to be constructed. */
+    interface Contexts {
+        StrategyContext create(int strategyId, Slots<Shard> shards);
+    }
+
+    private final Limits limits;
+    private final Levels levels;
+    private final StrategyFactory factory;
+    private final StrategyTraces traces;
+    private final Contexts contexts;
+    private final Slots<StrategySlot> strategies = new Slots<>();
+    private final Slots<Subscriptions> byInstrument = new Slots<>();
+
+    StrategyRegistry(Limits limits, Levels levels, StrategyFactory factory, StrategyTraces traces, Contexts contexts) {
+        this.limits = limits;
+        this.levels = levels;
+        this.factory = factory;
+        this.traces = traces;
+        this.contexts = contexts;
+    }
+
+    /** See {@link StrategyRuntime#define}. */
+    RejectReason define(int strategyId, String kind, String name, Slots<Shard> shards) {
+        if (strategyId >= limits.of(Limit.STRATEGIES)) {
+            return RejectReason.CAPACITY;
+        }
+        final StrategySlot known = strategies.find(strategyId);
+        if (known != null && isUnchanged(known, kind, shards)) {
+            return RejectReason.NONE;
+        }
+        final RejectReason conflict = known == null ? RejectReason.NONE : checkSuccession(known, kind, shards);
+        if (conflict != RejectReason.NONE) {
+            return conflict;
+        }
+        if (Strategies.isOfJar(kind) && !levels.has(Behaviour.STRATEGY_JARS)) {
+            return RejectReason.UNKNOWN_STRATEGY;
+        }
+        final StrategyContext context = contexts.create(strategyId, shards);
+        final Strategy strategy = create(strategyId, kind, context);
+        if (strategy == null) {
+            return RejectReason.UNKNOWN_STRATEGY;
+        }
+        final StrategySlot slot = new StrategySlot(strategyId, kind, name, strategy, context);
+        final RejectReason reason = checkPortfolio(slot, known);
+        if (reason == RejectReason.NONE) {
+            install(slot, known);
+        }
+        return reason;
+    }
+
+    private boolean isUnchanged(StrategySlot known, String kind, Slots<Shard> shards) {
+        final boolean ignoresSecondLeg = !levels.has(Behaviour.BOTH_LEGS_DEFINED) && shards.end() <= 2;
+        return known.kind().equals(kind)
+                && (ignoresSecondLeg ? known.context().shard() == shards.get(0) : known.hasShards(shards));
+    }
+
+    private static RejectReason checkSuccession(StrategySlot known, String kind, Slots<Shard> shards) {
+        final boolean isVersion = Strategies.areVersions(known.kind(), kind);
+        if (known.portfolio() != null) {
+            return isVersion || known.kind().equals(kind) ? RejectReason.NONE : RejectReason.CONFLICTING_DEFINITION;
+        } else if (!isVersion || !known.hasShards(shards)) {
+            return RejectReason.CONFLICTING_DEFINITION;
+        }
+        return known.isStopped() ? RejectReason.NONE : RejectReason.WRONG_STATE;
+    }
+
+    private @Nullable Strategy create(int strategyId, String kind, StrategyContext context) {
+        try {
+            return factory.create(kind, context);
+        } catch (RuntimeException e) {
+            traces.thrown(strategyId, e);
+            return null;
+        }
+    }
+
+    /** A version cannot change its API, because only a portfolio strategy has its own position. */
+    private static RejectReason checkPortfolio(StrategySlot slot, @Nullable StrategySlot known) {
+        final StrategyPortfolio portfolio = slot.portfolio();
+        final StrategyPortfolio previous = known == null ? null : known.portfolio();
+        if (portfolio == null && slot.shards().end() > 2) {
+            return RejectReason.INVALID_VALUE;
+        } else if (known != null && (portfolio == null) != (previous == null)) {
+            return RejectReason.CONFLICTING_DEFINITION;
+        }
+        return portfolio == null || previous == null || portfolio.canReplace(previous)
+                ? RejectReason.NONE
+                : RejectReason.WRONG_STATE;
+    }
+
+    private void install(StrategySlot slot, @Nullable StrategySlot known) {
+        strategies.put(slot.strategyId(), slot);
+        if (known != null) {
+            slot.context().inherit(known.context());
+        }
+        final StrategyPortfolio portfolio = slot.portfolio();
+        if (portfolio != null) {
+            portfolio.install(known == null ? null : known.portfolio());
+        }
+        if (known != null && portfolio != null) {
+            slot.setState(known.state());
+        }
+        for (int i = 0; known != null && i < known.shards().end(); i++) {
+            subscriptionsOf(known.shards().get(i)).remove(known);
+        }
+        for (int i = 0; i < slot.shards().end(); i++) {
+            subscriptionsOf(slot.shards().get(i)).add(slot, slot.shards().get(i));
+        }
+    }
+
+    private Subscriptions subscriptionsOf(Shard shard) {
+        final int instrumentId = shard.instrument().instrumentId();
+        if (byInstrument.find(instrumentId) == null) {
+            byInstrument.put(instrumentId, new Subscriptions());
+        }
+        return byInstrument.get(instrumentId);
+    }
+
+    @Nullable
+    Subscriptions subscriptions(int instrumentId) {
+        return byInstrument.find(instrumentId);
+    }
+
+    Slots<StrategySlot> strategies() {
+        return strategies;
+    }
+}

@@ -1,0 +1,74 @@
+package io.lockstep.statemachine.wire;
+
+import io.lockstep.codecs.outbox.PortfolioLegInfoEncoder;
+import io.lockstep.codecs.outbox.ShardStatusInfoEncoder;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.ledger.Assets;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.portfolio.BarPeriod;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+
+/** Encodes the responses about a shard's position and a portfolio's legs. */
+final class PositionStatusWriter {
+    private final EventEncoder out;
+    private final ShardStatusInfoEncoder shardInfo = new ShardStatusInfoEncoder();
+    private final PortfolioLegInfoEncoder legInfo = new PortfolioLegInfoEncoder();
+
+    PositionStatusWriter(EventEncoder out) {
+        this.out = out;
+    }
+
+    void shard(long sessionId, Shard shard, Assets assets, int reportingAssetId) {
+        final Instrument instrument = shard.instrument();
+        shardInfo
+                .wrapAndApplyHeader(out.buffer, 0, out.header)
+                .shardId(shard.shardId())
+                .positionLots(shard.position().lots())
+                .quantityStepLots(instrument.quantityStepLots())
+                .maxQuantityLots(instrument.maxQuantityLots())
+                .marketStepLots(instrument.filters().marketStepLots())
+                .marketMaxLots(instrument.filters().marketMaxLots())
+                .bidTicks(shard.book().bidTicks())
+                .askTicks(shard.book().askTicks());
+        putAsset(ShardStatusInfoEncoder.settleAssetEncodingOffset(), assets, instrument.settleAssetId());
+        putAsset(ShardStatusInfoEncoder.reportingAssetEncodingOffset(), assets, reportingAssetId);
+        out.say(sessionId, shardInfo.encodedLength());
+    }
+
+    private void putAsset(int fieldOffset, Assets assets, int assetId) {
+        final boolean isSet = assetId != Assets.NONE;
+        AssetBytes.put(
+                out.buffer,
+                shardInfo.offset() + fieldOffset,
+                isSet ? assets.head(assetId) : 0,
+                isSet ? assets.tail(assetId) : 0);
+    }
+
+    void legs(long sessionId, StrategyPortfolio portfolio) {
+        for (PortfolioLeg leg : portfolio.legs()) {
+            final PortfolioLegInfoEncoder.TimeframesEncoder timeframes = legInfo.wrapAndApplyHeader(
+                            out.buffer, 0, out.header)
+                    .strategyId(portfolio.strategyId())
+                    .shardId(leg.shard().shardId())
+                    .unitsPerLot(leg.shard().instrument().unitsPerLot())
+                    .positionLots(leg.lots())
+                    .pnlUnits(leg.pnlUnits())
+                    .stopTicks(leg.exits().level(ExitKind.STOP_LOSS))
+                    .takeTicks(leg.exits().level(ExitKind.TAKE_PROFIT))
+                    .trailingPpm(leg.exits().level(ExitKind.TRAILING_STOP))
+                    .timeframesCount(portfolio.periods().length);
+            for (BarPeriod period : portfolio.periods()) {
+                timeframes
+                        .next()
+                        .lengthNs(period.lengthNs())
+                        .openNs(period.openNs())
+                        .warmupBars(period.warmup())
+                        .keptBars(period.capacity())
+                        .closedBars(period.series(leg).size());
+            }
+            out.say(sessionId, legInfo.encodedLength());
+        }
+    }
+}
