@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue.okx;
 
+import io.lockstep.gatewayegress.venue.VenueSession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.outbox.Side;
@@ -39,13 +40,13 @@ final class OnPaperTest {
     @EnumSource(names = {"OKX_SPOT", "OKX_SWAP"})
     void shouldTradeAndKnowWhatItHas(Venue kind) throws Exception {
         try (PaperOkx paper = new PaperOkx(directory, kind)) {
-            final OkxSession session = paper.session();
+            final VenueSession session = paper.session();
             final long ask = paper.bestTicks("ask");
             assertThat(paper.place(Side.BUY, TimeInForce.IOC, false, ask + ask / 100, 10))
                     .isInstanceOf(VenueAnswer.Ok.class);
             final String name = paper.name();
-            paper.await(() -> paper.told.contains("order " + name + " FILLED"));
-            assertThat(paper.told)
+            paper.await(() -> paper.events.contains("order " + name + " FILLED"));
+            assertThat(paper.events)
                     .filteredOn(line -> line.startsWith("trade " + name))
                     .isNotEmpty();
 
@@ -78,16 +79,16 @@ final class OnPaperTest {
     @EnumSource(names = {"OKX_SPOT", "OKX_SWAP"})
     void shouldRestCancelAndBeRefused(Venue kind) throws Exception {
         try (PaperOkx paper = new PaperOkx(directory, kind)) {
-            final OkxSession session = paper.session();
+            final VenueSession session = paper.session();
             final long bid = paper.bestTicks("bid");
             assertThat(paper.place(Side.BUY, TimeInForce.GTC, true, bid - bid / 100, 10))
                     .isInstanceOf(VenueAnswer.Ok.class);
             final String resting = paper.name();
-            paper.await(() -> paper.told.contains("order " + resting + " OPEN"));
+            paper.await(() -> paper.events.contains("order " + resting + " OPEN"));
             final List<VenueOrder> open = paper.get(then -> session.openOrders(now(), paper.shard, then));
             assertThat(open).extracting(VenueOrder::clientOrderId).containsExactly(resting);
             assertThat(paper.cancel()).isInstanceOf(VenueAnswer.Ok.class);
-            paper.await(() -> paper.told.contains("order " + resting + " CANCELLED"));
+            paper.await(() -> paper.events.contains("order " + resting + " CANCELLED"));
             assertThat(paper.cancel())
                     .as("again")
                     .isInstanceOfSatisfying(
@@ -100,7 +101,7 @@ final class OnPaperTest {
             assertThat(paper.place(Side.BUY, TimeInForce.GTC, true, bid + bid / 100, 10))
                     .isInstanceOf(VenueAnswer.Ok.class);
             final String crossing = paper.name();
-            paper.await(() -> paper.told.contains("order " + crossing + " CANCELLED"));
+            paper.await(() -> paper.events.contains("order " + crossing + " CANCELLED"));
             assertThat(paper.place(Side.BUY, TimeInForce.GTC, false, bid, 100_000_000))
                     .isInstanceOf(VenueAnswer.Refused.class);
             assertThat(paper.status())
@@ -122,9 +123,9 @@ final class OnPaperTest {
                             paper.shard,
                             _ -> {});
             paper.session().close(); // dead between sending and hearing
-            paper.told.clear();
+            paper.events.clear();
 
-            final OkxSession next = paper.open();
+            final VenueSession next = paper.open();
             final VenueAnswer<VenueOrder> answer = paper.status();
             assertThat(answer)
                     .as("there, or it never arrived")

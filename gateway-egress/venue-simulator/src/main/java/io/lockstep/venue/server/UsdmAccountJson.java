@@ -58,8 +58,7 @@ final class UsdmAccountJson {
                             account,
                             holding,
                             position,
-                            standing.funding().mark(holding.listing()),
-                            standing.margins());
+                            standing.funding().mark(holding.listing()), standing.margins(), true);
                 }
             }
             json.writeEndArray();
@@ -131,8 +130,7 @@ final class UsdmAccountJson {
                             account,
                             holding,
                             position,
-                            positions.funding().mark(holding.listing()),
-                            positions.margins());
+                            positions.funding().mark(holding.listing()), positions.margins(), false);
                 }
             }
             json.writeEndArray();
@@ -146,14 +144,13 @@ final class UsdmAccountJson {
                 : List.of(holding.position(PositionSide.BOTH));
     }
 
-    private static void position(
+    /** @param isInAccount whether the row is part of the account response, which has two fields that positionRisk lacks */
+private static void position(
             JsonGenerator json,
             PaperAccount account,
             Holding holding,
             Position position,
-            @Nullable PaperMark mark,
-            MarginControl margins)
-            throws IOException {
+            @Nullable PaperMark mark, MarginControl margins, boolean isInAccount) throws IOException {
         final Listing listing = holding.listing();
         final boolean isIsolated = account.settings().isIsolated(listing);
         final long markTicks = mark == null ? 0 : mark.markTicks();
@@ -168,9 +165,9 @@ final class UsdmAccountJson {
         json.writeStringField("unRealizedProfit", Decimals.money(unrealisedUnits(position, mark)));
         final long liquidationTicks = margins.liquidationTicks(account, position);
         json.writeStringField("liquidationPrice", liquidationTicks == 0 ? "0" : listing.price(liquidationTicks));
-        json.writeStringField("unrealizedProfit", Decimals.money(unrealisedUnits(position, mark)));
+        if (isInAccount) { json.writeStringField("unrealizedProfit", Decimals.money(unrealisedUnits(position, mark))); json.writeBooleanField("isolated", isIsolated); }
         json.writeStringField("leverage", Integer.toString(account.settings().leverage(listing)));
-        json.writeBooleanField("isolated", isIsolated);
+        
         json.writeStringField("marginType", isIsolated ? "isolated" : "cross");
         json.writeStringField("isAutoAddMargin", "false");
         json.writeStringField("isolatedMargin", NONE);

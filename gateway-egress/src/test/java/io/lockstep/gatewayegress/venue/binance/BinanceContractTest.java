@@ -1,0 +1,22 @@
+package io.lockstep.gatewayegress.venue.binance;
+
+import org.junit.jupiter.api.Nested;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayegress.venue.contract.VenueContract;
+import io.lockstep.codecs.venue.VenueRegistry;
+
+final class BinanceContractTest {
+    @Nested
+    final class Spot extends VenueContract {
+        Spot() {
+            super(VenueRegistry.exchange(Venue.BINANCE_SPOT), Venue.BINANCE_SPOT, "BTCUSDT");
+        }
+    }
+
+    @Nested
+    final class Usdm extends VenueContract {
+        Usdm() {
+            super(VenueRegistry.exchange(Venue.BINANCE_USDM), Venue.BINANCE_USDM, "BTCUSDT");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.lockstep.gatewayegress.venue.contract;
+
+import java.util.ArrayList;
+import io.lockstep.process.wake.Bell;
+import io.lockstep.gatewayingress.feed.FeedAdapter;
+import io.lockstep.gatewayingress.feed.FeedConfig;
+import io.lockstep.gatewayingress.feed.FeedFactory;
+import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
+import io.lockstep.codecs.log.FeedState;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
+import java.util.function.IntSupplier;
+import java.util.List;
+import io.lockstep.gatewayingress.feed.LiveFeeds;
+import io.lockstep.gatewayingress.feed.LiveListener;
+import io.lockstep.gatewayingress.feed.MarketData;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.lockstep.process.ProcessClock;
+import io.lockstep.codecs.log.Side;
+import java.util.concurrent.TimeUnit;
+
+/** An adapter's live feed, and the market data that it has reported. */
+final class FeedRig implements MarketData, AutoCloseable {
+    record Quote(long bidTicks, long bidLots, long askTicks, long askLots) {}
+
+    final FeedFactory.Opened opened;
+
+    /** The feed's states and the beginnings of depth messages, in order and without repetitions. */
+    final List<String> events = new ArrayList<>();
+
+    private final TestLoop loop;
+    private final IntSupplier worker = this::poll;
+    private @Nullable Quote quote;
+
+    FeedRig(TestLoop loop, FeedAdapter adapter, String source, List<InstrumentKey> keys) {
+        this.loop = loop;
+        final LiveFeeds.Plan plan = new LiveFeeds.Plan(
+                source,
+                FeedConfig.load(null, List.of()).live(),
+                keys,
+                new FeedSettings(TimeUnit.MINUTES.toNanos(1), TimeUnit.SECONDS.toNanos(1)),
+                _ -> this,
+                LiveListener.NONE,
+                new Bell());
+        opened = loop.call(() -> LiveFeeds.open(adapter, plan));
+        loop.add(worker);
+    }
+
+    private int poll() {
+        opened.protocol().onTimer(ProcessClock.epochNs());
+        return opened.feed().poll(ProcessClock.epochNs(), true);
+    }
+
+    /** The latest quote; waits for the first. */
+    Quote quote() {
+        loop.await("a quote", () -> quote != null);
+        return Objects.requireNonNull(quote);
+    }
+
+    void awaitSynced() {
+        loop.await(
+                "a synchronised book",
+                () -> opened.protocol().status().getFirst().state() == FeedState.SYNCED);
+    }
+
+    private void add(String event) {
+        if (events.isEmpty() || !events.getLast().equals(event)) {
+            events.add(event);
+        }
+    }
+
+    @Override
+    public void bestQuote(long timeNs, int id, long sequence, long bid, long bidLots, long ask, long askLots) {
+        quote = new Quote(bid, bidLots, ask, askLots);
+    }
+
+    @Override
+    public void trade(long timeNs, int id, Side aggressor, long tradeId, long priceTicks, long quantityLots) {}
+
+    @Override
+    public void depthBegin(long timeNs, int id, long sequence, boolean isSnapshot) {
+        add(isSnapshot ? "snapshot" : "update");
+    }
+
+    @Override
+    public void depthLevel(Side side, long priceTicks, long quantityLots) {}
+
+    @Override
+    public void depthEnd() {}
+
+    @Override
+    public void mark(long timeNs, int id, long markTicks, long indexTicks, long ratePpb, long nextFundingNs) {}
+
+    @Override
+    public void feedState(int id, FeedState state) {
+        add(state.name());
+    }
+
+    @Override
+    public void close() {
+        loop.remove(worker);
+        opened.close();
+    }
+}

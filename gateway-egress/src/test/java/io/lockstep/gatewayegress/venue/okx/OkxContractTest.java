@@ -1,0 +1,23 @@
+package io.lockstep.gatewayegress.venue.okx;
+
+import org.junit.jupiter.api.Nested;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayegress.venue.contract.VenueContract;
+import io.lockstep.codecs.venue.VenueRegistry;
+
+/** The paper venue has no dated futures, so OKX_FUTURES is covered only by the scripted tests. */
+final class OkxContractTest {
+    @Nested
+    final class Spot extends VenueContract {
+        Spot() {
+            super(VenueRegistry.exchange(Venue.OKX_SPOT), Venue.OKX_SPOT, "BTC-USDT");
+        }
+    }
+
+    @Nested
+    final class Swap extends VenueContract {
+        Swap() {
+            super(VenueRegistry.exchange(Venue.OKX_SWAP), Venue.OKX_SWAP, "BTC-USDT-SWAP");
+        }
+    }
+}
