@@ -8,11 +8,8 @@ import java.util.Collection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Whether the account has one position of an instrument or two, one for each direction, must be the same at the venue and in
- * the cell: it would refuse every order. So it is compared, and told, before the first.
- */
-final class PositionMode {
+/** Compares the account's position mode (one-way or hedge) with its shards. With a mismatch, the venue rejects every order. */
+public final class PositionMode {
     private static final Logger LOG = LoggerFactory.getLogger(PositionMode.class);
 
     private PositionMode() {}
@@ -33,15 +30,15 @@ final class PositionMode {
         });
     }
 
-    /** @return what is wrong and what to do; "" where nothing is */
-    static String difference(boolean isHedging, VenueShard shard) {
+    /** @return the mismatch and its remedy; empty if there is none */
+    public static String difference(boolean isHedging, VenueShard shard) {
         if (shard.isSpot() || isHedging == (shard.positionSide() != PositionSide.NET)) {
             return "";
         }
         return isHedging
-                ? "the venue has it in hedge mode, with two positions of " + shard.symbol() + ", and shard "
-                        + shard.shardId() + " has one: its orders will be refused. Set the account to one-way mode"
-                : "the venue has it in one-way mode, with one position of " + shard.symbol() + ", and shard "
-                        + shard.shardId() + " is one of two: its orders will be refused. Set the account to hedge mode";
+                ? "the account is in hedge mode at the venue, with two positions of " + shard.symbol() + ", and shard "
+                        + shard.shardId() + " has a net position: its orders will be rejected. Set the account to one-way mode"
+                : "the account is in one-way mode at the venue, with one position of " + shard.symbol() + ", and shard "
+                        + shard.shardId() + " is a hedge-mode shard: its orders will be rejected. Set the account to hedge mode";
     }
 }

@@ -61,12 +61,12 @@ final class AccountCheck implements AutoCloseable {
         }
         final List<FeedInstrument> instruments = inspector.rules(wanted(shards));
         final List<VenueShard> venueShards = new ArrayList<>();
-        instruments.forEach(each -> venueShards.add(venueShard(each)));
+        for (final CellConfig.Shard shard : shards) { instruments.stream().filter(each -> each.instrumentId() == shard.instrumentId()).forEach(each -> venueShards.add(venueShard(shard, each))); }
         client.connect(venueShards);
         checkSession();
         final SettingsCheck settings = new SettingsCheck(client, inspector, report);
         settings.checkPermissions();
-        if (!settings.checkModes()) {
+        if (!settings.checkModes(venueShards)) {
             return;
         }
         checkHoldings();
@@ -82,15 +82,13 @@ final class AccountCheck implements AutoCloseable {
                 .toList();
     }
 
-    private VenueShard venueShard(FeedInstrument instrument) {
-        return new VenueShard(
-                instrument.instrumentId(),
+    private VenueShard venueShard(CellConfig.Shard shard, FeedInstrument instrument) { return new VenueShard(shard.id(),
                 instrument.instrumentId(),
                 account.venue(),
                 instrument.symbol(),
                 instrument.priceExponent(),
                 instrument.quantityExponent(),
-                PositionSide.NET,
+                PositionSide.valueOf(shard.positionSide().name()),
                 instrument.baseAsset(),
                 instrument.quoteAsset(),
                 instrument.terms().settleAsset(),
@@ -150,7 +148,7 @@ final class AccountCheck implements AutoCloseable {
                     + " does not list");
             return;
         }
-        final VenueShard at = venueShard(instrument);
+        final VenueShard at = venueShard(shard, instrument);
         final Terms terms =
                 client.ask("fees", (session, nowNs, then) -> session.review().terms(nowNs, at, then));
         final List<VenueOrder> open =

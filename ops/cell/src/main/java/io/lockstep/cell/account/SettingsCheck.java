@@ -1,5 +1,8 @@
 package io.lockstep.cell.account;
 
+import java.util.List;
+import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.account.PositionMode;
 import io.lockstep.gatewayegress.BlockingSession;
 import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayegress.venue.AccountReview.Rights;
@@ -49,14 +52,14 @@ final class SettingsCheck {
     }
 
     /** @return false if the account cannot have the session's instruments at all, so that further requests would fail */
-    boolean checkModes() throws IOException {
+    boolean checkModes(List<VenueShard> shards) throws IOException {
         final boolean isHedging = client.ask("position mode", (session, nowNs, then) -> session.isHedging(nowNs, then));
         report.fact("position mode", isHedging ? "hedge" : "one-way");
-        if (isHedging) {
-            report.problem(
-                    "the account is in hedge mode, with two positions of each instrument, and the cell's shards have"
-                            + " one: every order would be rejected. Set the account to one-way mode");
-        }
+        shards.stream()
+                .map(shard -> PositionMode.difference(isHedging, shard))
+                .filter(difference -> !difference.isEmpty())
+                .findFirst()
+                .ifPresent(report::problem);
         final String modeProblem = client.ask(
                 "account mode", (session, nowNs, then) -> session.review().modeProblem(nowNs, then));
         if (!modeProblem.isEmpty()) {

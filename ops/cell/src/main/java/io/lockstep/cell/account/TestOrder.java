@@ -1,5 +1,6 @@
 package io.lockstep.cell.account;
 
+import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.Side;
@@ -15,10 +16,10 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.concurrent.TimeUnit;
 
-/** The least order that the venue takes, to buy a few percent below the market, and its end. */
+/** Places the smallest valid order a few percent away from the market, and cancels it. It buys, except on a SHORT shard. */
 final class TestOrder {
     /** Most venues refuse prices that are five percent away. */
-    private static final BigDecimal AWAY = new BigDecimal("0.96");
+    private static final BigDecimal AWAY = new BigDecimal("0.04");
 
     /** So that it is worth enough also when the price falls. */
     private static final BigDecimal ENOUGH = new BigDecimal("0.94");
@@ -28,30 +29,32 @@ final class TestOrder {
     private final BlockingSession client;
     private final VenueShard shard;
     private final FeedInstrument instrument;
+private final Side side;
 
     TestOrder(BlockingSession client, VenueShard shard, FeedInstrument instrument) {
         this.client = client;
         this.shard = shard;
         this.instrument = instrument;
+side = shard.positionSide() == PositionSide.SHORT ? Side.SELL : Side.BUY;
     }
 
     /** @return what became of it. @throws IOException where it was refused, or could not be cancelled */
     String run(BigDecimal lastPrice) throws IOException {
         final BigDecimal step = CellFit.amount(instrument.priceStepTicks(), instrument.priceExponent());
         final BigDecimal price =
-                lastPrice.multiply(AWAY).divide(step, 0, RoundingMode.FLOOR).multiply(step);
+                lastPrice.multiply(side == Side.BUY ? BigDecimal.ONE.subtract(AWAY) : BigDecimal.ONE.add(AWAY)).divide(step, 0, RoundingMode.FLOOR).multiply(step);
         final BigDecimal quantity = CellFit.leastQuantity(instrument, lastPrice.multiply(ENOUGH));
         final long ticks = price.scaleByPowerOfTen(-instrument.priceExponent()).longValueExact();
         final long lots =
                 quantity.scaleByPowerOfTen(-instrument.quantityExponent()).longValueExact();
         final String what = quantity.toPlainString() + " " + instrument.symbol() + " at " + price.toPlainString();
         final VenueOrder placed = client.ask(
-                "an order to buy " + what,
+                "placing a test order for " + what,
                 (session, nowNs, then) -> session.place(nowNs, request(nowNs, ticks, lots), shard, then));
         final VenueOrder cancelled = client.ask(
-                "to cancel the order to buy " + what + ", which is open",
+                "cancelling the test order for " + what + ", which is open",
                 (session, nowNs, then) -> session.cancel(nowNs, id(placed), shard, then));
-        return "placed and cancelled: " + what + ", as number " + cancelled.venueOrderId();
+        return "placed and cancelled: " + what + ", venue order id " + cancelled.venueOrderId();
     }
 
     private AttemptId id(VenueOrder placed) {
@@ -62,8 +65,7 @@ final class TestOrder {
         return new PlaceRequest(
                 new AttemptId(shard.shardId(), TimeUnit.NANOSECONDS.toMillis(nowNs), 1),
                 0,
-                Side.BUY,
-                OrderType.LIMIT,
+                side, OrderType.LIMIT,
                 TimeInForce.GTC,
                 true,
                 false,

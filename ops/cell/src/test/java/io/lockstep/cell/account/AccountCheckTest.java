@@ -34,6 +34,10 @@ import picocli.CommandLine;
 final class AccountCheckTest {
     private static final int SPOT = 0;
     private static final int USDM = 1;
+    private static final String LIMITS = "limits={max-order=1,max-order-notional=100000,price-collar-ppm=50000,max-position=1,max-orders=5,"
+       + "window=1s,stale-after=1s,place-within=1s}";
+    private static final String[] HEDGED_CELL = {"instruments=[{id=0,venue=BINANCE_USDM,symbol=BTCUSDT}]",
+      "shards=[{id=0,account=1,instrument=0,position-side=LONG," + LIMITS + "}," + "{id=1,account=1,instrument=0,position-side=SHORT," + LIMITS + "}]", "strategies=[]"};
     private static final Pattern NO_PRICE = Pattern.compile("\"price\":\"0\\.?0*\"");
 
     @TempDir
@@ -103,16 +107,14 @@ final class AccountCheckTest {
     private AccountReport checkOkx(String venueName, String instrument, int shards) throws IOException {
         final GatewayConfig config = GatewayConfig.load(
                 null, List.of("venue-url=" + url(), "accounts=[{id=0,venue=" + venueName + ",api-key=paper}]"));
-        final String limits =
-                "limits={max-order=1,max-order-notional=100000,price-collar-ppm=50000,max-position=1,max-orders=5,"
-                        + "window=1s,stale-after=1s,place-within=1s}";
+        
         return check(
                 config,
                 0,
                 false,
                 "instruments=[{id=0,venue=" + venueName + "," + instrument + "}]",
                 IntStream.range(0, shards)
-                        .mapToObj(id -> "{id=" + id + ",account=0,instrument=0," + limits + "}")
+                        .mapToObj(id -> "{id=" + id + ",account=0,instrument=0," + LIMITS + "}")
                         .collect(Collectors.joining(",", "shards=[", "]")),
                 "strategies=[]");
     }
@@ -168,6 +170,14 @@ final class AccountCheckTest {
         }
         assertThat(check(USDM, false).problems()).singleElement().asString().contains("hedge mode", "one-way mode");
         assertThat(check(SPOT, false).problems()).isEmpty();
+        final AccountReport hedged = check(USDM, true, HEDGED_CELL);
+        assertThat(hedged.problems()).isEmpty();
+        assertThat(AccountReport.text(List.of(hedged))).contains("placed and cancelled: ");
+    }
+
+    @Test
+    void shouldFindHedgeModeShardsOnAOneWayAccount() throws IOException {
+        assertThat(check(USDM, false, HEDGED_CELL).problems()).singleElement().asString().contains("Set the account to hedge mode");
     }
 
     @Test
@@ -239,8 +249,8 @@ final class AccountCheckTest {
         final AccountReport report = check(USDM, false, "btc.max-order=0.0001", "eth.max-order-notional=1");
         assertThat(report.problems())
                 .hasSize(2)
-                .anyMatch(problem -> problem.contains("max-order 0.0001 is less than the least order"))
-                .anyMatch(problem -> problem.contains("max-order-notional 1 is less than the least order is worth"));
+                .anyMatch(problem -> problem.contains("max-order 0.0001 is below the venue's minimum order quantity"))
+                .anyMatch(problem -> problem.contains("max-order-notional 1 is below the value of the venue's minimum order"));
     }
 
     /** The exchange's addresses are the test's own venue: nothing may ever arrive elsewhere. */
