@@ -55,7 +55,7 @@ final class GatewayMetrics extends Collector {
                 counter("orders_sent", "Attempts sent to the venue", statistics.ordersSent()),
                 counter(
                         "orders_not_sent",
-                        "Attempts stopped by the last check or by their deadline",
+                        "Attempts stopped by the pre-trade check or by their deadline",
                         statistics.ordersNotSent()),
                 counter(
                         "fills",
@@ -84,7 +84,7 @@ final class GatewayMetrics extends Collector {
                 gauge(
                         now,
                         "gate_closed",
-                        "1 after the last check failed, until the gateway is restarted",
+                        "1 after the pre-trade check failed, until the gateway is restarted",
                         account -> account.isGateClosed() ? 1 : 0),
                 gauge(
                         now,

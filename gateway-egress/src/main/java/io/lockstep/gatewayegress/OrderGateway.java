@@ -121,7 +121,11 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                 () -> writer.isConnected());
         statusServer.watch(free);
         statusServer.livesWhile(pulse::isFelt);
-        LOG.info("gateway {} runs, status at http://{}:{}/status", config.id(), config.httpHost(), statusServer.port());
+        LOG.info(
+                "gateway {} started, status at http://{}:{}/status",
+                config.id(),
+                config.httpHost(),
+                statusServer.port());
     }
 
     private Account open(GatewayConfig config, GatewayConfig.Account account, VenueSessions sessions)

@@ -37,8 +37,10 @@ public final class PositionMode {
         }
         return isHedging
                 ? "the account is in hedge mode at the venue, with two positions of " + shard.symbol() + ", and shard "
-                        + shard.shardId() + " has a net position: its orders will be rejected. Set the account to one-way mode"
+                        + shard.shardId()
+                        + " has a net position: its orders will be rejected. Set the account to one-way mode"
                 : "the account is in one-way mode at the venue, with one position of " + shard.symbol() + ", and shard "
-                        + shard.shardId() + " is a hedge-mode shard: its orders will be rejected. Set the account to hedge mode";
+                        + shard.shardId()
+                        + " is a hedge-mode shard: its orders will be rejected. Set the account to hedge mode";
     }
 }

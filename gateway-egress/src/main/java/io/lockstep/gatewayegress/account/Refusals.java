@@ -26,7 +26,7 @@ final class Refusals {
         final Long before = toldNs.get(code);
         if (before == null || nowNs - before >= PAUSE_NS) {
             toldNs.put(code, nowNs);
-            LOG.warn("{} refused by the venue: {} {}", id, code, message);
+            LOG.warn("{} rejected by the venue: {} {}", id, code, message);
         }
     }
 }

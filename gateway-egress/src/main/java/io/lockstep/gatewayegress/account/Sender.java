@@ -80,7 +80,7 @@ final class Sender {
 
     /** Nothing leaves any more. */
     void stop(String why) {
-        LOG.error("no more orders are sent: {}", gate.trip(why));
+        LOG.error("the pre-trade check has stopped all orders: {}", gate.trip(why));
         tellIfClosed();
     }
 

@@ -26,7 +26,7 @@ final class UnmanagedOrders implements OpenOrders.Listener {
                 "the venue has an open order on {} that the engine does not manage: {}, {}", shard.symbol(), id, order);
         orders.unworked(id, order);
         if (id.orderId() == 0 && isHaltedByForeignOrders) {
-            sender.stop("an order on " + shard.symbol() + " that is none of ours: " + order);
+            sender.stop("an order on " + shard.symbol() + " that this cell did not place: " + order);
         }
     }
 }

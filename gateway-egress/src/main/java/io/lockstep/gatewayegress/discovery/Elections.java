@@ -31,10 +31,10 @@ public final class Elections implements AutoCloseable {
             checkServers(zooKeeper);
             if (sessionTimeoutNs < TimeUnit.MILLISECONDS.toNanos(100)
                     || sessionTimeoutNs > TimeUnit.MINUTES.toNanos(10)) {
-                throw new IllegalArgumentException("election.session-timeout: 100ms to 10m");
+                throw new IllegalArgumentException("election.session-timeout must be between 100ms and 10m");
             }
             if (unreachableAfterNs < 0) {
-                throw new IllegalArgumentException("election.unreachable-after must not be less than 0");
+                throw new IllegalArgumentException("election.unreachable-after must not be negative");
             }
         }
     }

@@ -68,7 +68,7 @@ final class GatewayElection implements Election {
         try {
             newLatch.start();
         } catch (Exception e) {
-            throw new IllegalStateException("cannot stand for election at " + path, e);
+            throw new IllegalStateException("cannot join the gateway election at " + path, e);
         }
         return newLatch;
     }

@@ -82,7 +82,7 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
             // the same answer as from another process
         }
         lock.close();
-        throw new IOException("another process is this gateway: " + lockFile
+        throw new IOException("another process is running as this gateway: " + lockFile
                 + " is locked; stop it, or give this one another id and data-dir");
     }
 
@@ -111,7 +111,7 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
         }
         final ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(journal));
         if (bytes.getLong() != MAGIC) {
-            throw new IOException(journal + " is no send journal: move it away");
+            throw new IOException(journal + " is not a send journal: move it out of the data directory");
         }
         knowsSinceNs = Math.min(knowsSinceNs, bytes.getLong());
         boolean isDamaged = false;

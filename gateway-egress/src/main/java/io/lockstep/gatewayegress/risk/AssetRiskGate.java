@@ -73,7 +73,7 @@ public final class AssetRiskGate {
         }
         // Before every cause that allows a retry: this attempt has been sent.
         if (sent.contains(request.id())) {
-            return breach("the engine asked for " + request.id() + " a second time");
+            return breach("the engine requested " + request.id() + " a second time");
         }
         final String killed = killFiles.refusal(nowNs, request, shard);
         if (killed != null) {
@@ -99,7 +99,8 @@ public final class AssetRiskGate {
                     + " of notional in a minute");
         }
         if (!funds.has(asset(request, shard), neededUnits(request, shard))) {
-            return breach(request.id() + " needs more " + asset(request, shard) + " than the venue says is available");
+            return breach(
+                    request.id() + " needs more " + asset(request, shard) + " than the venue reports as available");
         }
         return null;
     }

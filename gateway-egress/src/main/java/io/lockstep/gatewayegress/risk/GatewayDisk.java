@@ -25,8 +25,8 @@ public final class GatewayDisk {
         if (little.look()) {
             LOG.warn(
                     little.isBelow()
-                            ? "the disk is nearly full: only cancels, and orders that make a position smaller, are sent"
-                            : "there is room on the disk again: all orders are sent");
+                            ? "the disk is nearly full: only cancels and position-reducing orders are sent"
+                            : "disk space has recovered: all orders are sent again");
         }
         return little.isBelow();
     }

@@ -32,7 +32,7 @@ public record VenueBalance(String asset, BigInteger exactWalletUnits, long avail
     /** @throws IOException where the text is not an amount */
     public static BigInteger exactUnits(String amount) throws IOException {
         if (!AMOUNT.matcher(amount).matches()) {
-            throw new IOException("not an amount of an asset: " + amount);
+            throw new IOException("invalid asset amount: " + amount);
         }
         final BigInteger units = new BigDecimal(amount)
                 .setScale(DECIMALS, RoundingMode.HALF_EVEN) // some venues have more decimals

@@ -70,7 +70,7 @@ public final class WireRecording implements AutoCloseable {
         if (hasChanged) {
             LOG.warn(
                     hardlyAnyRoom.isBelow()
-                            ? "the wire journal pauses: its disk is full"
+                            ? "the wire journal is paused: its disk is full"
                             : "the wire journal has resumed");
         }
         if (looks++ % LOOKS_BETWEEN_TIDYING != 0 && !hasChanged) {

@@ -44,7 +44,7 @@ final class SendJournalFuzzTest {
         try (SendJournal journal = open(NOW_NS)) {
             journal.beforeSend(NEXT);
         } catch (IOException e) {
-            assertThat(e).hasMessageContaining(file() + " is no send journal");
+            assertThat(e).hasMessageContaining(file() + " is not a send journal");
             assertThat(ByteBuffer.wrap(input).getLong()).isNotEqualTo(0x4C4F434B53454E44L);
             return;
         }

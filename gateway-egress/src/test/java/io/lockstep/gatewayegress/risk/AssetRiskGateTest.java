@@ -205,7 +205,7 @@ final class AssetRiskGateTest {
         gate.onBalance(balance("USDT", "700", 1));
         assertThat(send(100_00, 7_00)).isNull();
         gate.onBalance(balance("USDT", "0", 2));
-        assertThat(send(1, 1)).contains("needs more USDT than the venue says is available");
+        assertThat(send(1, 1)).contains("needs more USDT than the venue reports as available");
         assertThat(gate.isClosed()).isTrue();
         open();
         gate.onBalance(balance("USDT", "699.99", 1));

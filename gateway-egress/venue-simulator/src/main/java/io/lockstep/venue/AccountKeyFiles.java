@@ -24,7 +24,7 @@ final class AccountKeyFiles {
         final Map<String, AccountKey> byApiKey = new LinkedHashMap<>();
         for (final Config each : keys) {
             for (final String field : each.root().keySet()) {
-                require(FIELDS.contains(field), "keys: there is no field " + field);
+                require(FIELDS.contains(field), "keys: unknown field " + field);
             }
             require(each.hasPath("api-key"), "keys: an entry has no api-key");
             final String apiKey = each.getString("api-key");
@@ -37,7 +37,7 @@ final class AccountKeyFiles {
         final int given = (config.hasPath("secret") ? 1 : 0)
                 + (config.hasPath("secret-file") ? 1 : 0)
                 + (config.hasPath("public-key-file") ? 1 : 0);
-        require(given == 1, "keys: " + apiKey + " wants one of secret, secret-file and public-key-file");
+        require(given == 1, "keys: " + apiKey + " needs exactly one of secret, secret-file and public-key-file");
         try {
             if (config.hasPath("secret")) {
                 return AccountKey.ofSecret(nonEmpty(apiKey, config.getString("secret")));

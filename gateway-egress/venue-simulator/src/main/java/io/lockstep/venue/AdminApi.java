@@ -85,7 +85,7 @@ final class AdminApi {
             } catch (IllegalArgumentException e) {
                 answer(exchange, BAD, error(String.valueOf(e.getMessage())));
             } catch (TimeoutException e) {
-                answer(exchange, BUSY, error("the venue does not answer"));
+                answer(exchange, BUSY, error("the venue did not respond in time"));
             }
         }
     }
@@ -96,8 +96,8 @@ final class AdminApi {
             final Fault fault = equals < 0 ? null : Fault.of(part.substring(0, equals));
             final String rate = part.substring(equals + 1);
             if (fault == null || !rate.matches("[0-9]{1,7}") || Integer.parseInt(rate) > FaultPlan.ALWAYS_PPM) {
-                throw new IllegalArgumentException(
-                        part + ": NAME=PPM, from 0 to " + FaultPlan.ALWAYS_PPM + "; GET /admin/faults tells the names");
+                throw new IllegalArgumentException(part + " must be NAME=PPM, with a rate from 0 to "
+                        + FaultPlan.ALWAYS_PPM + "; GET /admin/faults lists the names");
             }
             rates.put(fault, Integer.parseInt(rate));
         }
@@ -119,7 +119,7 @@ final class AdminApi {
                 out.write(standings);
             }
         } catch (TimeoutException e) {
-            answer(exchange, BUSY, error("the venue does not answer"));
+            answer(exchange, BUSY, error("the venue did not respond in time"));
         }
     }
 
@@ -128,7 +128,7 @@ final class AdminApi {
         for (long left = bytes; left > 0; ) {
             final int read = in.read(buffer, 0, (int) Math.min(buffer.length, left));
             if (read < 0) {
-                throw new IOException("the ledger became shorter");
+                throw new IOException("the ledger file was truncated while it was being read");
             }
             out.write(buffer, 0, read);
             left -= read;

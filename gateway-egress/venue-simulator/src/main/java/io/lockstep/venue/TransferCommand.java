@@ -21,7 +21,9 @@ import picocli.CommandLine.Spec;
 @Command(
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        footer = {"", "Prints the new balance as JSON. Exit codes: 0 booked, 1 rejected or no answer, 2 wrong options."
+        footer = {
+            "",
+            "Prints the new balance as JSON. Exit codes: 0 booked, 1 rejected or no response, 2 invalid options."
         })
 abstract class TransferCommand implements Callable<Integer> {
     /** Adds to a wallet. */

@@ -107,7 +107,7 @@ public record VenueConfig(
         return switch (start) {
             case "at-once" -> true;
             case "listener" -> false;
-            default -> throw new IllegalArgumentException("start: at-once or listener, not " + start);
+            default -> throw new IllegalArgumentException("start must be at-once or listener, but is " + start);
         };
     }
 
@@ -131,7 +131,7 @@ public record VenueConfig(
     private static RateLimit limit(Config config, String name, Kind kind, Interval interval, int intervals) {
         final int limit = config.getInt(name);
         if (limit < 0) {
-            throw new IllegalArgumentException("limits." + name + ": 0 is none, and less is not there");
+            throw new IllegalArgumentException("limits." + name + " must not be negative; 0 means no limit");
         }
         return new RateLimit(kind, interval, intervals, limit);
     }

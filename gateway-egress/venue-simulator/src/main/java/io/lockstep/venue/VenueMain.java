@@ -21,13 +21,13 @@ import picocli.CommandLine.Option;
         version = Release.NAME,
         subcommands = {TransferCommand.Deposit.class, TransferCommand.Withdraw.class},
         description = {
-            "Runs a paper venue that speaks Binance's spot and USD-M protocols and OKX's, until it is stopped"
+            "Runs a paper venue with the protocols of Binance spot, Binance USD-M and OKX, until it is stopped"
                     + " (SIGTERM, Ctrl-C). Client libraries for these work with it when their addresses are changed to"
                     + " those that it prints. It plays a market, matches orders against it and keeps a ledger, from which"
                     + " it continues after a restart.",
             "",
-            "Every API key is an account, and its signature is not checked, unless the settings give it a key. Faults"
-                    + " and ledger are at the address of its status:",
+            "Every API key is an account, and its signature is not checked, unless the settings give it a key."
+                    + " Its status port serves the injected faults and the ledger:",
             "",
             "  curl http://127.0.0.1:20102/admin/faults",
             "  curl -X POST http://127.0.0.1:20102/admin/faults?event-dropped=9000",
@@ -47,13 +47,13 @@ public final class VenueMain implements Callable<Integer> {
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "Of REST and web sockets; same as --set port=N (default: 20100).")
+            description = "Port for REST and WebSocket clients; same as --set port=N (default: 20100).")
     private @Nullable Integer port;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "For its ledger; same as --set data-dir=DIR (default: data/venue).")
+            description = "Directory for its ledger; same as --set data-dir=DIR (default: data/venue).")
     private @Nullable Path dataDir;
 
     @Option(

@@ -25,14 +25,14 @@ final class VenueMetrics extends Collector {
     public List<MetricFamilySamples> collect() {
         final VenueStatus now = status.get();
         return List.of(
-                counter("frames", "Frames of the market that were played", now.frames()),
+                counter("frames", "Market data frames played", now.frames()),
                 counter("orders_received", "Order requests", now.received()),
-                counter("orders_accepted", "Orders that the matching engine took", now.accepted()),
-                counter("orders_rejected", "Order requests that were refused", now.rejected()),
+                counter("orders_accepted", "Orders accepted by the matching engine", now.accepted()),
+                counter("orders_rejected", "Order requests rejected", now.rejected()),
                 counter("trades", "Trades of all accounts", now.trades()),
                 gauge("orders_open", "Orders on the books", now.open()),
-                gauge("market_listeners", "Connections that listen to the market", now.marketListeners()),
-                gauge("account_listeners", "Connections that listen to an account", now.accountListeners()));
+                gauge("market_listeners", "Connections subscribed to market data", now.marketListeners()),
+                gauge("account_listeners", "Connections subscribed to an account's events", now.accountListeners()));
     }
 
     private static MetricFamilySamples counter(String name, String help, long value) {

@@ -71,7 +71,7 @@ public final class VenueProcess implements WorkLoop.Worker {
         this.epochNs = epochNs;
         hardlyAnyRoom = new DiskMark(free, HARDLY_ANY_ROOM, 5);
         if (hardlyAnyRoom.look()) {
-            throw new NotThereYetException("no room for its ledger in " + config.dataDir(), null);
+            throw new NotThereYetException("not enough disk space for the ledger in " + config.dataDir(), null);
         }
         final LivePlayer live = new LivePlayer();
         final boolean isLive = LiveFeeds.isLive(config.source());
@@ -106,7 +106,7 @@ public final class VenueProcess implements WorkLoop.Worker {
         statusServer.livesWhile(pulse::isFelt);
         new AdminApi(venue, faults, mailbox).addTo(statusServer);
         LOG.info(
-                "the paper venue plays {}; status at http://{}:{}/status",
+                "paper venue started with source {}; status at http://{}:{}/status",
                 config.source(),
                 config.httpHost(),
                 statusServer.port());

@@ -160,8 +160,8 @@ final class Definitions {
                     reason,
                     reason == RejectReason.CONFLICTING_DEFINITION
                             ? "Instrument " + refused.instrumentId()
-                                    + " is something else there, or its venue changed its"
-                                    + " steps. What to do: ops/runbooks/no-orders.md"
+                                    + " is defined differently in the log, or the venue changed its tick or lot size. See"
+                                    + " ops/runbooks/no-orders.md"
                             : "");
         }
     }

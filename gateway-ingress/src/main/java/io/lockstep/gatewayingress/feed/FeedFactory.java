@@ -145,7 +145,7 @@ public final class FeedFactory {
             final List<Path> found =
                     files.filter(RecordingName::isMarket).sorted().toList();
             if (found.isEmpty()) {
-                throw new IOException("there is no recording in " + folder);
+                throw new IOException("no recordings found in the folder " + folder);
             }
             return found;
         }

@@ -91,7 +91,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
                 new StatusServer(config.httpHost(), config.httpPort(), metrics, () -> status, writer::isConnected);
         statusServer.livesWhile(pulse::isFelt);
         LOG.info(
-                "feed of {} (origin {}) runs, status at http://{}:{}/status",
+                "feed started with source {} (origin {}), status at http://{}:{}/status",
                 config.source(),
                 origin,
                 config.httpHost(),

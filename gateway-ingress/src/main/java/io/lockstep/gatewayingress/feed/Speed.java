@@ -7,7 +7,7 @@ public record Speed(double factor) {
 
     public Speed {
         if (!(factor > 0)) {
-            throw new IllegalArgumentException("speed: a number above 0, or max");
+            throw new IllegalArgumentException("speed must be a positive number or max");
         }
     }
 
@@ -19,7 +19,7 @@ public record Speed(double factor) {
         try {
             return new Speed(Double.parseDouble(text));
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("speed: a number above 0, or max, not " + text, e);
+            throw new IllegalArgumentException("speed must be a positive number or max, but is " + text, e);
         }
     }
 

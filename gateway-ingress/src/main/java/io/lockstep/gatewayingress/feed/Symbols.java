@@ -35,10 +35,10 @@ public final class Symbols {
         }
         for (final String name : names) {
             if (markets.stream().allMatch(venue -> symbol(name.strip(), venue).isEmpty())) {
-                throw new IllegalArgumentException("symbols: " + name + " is none of "
+                throw new IllegalArgumentException("symbols: " + name + " must have one of the forms "
                         + markets.stream()
                                 .map(venue -> market(venue) + ":SYMBOL")
-                                .toList() + ", and no SYMBOL alone");
+                                .toList() + " or SYMBOL");
             }
         }
         return keys;

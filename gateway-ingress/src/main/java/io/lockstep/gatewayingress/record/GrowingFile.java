@@ -33,7 +33,7 @@ final class GrowingFile implements AutoCloseable {
         if (channel.size() < written.bytes()) {
             channel.close();
             throw new IOException(directory.resolve(written.file()) + " is shorter than " + Manifest.FILE_NAME
-                    + " says: begin in another folder");
+                    + " specifies: record into another folder");
         }
         channel.truncate(written.bytes()).position(written.bytes());
     }

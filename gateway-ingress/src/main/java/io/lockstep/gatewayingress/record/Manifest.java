@@ -37,7 +37,7 @@ final class Manifest implements AutoCloseable {
         lock = FileChannel.open(directory.resolve(LOCK_NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (!isOurs(lock)) {
             lock.close();
-            throw new IOException("another process records into " + directory);
+            throw new IOException("another process is recording into " + directory);
         }
         final Path file = directory.resolve(FILE_NAME);
         if (Files.exists(file)) {
@@ -75,7 +75,7 @@ final class Manifest implements AutoCloseable {
     Written find(String file) throws IOException {
         final Written known = files.get(file);
         if (known == null && Files.exists(directory.resolve(file))) {
-            throw new IOException(directory.resolve(file) + " is there already, and " + FILE_NAME
+            throw new IOException(directory.resolve(file) + " already exists, but " + FILE_NAME
                     + " does not list it: record into another folder");
         }
         return known == null ? Written.nothing(file) : known;

@@ -65,7 +65,8 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
             recorder.close();
             throw e;
         }
-        LOG.info("records {} of {} into {}", opened.instruments().size(), config.source(), config.to());
+        LOG.info(
+                "recording {} instruments from {} into {}", opened.instruments().size(), config.source(), config.to());
     }
 
     @Override
@@ -142,7 +143,7 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
         } catch (IOException e) {
             throw failure(e);
         }
-        LOG.info("{} frames are in {}", recorder.frames(), config.to());
+        LOG.info("recorded {} frames in {}", recorder.frames(), config.to());
     }
 
     /** The protocol says what books are in sync; what is in them is of no interest here. */

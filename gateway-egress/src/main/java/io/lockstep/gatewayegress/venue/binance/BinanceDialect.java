@@ -278,7 +278,7 @@ enum BinanceDialect {
 
     private static long positive(long parsed, String text) throws IOException {
         if (parsed <= 0) {
-            throw new IOException("not an amount of this instrument: " + text);
+            throw new IOException("invalid price or quantity for this instrument: " + text);
         }
         return parsed;
     }
@@ -290,7 +290,7 @@ enum BinanceDialect {
 
     private static long valid(long parsed, String text) throws IOException {
         if (parsed == Decimals.INVALID) {
-            throw new IOException("not a number of this instrument: " + text);
+            throw new IOException("invalid number for this instrument: " + text);
         }
         return parsed;
     }

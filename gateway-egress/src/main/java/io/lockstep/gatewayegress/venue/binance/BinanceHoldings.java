@@ -102,7 +102,7 @@ final class BinanceHoldings {
     private static long units(String amount) throws IOException {
         final long units = Decimals.parse(amount, UNIT_EXPONENT);
         if (units == Decimals.INVALID) {
-            throw new IOException("not an amount of an asset: " + amount);
+            throw new IOException("invalid asset amount: " + amount);
         }
         return units;
     }

@@ -121,7 +121,7 @@ final class BinanceProtocol implements VenueProtocol {
             case SUBSCRIPTION -> onSubscription(life, nowNs, json);
             case KEEP_ALIVE -> {
                 if (!isOk(json)) {
-                    life.onStreamLost(nowNs, "the key of the account's stream is lost");
+                    life.onStreamLost(nowNs, "the listen key of the user data stream is no longer valid");
                 }
             }
             case SIGN_OF_LIFE -> {}
@@ -148,7 +148,7 @@ final class BinanceProtocol implements VenueProtocol {
         } else {
             final String listenKey = json.text("result.listenKey");
             if (!listenKey.matches("[0-9A-Za-z_-]+")) {
-                throw new IOException("a listen key of other characters than keys have");
+                throw new IOException("the listen key contains invalid characters");
             }
             life.onSubscribed(nowNs, "/private/ws?listenKey=" + listenKey + "&events=" + EVENTS);
         }
@@ -159,7 +159,7 @@ final class BinanceProtocol implements VenueProtocol {
         switch (type) {
             case "serverShutdown" -> life.onNotice(nowNs);
             case "listenKeyExpired", "eventStreamTerminated" ->
-                life.onStreamLost(nowNs, "the venue ended the account's stream");
+                life.onStreamLost(nowNs, "the venue ended the user data stream");
             default -> {}
         }
     }

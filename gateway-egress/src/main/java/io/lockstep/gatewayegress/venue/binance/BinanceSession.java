@@ -118,7 +118,7 @@ public final class BinanceSession extends ProtocolSession {
             onAnswer(nowNs, id, json);
         } else if (type == null) {
             if (id == null && !(channel == Channel.USER && json.has("result"))) {
-                anomalies.add(Anomalies.Kind.UNASKED, "neither an answer nor an event");
+                anomalies.add(Anomalies.Kind.UNASKED, "the message is neither a response nor an event");
                 secondLook.want();
             }
         } else {

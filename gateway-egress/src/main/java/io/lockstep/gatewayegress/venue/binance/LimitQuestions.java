@@ -138,7 +138,7 @@ final class LimitQuestions {
         }
         final FlatJson json = FlatJson.only(FlatJson.parse(answer.body()));
         if (!json.has(LIMITS + ".0.limit")) {
-            throw new IOException("the venue names no limits");
+            throw new IOException("the response contains no rate limits");
         }
         words.onLimits(clock.venueNs(nowNs), json);
         fields.look(BinanceFields.LIMITS, json, "");

@@ -65,7 +65,7 @@ final class RateLimitWords {
         final long intervals = json.number(p + "intervalNum");
         final boolean isPossible = limit > 0 && count >= 0 && count <= GREATEST_LIMIT;
         if (!isPossible || intervals <= 0 || intervals > TimeUnit.DAYS.toSeconds(1)) {
-            throw new IOException("a limit that is none: " + limit + ", " + count + " in " + intervals);
+            throw new IOException("invalid rate limit: " + limit + ", " + count + " in " + intervals);
         }
         if (counted == null) {
             return;

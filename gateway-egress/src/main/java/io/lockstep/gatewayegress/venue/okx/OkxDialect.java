@@ -210,7 +210,7 @@ enum OkxDialect {
     private static long positive(String text, int exponent) throws IOException {
         final long parsed = Decimals.parse(text, exponent);
         if (parsed <= 0) {
-            throw new IOException("not an amount of this instrument: " + text);
+            throw new IOException("invalid price or quantity for this instrument: " + text);
         }
         return parsed;
     }
@@ -239,7 +239,7 @@ enum OkxDialect {
                     .unscaledValue()
                     .longValueExact();
         } catch (ArithmeticException e) {
-            throw new IOException("more than can be counted: " + amount, e);
+            throw new IOException("amount out of range: " + amount, e);
         }
     }
 }

@@ -292,7 +292,7 @@ final class OkxQueries implements AccountQueries {
                             if (lines.size() < PAGE || isEnough.test(lines.getLast().value)) {
                                 then.accept(new VenueAnswer.Ok<>(List.copyOf(found.values())));
                             } else if (found.size() == before) {
-                                then.accept(new VenueAnswer.Unknown<>(path + ": a page brings nothing new"));
+                                then.accept(new VenueAnswer.Unknown<>(path + ": pagination makes no progress"));
                             } else if (found.size() >= LINES_MAX) {
                                 then.accept(new VenueAnswer.Unknown<>(path + ": more than " + LINES_MAX + " lines"));
                             } else {

@@ -40,13 +40,13 @@ final class OkxRequests {
         final boolean isPerOrder = json.has(FIRST + "sCode");
         if (!isPerOrder) {
             if (code == 0) {
-                throw new IOException("taken, but no order");
+                throw new IOException("the request was accepted, but the response has no order");
             }
             return refused(code, json.text("msg"));
         }
         final long orderCode = code(json, FIRST + "sCode");
         if ((code == 0) != (orderCode == 0)) {
-            throw new IOException("code " + code + ", and of the order " + orderCode);
+            throw new IOException("code " + code + " contradicts sCode " + orderCode);
         }
         return orderCode == 0
                 ? new VenueAnswer.Ok<>(OkxDialect.taken(json, FIRST))

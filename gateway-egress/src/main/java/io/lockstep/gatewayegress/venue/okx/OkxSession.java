@@ -117,7 +117,7 @@ public final class OkxSession extends ProtocolSession {
             fields.look(OkxFields.TAKEN, json, "");
             pending.onAnswer(id, 0, json);
         } else if (channel == null) {
-            anomalies.add(Anomalies.Kind.UNASKED, "neither an answer nor an event");
+            anomalies.add(Anomalies.Kind.UNASKED, "the message is neither a response nor an event");
             secondLook.want();
         } else if (!events.onPush(json, channel)) {
             secondLook.want();
@@ -219,6 +219,6 @@ public final class OkxSession extends ProtocolSession {
 
     @Override
     public void countDown(long atNs, VenueShard shard, long lengthNs, Consumer<VenueAnswer<Long>> then) {
-        then.accept(new VenueAnswer.Refused<>(0, "there is none for a symbol: nothing was sent"));
+        then.accept(new VenueAnswer.Refused<>(0, "the venue has no dead-man switch for one symbol: nothing was sent"));
     }
 }

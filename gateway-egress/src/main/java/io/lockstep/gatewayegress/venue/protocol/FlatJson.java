@@ -52,7 +52,7 @@ public final class FlatJson {
                 }
             }
             if (parser.nextToken() != null) {
-                throw new IOException("something behind the document");
+                throw new IOException("unexpected data after the JSON document");
             }
         }
         return documents;
@@ -135,7 +135,7 @@ public final class FlatJson {
         try {
             return Long.parseLong(text(path));
         } catch (NumberFormatException e) {
-            throw new IOException(path + " is no whole number: " + text(path), e);
+            throw new IOException(path + " is not an integer: " + text(path), e);
         }
     }
 
@@ -148,7 +148,7 @@ public final class FlatJson {
     public long timeNs(String path) throws IOException {
         final long ms = number(path);
         if (ms < 0 || ms > LAST_MS) {
-            throw new IOException(path + " is no time: " + ms);
+            throw new IOException(path + " is not a timestamp: " + ms);
         }
         return TimeUnit.MILLISECONDS.toNanos(ms);
     }

@@ -36,7 +36,7 @@ public final class KeyFile {
             }
             return RequestSigner.of(privateKey(file, text));
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + " holds no key that can sign", e);
+            throw new IOException(file + " does not contain a usable signing key", e);
         }
     }
 
@@ -58,7 +58,7 @@ public final class KeyFile {
 
     private static String oneLine(Path file, String text) throws IOException {
         if (!text.matches("[!-~]+")) {
-            throw new IOException(file + " must hold one word of plain text, or a private key in PEM");
+            throw new IOException(file + " must contain one word of plain text, or a private key in PEM");
         }
         return text;
     }
@@ -71,7 +71,7 @@ public final class KeyFile {
         try {
             encoded = Base64.getMimeDecoder().decode(pem.substring(BEGIN.length(), pem.length() - END.length()));
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is no PEM: what stands between its marks is not base64", e);
+            throw new IOException(file + " is not valid PEM: the text between BEGIN and END is not base64", e);
         }
         final PKCS8EncodedKeySpec spec = new PKCS8EncodedKeySpec(encoded);
         for (final String algorithm : new String[] {"Ed25519", "RSA"}) {

@@ -69,7 +69,7 @@ public final class PendingRequests {
             return; // given up before
         }
         if (status == 0) {
-            request.unknown(body.isEmpty() ? "no answer" : body);
+            request.unknown(body.isEmpty() ? "no response" : body);
             return;
         }
         if (Rejections.isBlocked(status) && !body.startsWith("{")) {
@@ -81,7 +81,7 @@ public final class PendingRequests {
             documents = FlatJson.parse(body);
         } catch (IOException e) {
             anomalies.add(Anomalies.Kind.NOT_JSON, "status " + status + ": " + e.getMessage());
-            request.unknown("status " + status + ", and no JSON");
+            request.unknown("status " + status + " with a body that is not JSON");
             return;
         }
         answer(request, status, documents);
@@ -93,7 +93,7 @@ public final class PendingRequests {
             answer = request.reader.read(status, documents);
         } catch (IOException e) {
             anomalies.add(Anomalies.Kind.SENSELESS_ANSWER, "status " + status + ": " + e.getMessage());
-            answer = new VenueAnswer.Unknown<>("an answer that makes no sense: " + e.getMessage());
+            answer = new VenueAnswer.Unknown<>("invalid response: " + e.getMessage());
         }
         request.then.accept(answer);
     }
@@ -106,7 +106,7 @@ public final class PendingRequests {
     /** Gives up on what waited too long. */
     public void expire(long nowNs) {
         while (!waiting.isEmpty() && nowNs - waiting.firstEntry().getValue().sinceNs > timeoutNs) {
-            waiting.pollFirstEntry().getValue().unknown("no answer in time");
+            waiting.pollFirstEntry().getValue().unknown("no response within answer-timeout");
         }
     }
 

@@ -57,7 +57,7 @@ public final class RequestLine {
             return;
         }
         if (line.size() >= MOST) {
-            request.giveUp.accept("too many requests wait for budget: nothing was sent");
+            request.giveUp.accept("too many requests are waiting for the rate limit: nothing was sent");
             return;
         }
         waited++;
@@ -87,8 +87,10 @@ public final class RequestLine {
         }
         budget.refusedOrder();
         return verdict == Verdict.OVER_BUDGET
-                ? new VenueAnswer.Refused<>(VenueSession.OVER_BUDGET, "a limit of the venue is near: nothing was sent")
-                : new VenueAnswer.Refused<>(VenueSession.TOLD_TO_WAIT, "the venue said to wait: nothing was sent");
+                ? new VenueAnswer.Refused<>(
+                        VenueSession.OVER_BUDGET, "the venue's rate limit is nearly reached: nothing was sent")
+                : new VenueAnswer.Refused<>(
+                        VenueSession.TOLD_TO_WAIT, "the venue requested a back-off: nothing was sent");
     }
 
     /**
@@ -147,7 +149,7 @@ public final class RequestLine {
 
     private void giveUpOld(long nowNs, Deque<Waiting> line) {
         while (!line.isEmpty() && nowNs - line.peekFirst().sinceNs > patienceNs) {
-            line.removeFirst().giveUp.accept("no budget in time: nothing was sent");
+            line.removeFirst().giveUp.accept("timed out waiting for the rate limit: nothing was sent");
         }
     }
 

@@ -92,7 +92,7 @@ public final class RequestSigner {
         try {
             return method.sign(payload.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a key that once could sign cannot any more", e);
+            throw new IllegalStateException("signing failed with a key that was valid when it was loaded", e);
         }
     }
 

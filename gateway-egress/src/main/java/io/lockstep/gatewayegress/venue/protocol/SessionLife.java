@@ -108,7 +108,7 @@ public final class SessionLife {
             case UP -> watch(nowNs);
             default -> {
                 if (nowNs - changedNs > CONNECT_NS) {
-                    end(nowNs, "the venue does not answer");
+                    end(nowNs, "the venue did not respond in time");
                 }
             }
         }
@@ -137,9 +137,9 @@ public final class SessionLife {
         if (!clock.isGood(nowNs)) {
             end(nowNs, clock.isMeasured(nowNs) ? clock.describe() : clock.whyUnmeasured());
         } else if (nowNs >= leaveByNs || (leaveByNs != Long.MAX_VALUE && owner.isIdle())) {
-            leave(nowNs, "the venue said that it will close the connection");
+            leave(nowNs, "the venue announced that it will close the connection");
         } else if (ageNs >= pace.tooOldNs() || (ageNs >= pace.oldNs() && owner.isIdle())) {
-            leave(nowNs, "before the venue cuts it off");
+            leave(nowNs, "the connection is near the venue's maximum age");
         } else if (!isToldToWait(nowNs)) {
             keepAlive(nowNs);
         }
@@ -154,9 +154,9 @@ public final class SessionLife {
             send(nowNs, protocol.keepStream());
         }
         if (isSilent(nowNs, Channel.ORDERS, SILENT_NS)) {
-            end(nowNs, "no sign of life from the venue");
+            end(nowNs, "heartbeat timeout on the order connection");
         } else if (hasStream && isSilent(nowNs, Channel.USER, STREAM_SILENT_NS)) {
-            renewStream(nowNs, "no sign of life from the account's stream");
+            renewStream(nowNs, "heartbeat timeout on the user data stream");
         }
     }
 
@@ -206,7 +206,7 @@ public final class SessionLife {
         if (state == State.UP || state == State.DOWN) {
             return;
         }
-        end(nowNs, "cannot open the web socket: " + Rejections.explain(status, cause));
+        end(nowNs, "cannot open the WebSocket: " + Rejections.explain(status, cause));
         if (Rejections.isBlocked(status)) {
             retryNs = Rejections.BLOCKED_PAUSE_NS;
         }
@@ -218,7 +218,7 @@ public final class SessionLife {
 
     void onClosed(long nowNs, Channel channel) {
         if (channel == Channel.USER && state == State.UP) {
-            renewStream(nowNs, "the account's stream was closed");
+            renewStream(nowNs, "the user data stream was closed");
         } else if (state != State.DOWN) {
             end(nowNs, channel + " was closed");
         }
@@ -251,7 +251,7 @@ public final class SessionLife {
         if (state == State.SUBSCRIBING) {
             hasStream = true;
             streamKeptNs = nowNs;
-            enter(nowNs, State.OPENING_STREAM, "opening the account's stream");
+            enter(nowNs, State.OPENING_STREAM, "opening the user data stream");
             wire.open(Channel.USER, streamPath);
         }
     }

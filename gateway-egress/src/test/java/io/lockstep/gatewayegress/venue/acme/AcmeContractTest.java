@@ -1,12 +1,12 @@
 package io.lockstep.gatewayegress.venue.acme;
 
-import io.lockstep.codecs.venue.Exchange;
-import java.util.List;
-import java.nio.file.Path;
-import io.lockstep.gatewayegress.venue.contract.TestVenue;
 import io.lockstep.codecs.log.Venue;
-import io.lockstep.gatewayegress.venue.contract.VenueContract;
+import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueMarket;
+import io.lockstep.gatewayegress.venue.contract.TestVenue;
+import io.lockstep.gatewayegress.venue.contract.VenueContract;
+import java.nio.file.Path;
+import java.util.List;
 
 /** A third exchange, written from {@code ops/docs/add-a-venue.md}. It shares no code with the adapters of Binance and OKX. */
 final class AcmeContractTest extends VenueContract {

@@ -2,14 +2,14 @@ package io.lockstep.gatewayegress.venue.acme;
 
 import io.lockstep.gatewayegress.venue.protocol.AddressLimits;
 import io.lockstep.gatewayegress.venue.protocol.FieldList;
-import java.util.Map;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget;
 import io.lockstep.gatewayegress.venue.protocol.RequestText;
 import io.lockstep.gatewayegress.venue.protocol.TimeQuestions;
-import java.util.concurrent.TimeUnit;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.VenueProtocol;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The messages that open and keep an Acme session. */
 record AcmeProtocol(VenueKey key) implements VenueProtocol {
@@ -43,7 +43,15 @@ record AcmeProtocol(VenueKey key) implements VenueProtocol {
     public String logOn(long venueMs) {
         final String time = Long.toString(venueMs);
         return RequestText.json(
-                LOGIN, LOGIN, Map.of("apiKey", key.apiKey(), "time", time, "signature", key.signer().sign(time)));
+                LOGIN,
+                LOGIN,
+                Map.of(
+                        "apiKey",
+                        key.apiKey(),
+                        "time",
+                        time,
+                        "signature",
+                        key.signer().sign(time)));
     }
 
     @Override

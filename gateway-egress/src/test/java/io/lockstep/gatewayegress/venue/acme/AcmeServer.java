@@ -1,38 +1,38 @@
 package io.lockstep.gatewayegress.venue.acme;
 
-import java.util.ArrayList;
-import java.math.BigDecimal;
+import io.lockstep.gatewayegress.venue.contract.TestVenue;
+import io.lockstep.gatewayegress.venue.protocol.RequestSigner;
+import io.lockstep.process.ProcessClock;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
-import java.security.GeneralSecurityException;
-import java.util.HashSet;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolHandler;
+import java.math.BigDecimal;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.util.Optional;
-import io.lockstep.process.ProcessClock;
-import io.lockstep.gatewayegress.venue.protocol.RequestSigner;
-import io.netty.bootstrap.ServerBootstrap;
 import java.util.Set;
-import io.netty.channel.SimpleChannelInboundHandler;
-import java.nio.charset.StandardCharsets;
-import io.lockstep.gatewayegress.venue.contract.TestVenue;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import java.util.concurrent.TimeUnit;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolHandler;
-import io.netty.channel.Channel;
 import org.json.JSONArray;
 import org.json.JSONObject;
 
@@ -201,7 +201,9 @@ final class AcmeServer implements TestVenue {
     }
 
     private static JSONObject from(List<JSONObject> all, String idField, String firstId) {
-        return rows(all.stream().filter(row -> row.getLong(idField) >= Long.parseLong(firstId)).toList());
+        return rows(all.stream()
+                .filter(row -> row.getLong(idField) >= Long.parseLong(firstId))
+                .toList());
     }
 
     private static JSONObject rows(List<JSONObject> rows) {

@@ -1,33 +1,33 @@
 package io.lockstep.gatewayegress.venue.acme;
 
+import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.log.Side;
+import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.PlaceRequest;
+import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.AccountReview;
-import java.util.ArrayList;
-import io.lockstep.gatewayegress.outbox.AttemptId;
-import java.util.function.Consumer;
-import io.lockstep.gatewayegress.venue.protocol.FlatJson;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import io.lockstep.gatewayegress.outbox.PlaceRequest;
-import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
-import io.lockstep.gatewayegress.venue.protocol.RequestText;
-import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
-import java.util.concurrent.TimeUnit;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
-import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
-import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueTrade;
-import io.lockstep.gatewayegress.venue.protocol.VenueWire;
-import io.lockstep.gatewayegress.venue.protocol.WireJournal;
-import io.lockstep.codecs.Decimals;
-import io.lockstep.codecs.log.Side;
+import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Use;
+import io.lockstep.gatewayegress.venue.protocol.RequestText;
+import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
+import io.lockstep.gatewayegress.venue.protocol.VenueKey;
+import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.Channel;
+import io.lockstep.gatewayegress.venue.protocol.WireJournal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** An Acme account with one shard: all requests and events use one WebSocket, and each response is a list of rows. */
 final class AcmeSession extends ProtocolSession {
@@ -42,7 +42,8 @@ final class AcmeSession extends ProtocolSession {
     private final Queries queries = new Queries();
     private List<VenueShard> shards = List.of();
 
-    AcmeSession(SessionSettings settings, VenueKey key, VenueWire.Opener wires, WireJournal journal, Listener listener) {
+    AcmeSession(
+            SessionSettings settings, VenueKey key, VenueWire.Opener wires, WireJournal journal, Listener listener) {
         super(settings, new AcmeProtocol(key), key, wires, journal, listener);
         cell = settings.cell();
         this.listener = listener;
@@ -132,7 +133,9 @@ final class AcmeSession extends ProtocolSession {
 
     private static VenueOrder order(FlatJson json, String p) throws IOException {
         return new VenueOrder(
-                json.text(p + "clientId"), json.number(p + "orderId"), VenueOrder.Status.valueOf(json.text(p + "status")));
+                json.text(p + "clientId"),
+                json.number(p + "orderId"),
+                VenueOrder.Status.valueOf(json.text(p + "status")));
     }
 
     private VenueTrade trade(FlatJson json, String p) throws IOException {

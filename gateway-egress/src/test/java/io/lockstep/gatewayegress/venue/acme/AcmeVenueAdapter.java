@@ -1,22 +1,22 @@
 package io.lockstep.gatewayegress.venue.acme;
 
+import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.venue.AccountInspector;
-import io.lockstep.gatewayingress.feed.acme.AcmeFeedAdapter;
-import io.lockstep.gatewayingress.feed.FeedAdapter;
-import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayegress.venue.VenueAdapter;
+import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
-import java.io.IOException;
-import io.lockstep.gatewayingress.feed.InstrumentKey;
-import java.util.List;
-import java.util.Map;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
 import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
-import io.lockstep.gatewayegress.venue.VenueAdapter;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
-import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
-import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.gatewayingress.feed.FeedAdapter;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.acme.AcmeFeedAdapter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 
 /** The test exchange Acme. */
 public final class AcmeVenueAdapter implements VenueAdapter {
@@ -50,7 +50,8 @@ public final class AcmeVenueAdapter implements VenueAdapter {
 
             @Override
             public String lastPrice(String symbol) throws IOException {
-                return FlatJson.only(FlatJson.parse(client.get(client.host(), "/ticker", Map.of()))).text("last");
+                return FlatJson.only(FlatJson.parse(client.get(client.host(), "/ticker", Map.of())))
+                        .text("last");
             }
         };
     }

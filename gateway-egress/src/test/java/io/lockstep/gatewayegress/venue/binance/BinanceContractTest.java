@@ -1,9 +1,9 @@
 package io.lockstep.gatewayegress.venue.binance;
 
-import org.junit.jupiter.api.Nested;
 import io.lockstep.codecs.log.Venue;
-import io.lockstep.gatewayegress.venue.contract.VenueContract;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayegress.venue.contract.VenueContract;
+import org.junit.jupiter.api.Nested;
 
 final class BinanceContractTest {
     @Nested

@@ -145,7 +145,7 @@ final class RequestBudgetTest {
         spot.onStop(T0, T0 + 100 * SECOND, false);
         line.add(T0 + 10 * SECOND, Use.QUERY, 1, atNs -> told.add("query"), told::add);
         line.poll(T0 + 41 * SECOND);
-        assertThat(told).containsExactly("no budget in time: nothing was sent");
+        assertThat(told).containsExactly("timed out waiting for the rate limit: nothing was sent");
         assertThat(line.isEmpty()).isTrue();
         line.add(T0 + 41 * SECOND, Use.CANCEL, 1, atNs -> told.add("cancel"), told::add);
         line.loseAll("gone");

@@ -61,7 +61,7 @@ final class SessionBudgetTest {
         assertThat(venue.story).hasSize(270);
         assertThat(answers)
                 .containsExactly(new VenueAnswer.Refused<>(
-                        VenueSession.OVER_BUDGET, "a limit of the venue is near: nothing was sent"));
+                        VenueSession.OVER_BUDGET, "the venue's rate limit is nearly reached: nothing was sent"));
         assertThat(VenueSession.isNotSent(VenueSession.OVER_BUDGET)).isTrue();
         assertThat(VenueSession.isNotSent(-1021)).isFalse();
         assertThat(venue.session.figures(venue.nowNs).ordersOverBudget()).isEqualTo(1);

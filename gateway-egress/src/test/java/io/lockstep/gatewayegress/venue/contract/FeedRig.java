@@ -1,23 +1,23 @@
 package io.lockstep.gatewayegress.venue.contract;
 
-import java.util.ArrayList;
-import io.lockstep.process.wake.Bell;
+import io.lockstep.codecs.log.FeedState;
+import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.gatewayingress.feed.FeedConfig;
 import io.lockstep.gatewayingress.feed.FeedFactory;
-import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
-import io.lockstep.codecs.log.FeedState;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
-import java.util.function.IntSupplier;
-import java.util.List;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.LiveListener;
 import io.lockstep.gatewayingress.feed.MarketData;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.ProcessClock;
-import io.lockstep.codecs.log.Side;
+import io.lockstep.process.wake.Bell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** An adapter's live feed, and the market data that it has reported. */
 final class FeedRig implements MarketData, AutoCloseable {

@@ -1,18 +1,19 @@
 package io.lockstep.gatewayegress.venue.contract;
 
-import io.lockstep.codecs.venue.Exchange;
-import io.lockstep.gatewayingress.feed.FeedAdapter;
-import io.lockstep.gatewayegress.GatewayConfig;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.lockstep.codecs.log.MarketOrigin;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
-import java.net.URI;
-import io.lockstep.gatewayegress.venue.VenueAdapter;
+import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueMarket;
 import io.lockstep.codecs.venue.VenueRegistry;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.lockstep.gatewayegress.GatewayConfig;
+import io.lockstep.gatewayegress.venue.VenueAdapter;
+import io.lockstep.gatewayingress.feed.FeedAdapter;
+import java.net.URI;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each registered exchange is complete. */
 final class RegisteredAdaptersTest {

@@ -1,13 +1,13 @@
 package io.lockstep.gatewayegress.venue.contract;
 
-import org.agrona.CloseHelper;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.util.List;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.net.Socket;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.agrona.CloseHelper;
 
 /** A TCP relay in front of a venue, with which a test loses responses and cuts connections in any protocol. */
 final class Relay implements AutoCloseable {
@@ -30,7 +30,7 @@ final class Relay implements AutoCloseable {
 
     /** Closes all connections; new ones work. */
     void cut() {
-        for (final Socket socket : sockets) {
+        for (final Socket socket : List.copyOf(sockets)) {
             CloseHelper.quietClose(socket);
             sockets.remove(socket);
         }

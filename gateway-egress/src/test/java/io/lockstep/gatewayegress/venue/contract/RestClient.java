@@ -1,13 +1,13 @@
 package io.lockstep.gatewayegress.venue.contract;
 
-import io.lockstep.gatewayegress.venue.AccountInspector;
-import java.io.IOException;
-import java.util.Map;
-import io.lockstep.process.ProcessClock;
-import java.net.URI;
-import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.gatewayegress.venue.AccountInspector;
+import io.lockstep.gatewayegress.venue.protocol.VenueKey;
+import io.lockstep.process.ProcessClock;
+import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpResponse;
+import java.util.Map;
 
 /** The account check's REST access to a test venue. */
 record RestClient(TestLoop loop, URI host, Venue venue) implements AccountInspector.Client {

@@ -1,48 +1,49 @@
 package io.lockstep.gatewayegress.venue.contract;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import io.lockstep.gatewayegress.outbox.AttemptId;
-import java.util.function.BooleanSupplier;
-import org.agrona.CloseHelper;
-import java.util.function.Consumer;
-import io.netty.channel.EventLoopGroup;
-import java.security.GeneralSecurityException;
-import java.util.function.IntSupplier;
-import java.util.List;
-import io.lockstep.process.net.Mailbox;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.lockstep.gatewayegress.venue.protocol.NettyVenueWire;
-import io.netty.channel.nio.NioIoHandler;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.lockstep.gatewayegress.outbox.PlaceRequest;
-import io.lockstep.process.ProcessClock;
-import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
-import io.lockstep.gatewayegress.venue.protocol.RequestSigner;
-import io.lockstep.process.net.Route;
-import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
-import java.nio.charset.StandardCharsets;
-import java.util.function.Supplier;
-import java.util.concurrent.TimeUnit;
-import java.net.URI;
-import io.lockstep.gatewayegress.venue.VenueAdapter;
-import io.lockstep.gatewayegress.venue.VenueAnswer;
-import io.lockstep.gatewayegress.venue.VenueBalance;
-import io.lockstep.gatewayegress.venue.protocol.VenueHosts;
-import io.lockstep.gatewayegress.venue.protocol.VenueKey;
-import io.lockstep.gatewayegress.venue.VenueOrder;
-import io.lockstep.gatewayegress.venue.VenuePosition;
-import io.lockstep.gatewayegress.venue.VenueSession;
-import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.VenueTrade;
-import io.lockstep.gatewayegress.venue.VenueTransfer;
-import io.lockstep.codecs.wire.WireKind;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.Side;
 import io.lockstep.codecs.outbox.TimeInForce;
+import io.lockstep.codecs.wire.WireKind;
+import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.PlaceRequest;
+import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.VenueAdapter;
+import io.lockstep.gatewayegress.venue.VenueAnswer;
+import io.lockstep.gatewayegress.venue.VenueBalance;
+import io.lockstep.gatewayegress.venue.VenueOrder;
+import io.lockstep.gatewayegress.venue.VenuePosition;
+import io.lockstep.gatewayegress.venue.VenueSession;
+import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.gatewayegress.venue.VenueTransfer;
+import io.lockstep.gatewayegress.venue.protocol.NettyVenueWire;
+import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
+import io.lockstep.gatewayegress.venue.protocol.RequestSigner;
+import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
+import io.lockstep.gatewayegress.venue.protocol.VenueHosts;
+import io.lockstep.gatewayegress.venue.protocol.VenueKey;
+import io.lockstep.process.ProcessClock;
+import io.lockstep.process.net.Mailbox;
+import io.lockstep.process.net.Route;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /** An adapter's order session over real sockets, and the events that it has reported. */
 public class SessionRig implements VenueSession.Listener, AutoCloseable {
@@ -91,7 +92,9 @@ public class SessionRig implements VenueSession.Listener, AutoCloseable {
     static VenueKey key(String secret) {
         try {
             return new VenueKey(
-                    TestVenue.API_KEY, RequestSigner.hmac(secret.getBytes(StandardCharsets.US_ASCII)), TestVenue.PASSPHRASE);
+                    TestVenue.API_KEY,
+                    RequestSigner.hmac(secret.getBytes(StandardCharsets.US_ASCII)),
+                    TestVenue.PASSPHRASE);
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         }
@@ -169,7 +172,8 @@ public class SessionRig implements VenueSession.Listener, AutoCloseable {
     /** Places an order; a price of 0 means a market order. */
     public final VenueAnswer<VenueOrder> place(
             Side side, TimeInForce timeInForce, boolean isPostOnly, long priceTicks, long lots) {
-        final List<VenueAnswer<VenueOrder>> answers = send(() -> order(side, timeInForce, isPostOnly, priceTicks, lots));
+        final List<VenueAnswer<VenueOrder>> answers =
+                send(() -> order(side, timeInForce, isPostOnly, priceTicks, lots));
         await(() -> !answers.isEmpty());
         return answers.getFirst();
     }
@@ -193,7 +197,8 @@ public class SessionRig implements VenueSession.Listener, AutoCloseable {
     }
 
     /** A new order, which becomes the last one. */
-    public final PlaceRequest order(Side side, TimeInForce timeInForce, boolean isPostOnly, long priceTicks, long lots) {
+    public final PlaceRequest order(
+            Side side, TimeInForce timeInForce, boolean isPostOnly, long priceTicks, long lots) {
         return order(ProcessClock.epochNs(), side, timeInForce, isPostOnly, priceTicks, lots);
     }
 

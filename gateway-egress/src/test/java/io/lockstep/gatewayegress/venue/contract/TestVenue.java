@@ -1,12 +1,12 @@
 package io.lockstep.gatewayegress.venue.contract;
 
-import java.util.ArrayList;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.net.URI;
 import io.lockstep.venue.VenueConfig;
 import io.lockstep.venue.VenueProcess;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A server with an exchange's protocol on this machine. It has one account, with the credentials below, and enough funds. */
 public interface TestVenue extends AutoCloseable {

@@ -1,49 +1,50 @@
 package io.lockstep.gatewayegress.venue.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import io.lockstep.codecs.log.InstrumentKind;
+import io.lockstep.codecs.log.MarketOrigin;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.outbox.PositionSide;
+import io.lockstep.codecs.outbox.Side;
+import io.lockstep.codecs.outbox.TimeInForce;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.gatewayegress.outbox.PlaceRequest;
+import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayegress.venue.AccountReview;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import java.math.BigDecimal;
-import org.agrona.CloseHelper;
-import com.typesafe.config.Config;
-import io.lockstep.process.ConfigFiles;
-import io.lockstep.gatewayingress.feed.protocol.DropReason;
-import io.lockstep.codecs.venue.Exchange;
-import io.lockstep.gatewayingress.feed.FeedInstrument;
-import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
-import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
-import io.lockstep.gatewayingress.feed.FrameKind;
-import java.io.IOException;
-import io.lockstep.gatewayingress.feed.InstrumentKey;
-import io.lockstep.codecs.log.InstrumentKind;
-import java.util.List;
-import io.lockstep.codecs.log.MarketOrigin;
-import java.nio.file.Path;
-import io.lockstep.gatewayegress.outbox.PlaceRequest;
-import io.lockstep.process.ProcessClock;
-import java.math.RoundingMode;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import java.io.UncheckedIOException;
-import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayegress.venue.VenueAdapter;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
-import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueTrade;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.lockstep.codecs.outbox.PositionSide;
-import io.lockstep.codecs.outbox.Side;
-import io.lockstep.codecs.outbox.TimeInForce;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FrameKind;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.protocol.DropReason;
+import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
+import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
+import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.ProcessClock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The behaviour that feed and gateway rely on in every {@link VenueAdapter}. Subclass it once for each market. The tests of a
@@ -126,7 +127,8 @@ public abstract class VenueContract {
     @Test
     final void shouldLoadTheRulesOfListedInstrumentsOnly() {
         assertThat(feed.opened.instruments()).containsExactly(rules);
-        assertThat(new InstrumentKey(rules.instrumentId(), rules.venue(), rules.symbol())).isEqualTo(key);
+        assertThat(new InstrumentKey(rules.instrumentId(), rules.venue(), rules.symbol()))
+                .isEqualTo(key);
         assertThat(rules.baseAsset()).isEqualTo("BTC");
         assertThat(rules.kind() == InstrumentKind.SPOT).isEqualTo(shard.isSpot());
         assertThat(List.of(rules.priceStepTicks(), rules.quantityStepLots(), rules.minQuantityLots()))
@@ -190,7 +192,8 @@ public abstract class VenueContract {
 
         assertThat(placed).isEqualTo(open);
         assertThat(rig.status()).isEqualTo(new VenueAnswer.Ok<>(open));
-        assertThat(rig.<VenueOrder>get(then -> session.query(now(), open.venueOrderId(), shard, then))).isEqualTo(open);
+        assertThat(rig.<VenueOrder>get(then -> session.query(now(), open.venueOrderId(), shard, then)))
+                .isEqualTo(open);
         assertThat(openOrders()).contains(open);
 
         assertThat(rig.cancel()).isInstanceOf(VenueAnswer.Ok.class);
@@ -222,13 +225,15 @@ public abstract class VenueContract {
             assertThat(trade.priceTicks()).isBetween(price(-2), limit);
             assertThat(trade.isMaker()).isFalse();
         });
-        assertThat(rig.trades.stream().mapToLong(VenueTrade::quantityLots).sum()).isEqualTo(lots);
+        assertThat(rig.trades.stream().mapToLong(VenueTrade::quantityLots).sum())
+                .isEqualTo(lots);
         assertThat(trades(rig.trades.getFirst().tradeId()))
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("clientOrderId")
                 .containsExactlyElementsOf(rig.trades);
         assertThat(trades(rig.trades.getLast().tradeId() + 1)).isEmpty();
         assertThat(heldUnits() - heldBefore)
-                .isEqualTo(BigDecimal.valueOf(lots, -rules.quantityExponent() - 8).longValueExact());
+                .isEqualTo(
+                        BigDecimal.valueOf(lots, -rules.quantityExponent() - 8).longValueExact());
         assertThat(rig.anomalies).isEmpty();
     }
 
@@ -301,7 +306,9 @@ public abstract class VenueContract {
         assertThat(rig.events).containsSubsequence("ready", "down", "ready");
         assertThat(answers).singleElement().isInstanceOf(VenueAnswer.Unknown.class);
         assertThat(SessionRig.value(rig.status()).status()).isEqualTo(VenueOrder.Status.FILLED);
-        assertThat(trades(fromTradeId).stream().mapToLong(VenueTrade::quantityLots).sum())
+        assertThat(trades(fromTradeId).stream()
+                        .mapToLong(VenueTrade::quantityLots)
+                        .sum())
                 .as("the order was not resent")
                 .isEqualTo(lots);
 
@@ -343,7 +350,9 @@ public abstract class VenueContract {
 
         final AccountReview.Rights reported = rig.get(then -> review.rights(now(), then));
         final AccountReview.Rights rights = reported.isOfKey() ? reported : inspector.keyRights();
-        assertThat(rights.isOfKey() && rights.mayTrade() && !rights.mayWithdraw()).as("%s", rights).isTrue();
+        assertThat(rights.isOfKey() && rights.mayTrade() && !rights.mayWithdraw())
+                .as("%s", rights)
+                .isTrue();
         assertThat(rig.<String>get(then -> review.modeProblem(now(), then))).isEmpty();
         final AccountReview.Terms terms = rig.get(then -> review.terms(now(), shard, then));
         assertThat(new BigDecimal(terms.takerFee())).isBetween(BigDecimal.ZERO, new BigDecimal("0.01"));
@@ -415,6 +424,7 @@ public abstract class VenueContract {
         assertThat(answer)
                 .isInstanceOfSatisfying(
                         VenueAnswer.Refused.class,
-                        refused -> assertThat(refused.code()).isEqualTo(rig.session().unknownOrderCode()));
+                        refused -> assertThat(refused.code())
+                                .isEqualTo(rig.session().unknownOrderCode()));
     }
 }

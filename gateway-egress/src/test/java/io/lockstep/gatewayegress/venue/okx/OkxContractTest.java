@@ -1,9 +1,9 @@
 package io.lockstep.gatewayegress.venue.okx;
 
-import org.junit.jupiter.api.Nested;
 import io.lockstep.codecs.log.Venue;
-import io.lockstep.gatewayegress.venue.contract.VenueContract;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayegress.venue.contract.VenueContract;
+import org.junit.jupiter.api.Nested;
 
 /** The paper venue has no dated futures, so OKX_FUTURES is covered only by the scripted tests. */
 final class OkxContractTest {

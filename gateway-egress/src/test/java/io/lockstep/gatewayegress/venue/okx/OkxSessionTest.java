@@ -145,7 +145,7 @@ final class OkxSessionTest {
         assertThat(answers)
                 .hasSize(80 - sent)
                 .allMatch(answer -> answer.equals(new VenueAnswer.Refused<>(
-                        VenueSession.OVER_BUDGET, "a limit of the venue is near: nothing was sent")));
+                        VenueSession.OVER_BUDGET, "the venue's rate limit is nearly reached: nothing was sent")));
     }
 
     @Test
@@ -248,7 +248,7 @@ final class OkxSessionTest {
         final int asked = venue.story.size();
         venue.rest(venue.lastId(), page(1_099, 100));
         assertThat(answers)
-                .containsExactly(new VenueAnswer.Unknown<>("/api/v5/trade/fills: a page brings nothing new"));
+                .containsExactly(new VenueAnswer.Unknown<>("/api/v5/trade/fills: pagination makes no progress"));
         assertThat(venue.story).hasSize(asked);
     }
 

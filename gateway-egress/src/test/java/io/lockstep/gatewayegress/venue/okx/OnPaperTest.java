@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.venue.okx;
 
-import io.lockstep.gatewayegress.venue.VenueSession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.outbox.Side;
@@ -12,6 +11,7 @@ import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
+import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.process.ProcessClock;
 import java.nio.file.Path;

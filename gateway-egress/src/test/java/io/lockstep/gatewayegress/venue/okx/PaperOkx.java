@@ -1,17 +1,17 @@
 package io.lockstep.gatewayegress.venue.okx;
 
-import java.io.IOException;
-import java.util.Map;
-import java.nio.file.Path;
+import io.lockstep.codecs.outbox.PositionSide;
+import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.VenueAdapter;
 import io.lockstep.gatewayegress.venue.contract.SessionRig;
 import io.lockstep.gatewayegress.venue.contract.TestLoop;
 import io.lockstep.gatewayegress.venue.contract.TestVenue;
+import java.io.IOException;
 import java.net.URI;
-import io.lockstep.gatewayegress.venue.VenueAdapter;
-import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.codecs.outbox.PositionSide;
-import io.lockstep.codecs.outbox.Venue;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.json.JSONObject;
 
 /** The paper venue, and an OKX session with it. */

@@ -1,15 +1,15 @@
 package io.lockstep.gatewayingress.feed.acme;
 
-import io.lockstep.gatewayingress.feed.live.ConnectPace;
-import io.lockstep.gatewayingress.feed.Feed;
-import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
-import io.lockstep.gatewayingress.feed.FrameKind;
-import java.util.List;
-import io.lockstep.gatewayingress.feed.live.LiveStream;
-import io.lockstep.process.net.Mailbox;
-import java.util.concurrent.TimeUnit;
-import java.net.URI;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.feed.Feed;
+import io.lockstep.gatewayingress.feed.FrameKind;
+import io.lockstep.gatewayingress.feed.live.ConnectPace;
+import io.lockstep.gatewayingress.feed.live.LiveStream;
+import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
+import io.lockstep.process.net.Mailbox;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Acme's public WebSocket. {@link LiveStream} reconnects it. */
 final class AcmeFeed extends LiveStream implements Feed {

@@ -1,26 +1,26 @@
 package io.lockstep.gatewayingress.feed.acme;
 
-import java.util.ArrayList;
 import com.typesafe.config.Config;
+import io.lockstep.codecs.log.InstrumentKind;
+import io.lockstep.codecs.log.MarketOrigin;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayingress.feed.Feed;
 import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
-import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
-import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.gatewayingress.feed.FeedTerms;
-import io.lockstep.gatewayegress.venue.protocol.FlatJson;
-import java.io.IOException;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
-import io.lockstep.codecs.log.InstrumentKind;
-import java.util.List;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
+import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.gatewayingress.feed.live.LiveStream;
-import io.lockstep.gatewayingress.feed.MarketData;
-import io.lockstep.codecs.log.MarketOrigin;
+import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
+import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import io.lockstep.codecs.log.Venue;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Market data of the test exchange Acme. */
 public final class AcmeFeedAdapter implements FeedAdapter {
@@ -70,7 +70,8 @@ public final class AcmeFeedAdapter implements FeedAdapter {
         final byte[] body = place.venues().get(settings.hosts(venue).rest(), "/markets");
         final List<FeedInstrument> listed = parseRules(new String(body, StandardCharsets.UTF_8), plan.keys());
         final List<FeedInstrument> scaled = plan.scaled(listed);
-        final FeedProtocol<?> protocol = protocol(scaled, plan.settings(), plan.target().open(scaled));
+        final FeedProtocol<?> protocol =
+                protocol(scaled, plan.settings(), plan.target().open(scaled));
         final Feed feed = new AcmeFeed(place, settings.hosts(venue).streams(), venue, protocol);
         return new FeedFactory.Opened(feed, listed, protocol, place.group());
     }

@@ -1,24 +1,24 @@
 package io.lockstep.gatewayingress.feed.acme;
 
+import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.log.FeedState;
+import io.lockstep.codecs.log.Side;
+import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.gatewayingress.feed.protocol.BookStatus;
-import java.util.stream.Collectors;
+import io.lockstep.gatewayingress.feed.protocol.Connection;
 import io.lockstep.gatewayingress.feed.protocol.DepthChain;
 import io.lockstep.gatewayingress.feed.protocol.DropReason;
-import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
-import io.lockstep.codecs.log.FeedState;
-import io.lockstep.gatewayegress.venue.protocol.FlatJson;
-import java.io.IOException;
 import io.lockstep.gatewayingress.feed.protocol.InstrumentFeed;
-import java.util.List;
-import io.lockstep.gatewayingress.feed.MarketData;
-import io.lockstep.codecs.log.Side;
-import java.nio.charset.StandardCharsets;
 import io.lockstep.gatewayingress.feed.protocol.SyncPhase;
 import io.lockstep.gatewayingress.feed.protocol.UnknownFields;
-import io.lockstep.codecs.Decimals;
-import io.lockstep.gatewayingress.feed.protocol.Connection;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Decodes Acme's frames. Each is a whole book with one level per side, so there are no updates to synchronise. */
 final class AcmeFeedProtocol extends FeedProtocol<AcmeFeedProtocol.Book> {

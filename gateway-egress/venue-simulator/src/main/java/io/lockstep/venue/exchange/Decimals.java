@@ -42,7 +42,7 @@ public final class Decimals {
         final boolean isNegative = text.startsWith("-");
         final long size = parse(isNegative ? text.substring(1) : text, exponent);
         if (size < 0) {
-            throw new IllegalArgumentException(text + " is no multiple of 10^" + exponent);
+            throw new IllegalArgumentException(text + " is not a multiple of 10^" + exponent);
         }
         return isNegative ? -size : size;
     }

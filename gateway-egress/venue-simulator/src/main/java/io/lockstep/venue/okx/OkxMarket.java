@@ -29,7 +29,7 @@ final class OkxMarket {
             final Matcher parts = NAME.matcher(name.strip().toUpperCase(Locale.ROOT));
             if (!parts.matches()) {
                 throw new IllegalArgumentException(
-                        "symbols: " + name + " is no BTC-USDT, spot:BTC-USDT or swap:BTC-USDT");
+                        "symbols: " + name + " must have the form BTC-USDT, spot:BTC-USDT or swap:BTC-USDT");
             }
             final String market = parts.group(1) == null ? "" : parts.group(1);
             final String pair = parts.group(2) + "-" + parts.group(3);

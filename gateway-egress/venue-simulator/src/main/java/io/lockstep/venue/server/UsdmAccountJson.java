@@ -58,7 +58,9 @@ final class UsdmAccountJson {
                             account,
                             holding,
                             position,
-                            standing.funding().mark(holding.listing()), standing.margins(), true);
+                            standing.funding().mark(holding.listing()),
+                            standing.margins(),
+                            true);
                 }
             }
             json.writeEndArray();
@@ -130,7 +132,9 @@ final class UsdmAccountJson {
                             account,
                             holding,
                             position,
-                            positions.funding().mark(holding.listing()), positions.margins(), false);
+                            positions.funding().mark(holding.listing()),
+                            positions.margins(),
+                            false);
                 }
             }
             json.writeEndArray();
@@ -145,12 +149,15 @@ final class UsdmAccountJson {
     }
 
     /** @param isInAccount whether the row is part of the account response, which has two fields that positionRisk lacks */
-private static void position(
+    private static void position(
             JsonGenerator json,
             PaperAccount account,
             Holding holding,
             Position position,
-            @Nullable PaperMark mark, MarginControl margins, boolean isInAccount) throws IOException {
+            @Nullable PaperMark mark,
+            MarginControl margins,
+            boolean isInAccount)
+            throws IOException {
         final Listing listing = holding.listing();
         final boolean isIsolated = account.settings().isIsolated(listing);
         final long markTicks = mark == null ? 0 : mark.markTicks();
@@ -165,9 +172,12 @@ private static void position(
         json.writeStringField("unRealizedProfit", Decimals.money(unrealisedUnits(position, mark)));
         final long liquidationTicks = margins.liquidationTicks(account, position);
         json.writeStringField("liquidationPrice", liquidationTicks == 0 ? "0" : listing.price(liquidationTicks));
-        if (isInAccount) { json.writeStringField("unrealizedProfit", Decimals.money(unrealisedUnits(position, mark))); json.writeBooleanField("isolated", isIsolated); }
+        if (isInAccount) {
+            json.writeStringField("unrealizedProfit", Decimals.money(unrealisedUnits(position, mark)));
+            json.writeBooleanField("isolated", isIsolated);
+        }
         json.writeStringField("leverage", Integer.toString(account.settings().leverage(listing)));
-        
+
         json.writeStringField("marginType", isIsolated ? "isolated" : "cross");
         json.writeStringField("isAutoAddMargin", "false");
         json.writeStringField("isolatedMargin", NONE);

@@ -58,7 +58,7 @@ public final class VenueServer implements AutoCloseable {
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             close(group);
-            throw new IOException("cannot listen at " + host + ":" + port + ": "
+            throw new IOException("cannot listen on " + host + ":" + port + ": "
                     + bound.cause().getMessage());
         }
         channel = bound.channel();

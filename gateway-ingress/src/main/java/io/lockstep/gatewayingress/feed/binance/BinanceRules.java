@@ -91,7 +91,7 @@ public final class BinanceRules {
         try {
             return venues.get(rest, spotPath(symbols));
         } catch (VenueBodies.BadRequestException e) {
-            LOG.warn("{}; asking for all symbols", e.getMessage());
+            LOG.warn("{}; requesting the trading rules of all symbols instead", e.getMessage());
             return venues.get(rest, SPOT);
         }
     }

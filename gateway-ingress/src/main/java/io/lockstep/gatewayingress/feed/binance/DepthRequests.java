@@ -110,7 +110,10 @@ final class DepthRequests {
                     if (answer.isGood()) {
                         taker.take(symbol, answer.body(), ProcessClock.epochNs());
                     } else {
-                        LOG.warn("no depth of {}: {}", symbol, VenueBodies.explain(rest, answer.failure()));
+                        LOG.warn(
+                                "cannot load the depth snapshot of {}: {}",
+                                symbol,
+                                VenueBodies.explain(rest, answer.failure()));
                     }
                 }));
         return 1;

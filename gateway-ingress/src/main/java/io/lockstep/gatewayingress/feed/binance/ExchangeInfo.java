@@ -47,7 +47,7 @@ public final class ExchangeInfo {
         } catch (RulesException e) {
             throw e;
         } catch (IOException e) {
-            throw new RulesException("not the JSON of an exchangeInfo: " + Json.reasonOf(e), e);
+            throw new RulesException("the exchangeInfo response is not valid JSON: " + Json.reasonOf(e), e);
         }
 
         final List<FeedInstrument> found = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class ExchangeInfo {
             expect(json.currentToken() == JsonToken.END_ARRAY, "an entry of symbols is not an object");
         }
         expect(hasSymbols, "there are no symbols");
-        expect(json.nextToken() == null, "something follows the body");
+        expect(json.nextToken() == null, "unexpected data after the JSON document");
     }
 
     private static SymbolRules readSymbol(JsonParser json, UnknownFields unknown) throws IOException {
@@ -125,7 +125,7 @@ public final class ExchangeInfo {
 
     private static void expect(boolean isSo, String otherwise) throws RulesException {
         if (!isSo) {
-            throw new RulesException("not an exchangeInfo: " + otherwise);
+            throw new RulesException("invalid exchangeInfo response: " + otherwise);
         }
     }
 }

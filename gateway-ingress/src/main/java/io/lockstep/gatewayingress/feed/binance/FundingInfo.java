@@ -40,7 +40,7 @@ public final class FundingInfo {
         } catch (RulesException e) {
             throw e;
         } catch (IOException e) {
-            throw new RulesException("not the JSON of a fundingInfo: " + Json.reasonOf(e), e);
+            throw new RulesException("the fundingInfo response is not valid JSON: " + Json.reasonOf(e), e);
         }
         return instruments.stream()
                 .map(instrument -> {

@@ -211,7 +211,7 @@ final class SymbolRules {
                 return InstrumentKind.LINEAR_FUTURE;
             }
         }
-        throw failure("is no perpetual and no dated contract that is settled in its quote asset, but " + contractType
+        throw failure("must be a perpetual or dated contract that settles in its quote asset, but is " + contractType
                 + " settled in " + marginAsset);
     }
 

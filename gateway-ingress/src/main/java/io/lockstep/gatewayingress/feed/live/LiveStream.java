@@ -187,7 +187,7 @@ public abstract class LiveStream {
             return 1;
         }
         if (heard.isOpen && isSilent(nowNs)) {
-            tellOnce(uri + ": it says nothing any more");
+            tellOnce(uri + ": no data within silence-timeout; reconnecting");
             heard.link.close();
             return 1;
         }
@@ -195,7 +195,7 @@ public abstract class LiveStream {
         if (successor == null) {
             final boolean isDue = heard.isOpen && (mustMove || nowNs - heard.openedNs > lifeNs);
             if (isDue && mayOpen(nowNs)) {
-                LOG.info("{}: another connection takes over", uri);
+                LOG.info("{}: replacing the connection before the venue closes it", uri);
                 next = new Socket();
             }
             return heard.tend(nowNs);

@@ -60,11 +60,11 @@ public final class ExchangeInfo {
                     json.skipChildren();
                 }
             }
-            expect(json.nextToken() == null, "something follows the body");
+            expect(json.nextToken() == null, "unexpected data after the JSON document");
         } catch (RulesException e) {
             throw e;
         } catch (IOException e) {
-            throw new RulesException("not the JSON of a list: " + Json.reasonOf(e), e);
+            throw new RulesException("malformed JSON: " + Json.reasonOf(e), e);
         }
         expect(code.equals("0"), "its code is " + (code.isEmpty() ? "missing" : code));
         return entries;
@@ -88,7 +88,7 @@ public final class ExchangeInfo {
 
     private static void expect(boolean isSo, String otherwise) throws RulesException {
         if (!isSo) {
-            throw new RulesException("not a list of OKX: " + otherwise);
+            throw new RulesException("invalid instrument list from OKX: " + otherwise);
         }
     }
 }

@@ -22,7 +22,7 @@ final class FundingInfo {
         final List<Map<String, String>> entries = ExchangeInfo.entries(body, body.length);
         if (entries.size() != 1
                 || !instrument.symbol().equals(entries.getFirst().get("instId"))) {
-            throw new RulesException("not the funding of " + instrument.symbol());
+            throw new RulesException("invalid funding rate response for " + instrument.symbol());
         }
         final long intervalMs = time(entries.getFirst(), "nextFundingTime") - time(entries.getFirst(), "fundingTime");
         if (intervalMs <= 0 || intervalMs > MOST_MS) {
@@ -34,7 +34,7 @@ final class FundingInfo {
     private static long time(Map<String, String> entry, String name) throws RulesException {
         final long ms = Decimals.parse(entry.getOrDefault(name, ""), 0);
         if (ms <= 0 || ms > FeedLimits.TIME_MS) {
-            throw new RulesException("a funding has a bad " + name + ": " + entry.get(name));
+            throw new RulesException("the funding rate response has an invalid " + name + ": " + entry.get(name));
         }
         return ms;
     }

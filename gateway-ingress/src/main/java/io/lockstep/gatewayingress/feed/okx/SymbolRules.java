@@ -89,7 +89,7 @@ final class SymbolRules {
         final String settled = isSpot ? quoteAsset : text("settleCcy");
         final boolean isInverse = !isSpot && isInverse();
         if (!isSpot && !settled.equals(asset(kind, isInverse))) {
-            throw failure("is settled in " + settled + ", which it is not worth anything in");
+            throw failure("is settled in " + settled + ", which is not the settlement asset of its contract type");
         }
         if (!isSpot && !text("ctValCcy").equals(asset(kind, !isInverse))) {
             throw failure("has contracts of " + text("ctValCcy"));
@@ -113,7 +113,7 @@ final class SymbolRules {
         final long high = Math.multiplyHigh(value, multiplier);
         final long product = value * multiplier;
         if (high != 0 || product < 0 || product % UNIT != 0) {
-            throw failure("has contracts that cannot be counted: " + text("ctVal") + " times " + text("ctMult"));
+            throw failure("has an unsupported contract size: " + text("ctVal") + " times " + text("ctMult"));
         }
         return product / UNIT;
     }

@@ -4,10 +4,10 @@ package io.lockstep.gatewayingress.feed.protocol;
 public enum DropReason {
     NONE("used"),
 
-    UNUSED_STREAM("a stream that is not market data of ours: candles, a reply to a subscription"),
-    NOT_MARKET_TRADE("a trade that is no market price: of the insurance fund, say"),
+    UNUSED_STREAM("an unused stream, such as candles or a subscription response"),
+    NOT_MARKET_TRADE("an off-book trade, such as one of the insurance fund"),
 
-    REPEATED("told before: over the connection that this one takes over from, say"),
+    REPEATED("a duplicate, for example while a connection is replaced"),
 
     VENUE_ERROR("the venue refused a subscription, or could not serve one"),
 
@@ -15,28 +15,28 @@ public enum DropReason {
     TOO_LONG("more bytes than FeedLimits.FRAME_BYTES"),
     TRUNCATED("the JSON ends too early"),
     MALFORMED("not JSON"),
-    EXCESSIVE("nested deeper, or a name, number or text longer, than any honest frame's"),
+    EXCESSIVE("exceeds the limit on nesting depth or token length"),
     TRAILING_BYTES("something follows the JSON"),
 
     WRONG_SHAPE("a value of another type than the venue documents"),
-    MISSING_FIELD("a field without which it means nothing is missing"),
+    MISSING_FIELD("a required field is missing"),
     DUPLICATE_FIELD("a field is there twice"),
     CONTRADICTORY("the stream's name and the event type disagree"),
-    SYMBOL_TOO_LATE("a price or quantity stands before the symbol that gives it its unit"),
+    SYMBOL_TOO_LATE("a price or quantity precedes the symbol that defines its unit"),
     TOO_MANY_LEVELS("more levels than FeedLimits.LEVELS_PER_SIDE"),
 
     NOT_A_NUMBER("not plain decimal text: letters, an exponent, NaN"),
     NEGATIVE("a negative price, quantity or number"),
     FRACTION("not a whole number of ticks or lots"),
-    OUT_OF_RANGE("a number too large to be true"),
+    OUT_OF_RANGE("a number out of range"),
     NOT_POSITIVE("a zero where there must be a price or quantity"),
     CROSSED("the bid is not below the ask"),
     BACKWARDS("an update's last number is below its first"),
 
-    UNKNOWN_SYMBOL("an instrument that we did not ask for"),
-    UNKNOWN_VENUE("a venue that is none of this protocol's"),
+    UNKNOWN_SYMBOL("an instrument that was not subscribed to"),
+    UNKNOWN_VENUE("a market of another exchange"),
     NOT_CONNECTED("came while the connection was down"),
-    NOT_MARKET_DATA("rules of instruments: they have their own way");
+    NOT_MARKET_DATA("trading rules, which are not market data");
 
     private final String meaning;
 

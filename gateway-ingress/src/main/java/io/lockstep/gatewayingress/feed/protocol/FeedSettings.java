@@ -22,8 +22,9 @@ public record FeedSettings(long silenceNs, long heartbeatNs, int instrumentsPerL
 
     public FeedSettings {
         if (silenceNs <= 0 || heartbeatNs <= 0 || instrumentsPerLine <= 0) {
-            throw new IllegalArgumentException("silence, heartbeat and instruments of a line must be positive: "
-                    + silenceNs + ", " + heartbeatNs + ", " + instrumentsPerLine);
+            throw new IllegalArgumentException(
+                    "the silence timeout, heartbeat interval and instruments per connection must be positive, but are "
+                            + silenceNs + ", " + heartbeatNs + ", " + instrumentsPerLine);
         }
     }
 }

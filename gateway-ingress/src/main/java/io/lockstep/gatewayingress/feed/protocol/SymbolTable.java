@@ -43,7 +43,7 @@ public final class SymbolTable<C extends DepthChain> {
     private void add(InstrumentFeed<C> feed) {
         final String symbol = feed.symbol();
         if (find(symbol) != null) {
-            throw new IllegalArgumentException("two instruments are " + symbol);
+            throw new IllegalArgumentException("two instruments have the symbol " + symbol);
         }
         int slot = hash(symbol.toCharArray(), 0, symbol.length()) & mask;
         while (slots.get(slot) != null) {

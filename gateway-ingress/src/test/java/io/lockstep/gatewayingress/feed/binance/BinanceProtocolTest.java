@@ -58,7 +58,7 @@ class BinanceProtocolTest {
         final FeedInstrument one = instrument(1, Venue.BINANCE_SPOT, "AUSDT");
         assertThatThrownBy(() -> protocol(List.of(one, instrument(2, Venue.BINANCE_SPOT, "AUSDT"))))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("two instruments are AUSDT");
+                .hasMessage("two instruments have the symbol AUSDT");
         assertThatThrownBy(() -> protocol(List.of(instrument(3, Venue.NULL_VAL, "AUSDT"))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("not an instrument of Binance");

@@ -226,7 +226,7 @@ class ExchangeInfoTest {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         ~~                                | the body is not an object
         {                                 | TRUNCATED
-        {'symbols':[]}{}                  | something follows the body
+        {'symbols':[]}{}                  | unexpected data after the JSON document
         hello                             | MALFORMED
         {'symbols':[                      | TRUNCATED
         []                                | the body is not an object
@@ -393,7 +393,7 @@ class ExchangeInfoTest {
                 .replace("PERPETUAL", contractType)
                 .replace("'marginAsset':'USDT'", "'marginAsset':'" + marginAsset + "'");
         assertThatThrownBy(() -> parseUsdmEntry(entry))
-                .hasMessage("ABCUSDT is no perpetual and no dated contract that is settled in its quote asset, but "
+                .hasMessage("ABCUSDT must be a perpetual or dated contract that settles in its quote asset, but is "
                         + contractType + " settled in " + marginAsset);
     }
 

@@ -174,7 +174,7 @@ class SpotSyncTest {
         assertThat(asked).hasToString("0 1 3 7 15 23 31 39 47 55 63 71 79 87 95 ");
         assertThat(feed.status(SPOT_BTC).state()).isEqualTo(FeedState.SYNCHRONISING);
         assertThat(feed.status(SPOT_BTC).describe())
-                .isEqualTo("BINANCE_SPOT BTCUSDT is SYNCHRONISING: keeps depth updates and waits for a snapshot");
+                .isEqualTo("BINANCE_SPOT BTCUSDT is SYNCHRONISING: buffers depth updates and waits for a snapshot");
     }
 
     @Test

@@ -89,7 +89,7 @@ class RecordingRulesTest {
         GzipFiles.write(folder, "BINANCE.0.gz", "https://api.binance.com/api/v3/exchangeInfo -> 1633998511.1: {\n");
         assertThatThrownBy(() -> RecordingRules.find(List.of(recording), List.of(SPOT_BTC)))
                 .isInstanceOf(IOException.class)
-                .hasMessage("in the recording BINANCE.0.gz: not the JSON of an exchangeInfo: TRUNCATED");
+                .hasMessage("in the recording BINANCE.0.gz: the exchangeInfo response is not valid JSON: TRUNCATED");
     }
 
     @Test

@@ -91,7 +91,7 @@ final class ExchangeInfoTest {
             "ctValCcy":"ETH"     | "ctValCcy":"USDT"      | has contracts of USDT
             "ctVal":"0.1"        | "ctVal":"0"            | a ctVal of zero
             "ctVal":"0.1"        | "ctVal":""             | has no ctVal
-            "ctMult":"1"         | "ctMult":"0.00000003"  | contracts that cannot be counted
+            "ctMult":"1"         | "ctMult":"0.00000003"  | an unsupported contract size
             "uly":"ETH-USDT"     | "uly":"ETH"            | a bad uly
             "tickSz":"0.01"      | "tickSz":"1e-2"        | a bad tickSz
             "lotSz":"0.01"       | "lotSz":"-1"           | a bad lotSz

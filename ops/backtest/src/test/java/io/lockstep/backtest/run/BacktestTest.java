@@ -143,7 +143,8 @@ public final class BacktestTest {
         assertThat(result.funnel().accepted()).isZero();
         assertThat(result.funnel().sent()).isPositive();
         assertThat(result.funnel().notSent()).isNotNull();
-        assertThat(result.notes()).anyMatch(note -> note.contains("needs more USDT than the venue says is available"));
+        assertThat(result.notes())
+                .anyMatch(note -> note.contains("needs more USDT than the venue reports as available"));
     }
 
     @Test

@@ -61,7 +61,11 @@ final class AccountCheck implements AutoCloseable {
         }
         final List<FeedInstrument> instruments = inspector.rules(wanted(shards));
         final List<VenueShard> venueShards = new ArrayList<>();
-        for (final CellConfig.Shard shard : shards) { instruments.stream().filter(each -> each.instrumentId() == shard.instrumentId()).forEach(each -> venueShards.add(venueShard(shard, each))); }
+        for (final CellConfig.Shard shard : shards) {
+            instruments.stream()
+                    .filter(each -> each.instrumentId() == shard.instrumentId())
+                    .forEach(each -> venueShards.add(venueShard(shard, each)));
+        }
         client.connect(venueShards);
         checkSession();
         final SettingsCheck settings = new SettingsCheck(client, inspector, report);
@@ -82,7 +86,9 @@ final class AccountCheck implements AutoCloseable {
                 .toList();
     }
 
-    private VenueShard venueShard(CellConfig.Shard shard, FeedInstrument instrument) { return new VenueShard(shard.id(),
+    private VenueShard venueShard(CellConfig.Shard shard, FeedInstrument instrument) {
+        return new VenueShard(
+                shard.id(),
                 instrument.instrumentId(),
                 account.venue(),
                 instrument.symbol(),

@@ -79,7 +79,8 @@ public final class AccountMain {
                         .filter(each -> account == null || each.id() == account)
                         .toList();
                 if (accounts.isEmpty()) {
-                    throw new IllegalArgumentException("--account " + account + " is none of gateway.conf's accounts");
+                    throw new IllegalArgumentException(
+                            "--account " + account + " does not match the id of any account in gateway.conf");
                 }
                 if (place && gateway.environment() == Environment.LIVE) {
                     throw new IllegalArgumentException(

@@ -85,7 +85,7 @@ final class AccountReport {
         });
         warnings.forEach(warning -> text.append(String.format("  WARNING  %s%n", warning)));
         problems.forEach(problem -> text.append(String.format("  PROBLEM  %s%n", problem)));
-        text.append(problems.isEmpty() ? "  The cell can trade here." : "  The cell can not trade here.")
+        text.append(problems.isEmpty() ? "  The cell can trade here." : "  The cell cannot trade here.")
                 .append(System.lineSeparator());
     }
 

@@ -22,22 +22,21 @@ final class CellFit {
         final String name = rules.symbol() + " (shard " + shard.id() + "): ";
         final List<String> problems = new ArrayList<>();
         if (rules.terms().status() != InstrumentStatus.TRADING) {
-            problems.add(name + "the venue takes no orders now: its status is "
+            problems.add(name + "the venue does not accept orders, because the instrument's status is "
                     + rules.terms().status());
         }
         final BigDecimal most = number(name + "max-order", shard.limits().maxOrder());
         final BigDecimal least = leastQuantity(rules, lastPrice);
         if (most.compareTo(least) < 0) {
-            problems.add(
-                    name + "max-order " + most.toPlainString() + " is less than the least order that the venue takes, "
-                            + least.toPlainString() + ": raise it in cell.conf");
+            problems.add(name + "max-order " + most.toPlainString() + " is below the venue's minimum order quantity, "
+                    + least.toPlainString() + ": raise it in cell.conf");
         }
         final BigDecimal value = least.multiply(lastPrice).multiply(contract(rules));
         final BigDecimal mostValue =
                 number(name + "max-order-notional", shard.limits().maxOrderNotional());
         if (mostValue.compareTo(value) < 0) {
             problems.add(name + "max-order-notional " + mostValue.toPlainString()
-                    + " is less than the least order is worth, "
+                    + " is below the value of the venue's minimum order, "
                     + value.stripTrailingZeros().toPlainString()
                     + ": raise it in cell.conf");
         }
@@ -48,7 +47,7 @@ final class CellFit {
         try {
             return new BigDecimal(text);
         } catch (NumberFormatException e) {
-            throw new IOException(setting + " in cell.conf is no number: " + text, e);
+            throw new IOException(setting + " in cell.conf must be a number, but is " + text, e);
         }
     }
 

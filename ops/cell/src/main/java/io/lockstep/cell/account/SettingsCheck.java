@@ -1,12 +1,12 @@
 package io.lockstep.cell.account;
 
-import java.util.List;
-import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.account.PositionMode;
 import io.lockstep.gatewayegress.BlockingSession;
+import io.lockstep.gatewayegress.account.PositionMode;
+import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayegress.venue.AccountReview.Rights;
 import java.io.IOException;
+import java.util.List;
 
 /** Checks the API key's permissions, and the account modes in which a cell cannot trade. */
 final class SettingsCheck {

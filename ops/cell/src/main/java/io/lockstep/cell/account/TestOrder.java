@@ -1,8 +1,8 @@
 package io.lockstep.cell.account;
 
-import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.outbox.OrderType;
+import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Side;
 import io.lockstep.codecs.outbox.TimeInForce;
 import io.lockstep.gatewayegress.BlockingSession;
@@ -29,20 +29,22 @@ final class TestOrder {
     private final BlockingSession client;
     private final VenueShard shard;
     private final FeedInstrument instrument;
-private final Side side;
+    private final Side side;
 
     TestOrder(BlockingSession client, VenueShard shard, FeedInstrument instrument) {
         this.client = client;
         this.shard = shard;
         this.instrument = instrument;
-side = shard.positionSide() == PositionSide.SHORT ? Side.SELL : Side.BUY;
+        side = shard.positionSide() == PositionSide.SHORT ? Side.SELL : Side.BUY;
     }
 
     /** @return what became of it. @throws IOException where it was refused, or could not be cancelled */
     String run(BigDecimal lastPrice) throws IOException {
         final BigDecimal step = CellFit.amount(instrument.priceStepTicks(), instrument.priceExponent());
-        final BigDecimal price =
-                lastPrice.multiply(side == Side.BUY ? BigDecimal.ONE.subtract(AWAY) : BigDecimal.ONE.add(AWAY)).divide(step, 0, RoundingMode.FLOOR).multiply(step);
+        final BigDecimal price = lastPrice
+                .multiply(side == Side.BUY ? BigDecimal.ONE.subtract(AWAY) : BigDecimal.ONE.add(AWAY))
+                .divide(step, 0, RoundingMode.FLOOR)
+                .multiply(step);
         final BigDecimal quantity = CellFit.leastQuantity(instrument, lastPrice.multiply(ENOUGH));
         final long ticks = price.scaleByPowerOfTen(-instrument.priceExponent()).longValueExact();
         final long lots =
@@ -65,7 +67,8 @@ side = shard.positionSide() == PositionSide.SHORT ? Side.SELL : Side.BUY;
         return new PlaceRequest(
                 new AttemptId(shard.shardId(), TimeUnit.NANOSECONDS.toMillis(nowNs), 1),
                 0,
-                side, OrderType.LIMIT,
+                side,
+                OrderType.LIMIT,
                 TimeInForce.GTC,
                 true,
                 false,

@@ -34,10 +34,15 @@ import picocli.CommandLine;
 final class AccountCheckTest {
     private static final int SPOT = 0;
     private static final int USDM = 1;
-    private static final String LIMITS = "limits={max-order=1,max-order-notional=100000,price-collar-ppm=50000,max-position=1,max-orders=5,"
-       + "window=1s,stale-after=1s,place-within=1s}";
-    private static final String[] HEDGED_CELL = {"instruments=[{id=0,venue=BINANCE_USDM,symbol=BTCUSDT}]",
-      "shards=[{id=0,account=1,instrument=0,position-side=LONG," + LIMITS + "}," + "{id=1,account=1,instrument=0,position-side=SHORT," + LIMITS + "}]", "strategies=[]"};
+    private static final String LIMITS =
+            "limits={max-order=1,max-order-notional=100000,price-collar-ppm=50000,max-position=1,max-orders=5,"
+                    + "window=1s,stale-after=1s,place-within=1s}";
+    private static final String[] HEDGED_CELL = {
+        "instruments=[{id=0,venue=BINANCE_USDM,symbol=BTCUSDT}]",
+        "shards=[{id=0,account=1,instrument=0,position-side=LONG," + LIMITS + "},"
+                + "{id=1,account=1,instrument=0,position-side=SHORT," + LIMITS + "}]",
+        "strategies=[]"
+    };
     private static final Pattern NO_PRICE = Pattern.compile("\"price\":\"0\\.?0*\"");
 
     @TempDir
@@ -107,7 +112,7 @@ final class AccountCheckTest {
     private AccountReport checkOkx(String venueName, String instrument, int shards) throws IOException {
         final GatewayConfig config = GatewayConfig.load(
                 null, List.of("venue-url=" + url(), "accounts=[{id=0,venue=" + venueName + ",api-key=paper}]"));
-        
+
         return check(
                 config,
                 0,
@@ -177,7 +182,10 @@ final class AccountCheckTest {
 
     @Test
     void shouldFindHedgeModeShardsOnAOneWayAccount() throws IOException {
-        assertThat(check(USDM, false, HEDGED_CELL).problems()).singleElement().asString().contains("Set the account to hedge mode");
+        assertThat(check(USDM, false, HEDGED_CELL).problems())
+                .singleElement()
+                .asString()
+                .contains("Set the account to hedge mode");
     }
 
     @Test
@@ -250,7 +258,8 @@ final class AccountCheckTest {
         assertThat(report.problems())
                 .hasSize(2)
                 .anyMatch(problem -> problem.contains("max-order 0.0001 is below the venue's minimum order quantity"))
-                .anyMatch(problem -> problem.contains("max-order-notional 1 is below the value of the venue's minimum order"));
+                .anyMatch(problem ->
+                        problem.contains("max-order-notional 1 is below the value of the venue's minimum order"));
     }
 
     /** The exchange's addresses are the test's own venue: nothing may ever arrive elsewhere. */

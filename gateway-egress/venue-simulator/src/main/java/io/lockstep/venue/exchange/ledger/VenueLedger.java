@@ -124,7 +124,7 @@ public final class VenueLedger implements AutoCloseable {
             isLocked = false;
         }
         if (!isLocked) {
-            throw new IOException(file + " is in use by another venue");
+            throw new IOException(file + " is in use by another paper venue: stop it, or use another data-dir");
         }
     }
 

@@ -29,7 +29,8 @@ public record Fees(
 
     private static void requireRatio(long ppm) {
         if (Math.abs(ppm) > PPM) {
-            throw new IllegalArgumentException("a fee of " + ppm + " ppm is more than the whole notional");
+            throw new IllegalArgumentException(
+                    "a fee of " + ppm + " ppm exceeds the order's notional: the maximum is 1000000");
         }
     }
 

@@ -22,10 +22,10 @@ public final class Listings {
         for (final FeedInstrument instrument : instruments) {
             final Listing listing = new Listing(instrument);
             if (all.stream().anyMatch(other -> other.instrumentId() == listing.instrumentId())) {
-                throw new IllegalArgumentException("two instruments have number " + listing.instrumentId());
+                throw new IllegalArgumentException("two instruments have the id " + listing.instrumentId());
             }
             if (of(listing.market()).put(listing.symbol(), listing) != null) {
-                throw new IllegalArgumentException("two instruments are " + listing);
+                throw new IllegalArgumentException("two instruments have the symbol " + listing);
             }
             all.add(listing);
         }

@@ -40,7 +40,7 @@ public sealed interface AccountKey {
         try {
             encoded = Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
-            throw new InvalidKeyException("not the PEM of a public key", e);
+            throw new InvalidKeyException("not a public key in PEM format", e);
         }
         final X509EncodedKeySpec spec = new X509EncodedKeySpec(encoded);
         try {

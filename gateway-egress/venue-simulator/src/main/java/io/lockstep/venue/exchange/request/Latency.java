@@ -20,7 +20,7 @@ public final class Latency {
 
         public Bounds {
             if (entryNs < 0 || entryJitterNs < 0 || responseNs < 0 || responseJitterNs < 0) {
-                throw new IllegalArgumentException("a latency is negative");
+                throw new IllegalArgumentException("latency settings must not be negative");
             }
         }
     }
