@@ -196,8 +196,8 @@ public final class WhyCommand implements Callable<Integer> {
     static void print(Moment moment, LineOutput out) {
         out.println(StoryText.time(moment.timeNs()) + "  position " + moment.position() + "  " + moment.entry());
         moment.because()
-                .forEach((strategy, reasons) -> reasons.forEach(because -> out.println("  " + strategy + ": "
-                        + because.name() + " was " + because.value() + ", threshold " + because.threshold())));
+                .forEach((strategy, reasons) ->
+                        reasons.forEach(because -> out.println("  " + strategy + ": " + because.sentence())));
         moment.said().forEach(line -> out.println("  > " + line));
         moment.orders().forEach(orderId -> out.println("  details: ./lockstep archive why " + orderId));
     }

@@ -1,11 +1,11 @@
 package io.lockstep.archivetools.silence;
 
-import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** What held a strategy, how often in a period, and where it was a threshold: how near it came. */
 final class Gate {
@@ -16,11 +16,7 @@ final class Gate {
     private final String why;
     private long count;
     private boolean isRefusal;
-    private boolean isThreshold;
-    private long value;
-    private long threshold;
-    private long shortBy = Long.MAX_VALUE;
-    private long timeNs;
+    private @Nullable Miss nearest;
 
     /** @param why in a sentence; of a threshold it is made of its numbers */
     Gate(String name, String why) {
@@ -42,22 +38,15 @@ final class Gate {
     }
 
     /** It was compared, and not reached. */
-    void missed(long newValue, long newThreshold, long nowNs) {
-        final long newShort = newThreshold >= 0 ? newThreshold - newValue : newValue - newThreshold;
-        isThreshold = true;
-        if (newShort < shortBy) {
-            shortBy = newShort;
-            value = newValue;
-            threshold = newThreshold;
-            timeNs = nowNs;
-        }
+    void missed(Miss miss) {
+        nearest = miss.isNearerThan(nearest) ? miss : nearest;
     }
 
     /** The same gate of the next period. */
     void join(Gate next) {
         count += next.count;
-        if (next.isThreshold) {
-            missed(next.value, next.threshold, next.timeNs);
+        if (next.nearest != null) {
+            missed(next.nearest);
         }
     }
 
@@ -70,10 +59,9 @@ final class Gate {
     }
 
     String why(Instrument instrument) {
-        return isThreshold
-                ? name + " missed its threshold of " + UnitWords.of(name, threshold, instrument) + ": it was "
-                        + UnitWords.of(name, value, instrument) + " at best, " + UnitWords.of(name, shortBy, instrument)
-                        + " short, at " + TIME.format(Instant.ofEpochSecond(0, timeNs))
-                : why;
+        return nearest == null
+                ? why
+                : nearest.wording().apply(instrument) + ", at "
+                        + TIME.format(Instant.ofEpochSecond(0, nearest.timeNs()));
     }
 }

@@ -5,6 +5,8 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.hosting.Relation;
+import io.lockstep.statemachine.hosting.Signal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * gate that held it most often is the period's; but where it wanted something and was refused, that is.
  */
 final class Watched {
-    private final StrategySlot slot;
+    private StrategySlot slot;
     private final Map<String, Gate> gates = new LinkedHashMap<>();
     private final List<Silence> silences = new ArrayList<>();
     private @Nullable Gate last;
@@ -36,10 +38,12 @@ final class Watched {
     private StrategyState state = StrategyState.STOPPED;
     private RejectReason closed = RejectReason.NONE;
     private @Nullable String refusal;
-    private @Nullable String missed;
+    /** The reason of the latest callback that gave one. It stands until the strategy gives another, or acts. */
+    private @Nullable Miss missed;
+
+    private long saidNs;
     private @Nullable String thrown;
-    private long value;
-    private long threshold;
+
     private boolean hasActed;
     private boolean hasSaid;
 
@@ -47,29 +51,55 @@ final class Watched {
         this.slot = slot;
     }
 
+    /** A new version of a strategy has a new slot. */
+    Watched following(StrategySlot current) {
+        slot = current;
+        return this;
+    }
+
     /** There is news; what came of the last is settled. */
-    void look(StrategyState newState, RejectReason newClosed, long nowNs, SyntheticOrders orders) {
-        settle(nowNs);
+    void look(StrategyState newState, RejectReason newClosed, SyntheticOrders orders) {
+        settle();
         isLooking = true;
         hasOpenOrder = newClosed == RejectReason.NONE && hasOpenOrder(orders);
         state = newState;
         closed = newClosed;
     }
 
-    void said(String name, long newValue, long newThreshold) {
-        hasSaid = true;
-        final boolean isReached = newThreshold >= 0 ? newValue >= newThreshold : newValue <= newThreshold;
-        if (!isReached) {
-            missed = name;
-            value = newValue;
-            threshold = newThreshold;
+    void said(String name, long value, long threshold, long nowNs) {
+        beginReasons(nowNs);
+        if (threshold >= 0 ? value < threshold : value > threshold) {
+            missed = Miss.of(name, value, threshold, nowNs);
         }
+    }
+
+    /** Of one instant's signals, the comparison that failed last counts, with the instrument that came nearest. */
+    void signalled(String place, Signal signal, long nowNs) {
+        beginReasons(nowNs);
+        final Relation relation = signal.relation();
+        final boolean isComparison = relation != null && relation != Relation.NONE;
+        if (relation != null && isComparison && relation.holds(signal.value(), signal.threshold())) {
+            return;
+        }
+        final Miss miss = Miss.of(signal, place, nowNs);
+        if (missed == null || (isComparison && (!missed.name().equals(miss.name()) || miss.isNearerThan(missed)))) {
+            missed = miss;
+        }
+    }
+
+    private void beginReasons(long nowNs) {
+        if (!hasSaid || nowNs != saidNs) {
+            missed = null;
+        }
+        hasSaid = true;
+        saidNs = nowNs;
     }
 
     void decided(RejectReason reason, String numbers) {
         if (reason == RejectReason.NONE) {
             decisions++;
             hasActed = true;
+            missed = null;
         } else {
             refusal = reason.name();
             gate(refusal, "its proposal was rejected: " + reason.meaning() + numbers)
@@ -87,27 +117,26 @@ final class Watched {
         return gates.computeIfAbsent(name, _ -> new Gate(name, why));
     }
 
-    private void settle(long nowNs) {
-        if (isLooking && !hasActed) {
-            held(nowNs).count();
+    private void settle() {
+        if ((isLooking || refusal != null) && !hasActed) {
+            held().count();
         }
         isLooking = false;
         hasActed = false;
         hasSaid = false;
         refusal = null;
-        missed = null;
     }
 
-    private Gate held(long nowNs) {
+    private Gate held() {
         if (refusal != null) {
             return gate(refusal, "");
         } else if (state != StrategyState.RUNNING && state != StrategyState.EXITING) {
             return notRunning(state);
         } else if (closed != RejectReason.NONE) {
             return gate(closed.name(), "any order would have been rejected: " + closed.meaning());
-        } else if (missed != null) {
-            final Gate gate = gate(missed, "");
-            gate.missed(value, threshold, nowNs);
+        } else if (missed != null && (hasSaid || !hasOpenOrder || slot.portfolio() != null)) {
+            final Gate gate = gate(missed.name(), "");
+            gate.missed(missed);
             return gate;
         } else if (hasOpenOrder) {
             return gate("OPEN_ORDERS", "the strategy left its open orders unchanged");
@@ -116,7 +145,11 @@ final class Watched {
                 ? gate("UNSAID", "all recorded thresholds were reached, but the strategy proposed no order")
                 : gate(
                         "UNSAID",
-                        "the strategy proposed no order and recorded no reason: call context.because(name, value, threshold) to record one");
+                        "the strategy proposed no order and recorded no reason: call "
+                                + (slot.portfolio() == null
+                                        ? "context.because(name, value, threshold)"
+                                        : "because, above, below or log")
+                                + " to record one");
     }
 
     private Gate notRunning(StrategyState why) {
@@ -134,7 +167,7 @@ final class Watched {
 
     /** A period is over. */
     void close(long fromNs, long toNs) {
-        settle(toNs);
+        settle();
         periods++;
         if (decisions > decisionsBefore) {
             end();

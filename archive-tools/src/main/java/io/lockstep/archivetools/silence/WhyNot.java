@@ -14,6 +14,9 @@ import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
+import io.lockstep.statemachine.hosting.Relation;
+import io.lockstep.statemachine.hosting.Signal;
+import io.lockstep.statemachine.hosting.SignalTrace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -23,7 +26,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Finds for each period in which a strategy did nothing what held it, by replaying the log. */
-public final class WhyNot implements Watcher, RiskTrace, StrategyTrace {
+public final class WhyNot implements Watcher, RiskTrace, SignalTrace {
     private final Map<Integer, Watched> strategies = new TreeMap<>();
     private final long from;
     private final long periodNs;
@@ -103,14 +106,14 @@ public final class WhyNot implements Watcher, RiskTrace, StrategyTrace {
         final StrategySlot slot = at().state().strategies().find(strategyId);
         return slot == null || at().position() <= from
                 ? null
-                : strategies.computeIfAbsent(strategyId, _ -> new Watched(slot));
+                : strategies.computeIfAbsent(strategyId, _ -> new Watched(slot)).following(slot);
     }
 
     @Override
     public void onMarket(int strategyId, int shardId, StrategyState state, RejectReason closed) {
         final Watched strategy = find(strategyId);
         if (strategy != null) {
-            strategy.look(state, closed, at().timeNs(), orders());
+            strategy.look(state, closed, orders());
         }
     }
 
@@ -118,7 +121,29 @@ public final class WhyNot implements Watcher, RiskTrace, StrategyTrace {
     public void onReason(int strategyId, String name, long value, long threshold) {
         final Watched strategy = find(strategyId);
         if (strategy != null) {
-            strategy.said(name, value, threshold);
+            strategy.said(name, value, threshold, at().timeNs());
+        }
+    }
+
+    @Override
+    public void onSignal(int strategyId, int shardId, String name, double value, Relation relation, double threshold) {
+        final Watched strategy = find(strategyId);
+        if (strategy != null) {
+            strategy.signalled(
+                    shardId == Shard.NONE ? "" : " on " + at().names().shard(shardId),
+                    new Signal(name, value, relation, threshold),
+                    at().timeNs());
+        }
+    }
+
+    @Override
+    public void onLog(int strategyId, int shardId, String message) {
+        final Watched strategy = find(strategyId);
+        if (strategy != null) {
+            strategy.signalled(
+                    shardId == Shard.NONE ? "" : " on " + at().names().shard(shardId),
+                    new Signal(message, 0, null, 0),
+                    at().timeNs());
         }
     }
 

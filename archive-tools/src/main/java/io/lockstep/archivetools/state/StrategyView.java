@@ -1,6 +1,7 @@
 package io.lockstep.archivetools.state;
 
 import io.lockstep.archivetools.text.UnitWords;
+import io.lockstep.codecs.Unit;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.strategy.Parameter;
@@ -35,12 +36,14 @@ public final class StrategyView {
         final Part parameters = Part.of("parameters");
         for (int i = 0; i < slot.context().parameters().end(); i++) {
             final Parameter parameter = slot.context().parameters().get(i);
-            parameters.with(parameter.name(), UnitWords.of(parameter.name(), parameter.get(), instrument));
+            parameters.with(
+                    Unit.plainName(parameter.name()), UnitWords.of(parameter.name(), parameter.get(), instrument));
         }
         final Part variables = Part.of("variables");
         for (final Map.Entry<String, Long> variable : Variables.of(slot).entrySet()) {
             variables.with(variable.getKey(), variable.getValue());
         }
+        PortfolioView.addTo(variables, slot, names);
         return Part.of(slot.name())
                 .with("kind", slot.kind())
                 .with("state", slot.state().name())

@@ -1,6 +1,7 @@
 package io.lockstep.archivetools.text;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.Unit;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.wire.Names;
 import java.util.Locale;
@@ -18,7 +19,9 @@ public final class UnitWords {
 
     /** A value of this name, of a strategy that trades this instrument. */
     public static String of(String name, long value, Instrument instrument) {
-        if (name.endsWith("Lots")) {
+        if (name.endsWith(Unit.DECIMAL_SUFFIX)) {
+            return plain(value, UNITS_EXPONENT);
+        } else if (name.endsWith("Lots")) {
             return plain(value, instrument.quantityExponent()) + " " + Names.quantityUnit(instrument);
         } else if (name.endsWith("Ticks")) {
             return plain(value, instrument.priceExponent());

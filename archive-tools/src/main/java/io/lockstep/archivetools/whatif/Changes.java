@@ -87,8 +87,8 @@ public final class Changes {
         final List<String> known = new ArrayList<>();
         for (int i = 0; i < slot.context().parameters().end(); i++) {
             final Parameter parameter = slot.context().parameters().get(i);
-            known.add(parameter.name());
-            if (parameter.name().equalsIgnoreCase(wanted)) {
+            known.add(Unit.plainName(parameter.name()));
+            if (Unit.plainName(parameter.name()).equalsIgnoreCase(wanted)) {
                 final Unit unit =
                         Names.unit(parameter.name(), slot.context().shard().instrument());
                 parameter.restore(unit.parse(name, value, parameter.min(), parameter.max()));

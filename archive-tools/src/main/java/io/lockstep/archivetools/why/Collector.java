@@ -21,6 +21,9 @@ import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
+import io.lockstep.statemachine.hosting.RecentSignals;
+import io.lockstep.statemachine.hosting.Relation;
+import io.lockstep.statemachine.hosting.SignalTrace;
 import io.lockstep.statemachine.wire.InputFamily;
 import io.lockstep.statemachine.wire.LogLine;
 import java.util.ArrayDeque;
@@ -36,13 +39,14 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes down what a log says of some orders, and what the engine shows of its decisions on them while it is replayed. */
-final class Collector implements Watcher, RiskTrace, StrategyTrace {
+final class Collector implements Watcher, RiskTrace, SignalTrace {
     /** What strategies said that they compared, in the present entry. It is put into words where it is wanted: there may be millions. */
     private record Said(int strategyId, String name, long value, long threshold) {}
 
     private final LongPredicate wanted;
     private final Map<Long, StoryBuilder> stories = new LinkedHashMap<>();
     private final Deque<List<Checked>> reviews = new ArrayDeque<>();
+    private final RecentSignals signals = new RecentSignals();
     private final List<Said> said = new ArrayList<>();
     private final Set<StoryBuilder> touched = new LinkedHashSet<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -152,6 +156,7 @@ final class Collector implements Watcher, RiskTrace, StrategyTrace {
             said.stream()
                     .filter(each -> each.strategyId == strategyId)
                     .forEach(each -> story.because.add(because(each.name, each.value, each.threshold, slot)));
+            signals.of(strategyId, shardId, at.timeNs()).forEach(each -> story.because.add(Because.of(each)));
         }
     }
 
@@ -203,6 +208,16 @@ final class Collector implements Watcher, RiskTrace, StrategyTrace {
     @Override
     public void onReason(int strategyId, String name, long value, long threshold) {
         said.add(new Said(strategyId, name, value, threshold));
+    }
+
+    @Override
+    public void onSignal(int strategyId, int shardId, String name, double value, Relation relation, double threshold) {
+        signals.add(strategyId, shardId, at().timeNs(), name, value, relation, threshold);
+    }
+
+    @Override
+    public void onLog(int strategyId, int shardId, String message) {
+        signals.add(strategyId, shardId, at().timeNs(), message, 0, null, 0);
     }
 
     static Because because(String name, long value, long threshold, StrategySlot slot) {

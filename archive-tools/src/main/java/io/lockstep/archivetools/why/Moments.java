@@ -5,10 +5,14 @@ import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.why.Story.Because;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
+import io.lockstep.statemachine.hosting.Relation;
+import io.lockstep.statemachine.hosting.Signal;
+import io.lockstep.statemachine.hosting.SignalTrace;
 import io.lockstep.statemachine.wire.LogLine;
 import io.lockstep.statemachine.wire.OutputText;
 import java.io.IOException;
@@ -21,7 +25,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at entries of the log, one by one. */
-final class Moments implements Watcher, StrategyTrace {
+final class Moments implements Watcher, SignalTrace {
     private final long wanted;
     private final Consumer<Moment> consumer;
     private List<String> said = new ArrayList<>();
@@ -90,6 +94,25 @@ final class Moments implements Watcher, StrategyTrace {
         if (slot != null) {
             because.computeIfAbsent(slot.name(), _ -> new ArrayList<>())
                     .add(Collector.because(name, value, threshold, slot));
+        }
+    }
+
+    @Override
+    public void onSignal(int strategyId, int shardId, String name, double value, Relation relation, double threshold) {
+        add(strategyId, shardId, new Signal(name, value, relation, threshold));
+    }
+
+    @Override
+    public void onLog(int strategyId, int shardId, String message) {
+        add(strategyId, shardId, new Signal(message, 0, null, 0));
+    }
+
+    private void add(int strategyId, int shardId, Signal signal) {
+        if (isWanted && playhead != null) {
+            final String shard =
+                    shardId == Shard.NONE ? "" : " on " + playhead.names().shard(shardId);
+            because.computeIfAbsent(playhead.names().strategy(strategyId) + shard, _ -> new ArrayList<>())
+                    .add(Because.of(signal));
         }
     }
 

@@ -98,7 +98,7 @@ final class Scenes {
         if (own != null) {
             shards.add(own);
         }
-        if (slot != null) {
+        if (slot != null && slot.shards().end() == 2) {
             final Shard other = slot.context().shard() == own
                     ? slot.context().otherShard()
                     : slot.context().shard();

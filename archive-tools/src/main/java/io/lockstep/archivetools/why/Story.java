@@ -1,5 +1,7 @@
 package io.lockstep.archivetools.why;
 
+import io.lockstep.statemachine.hosting.Relation;
+import io.lockstep.statemachine.hosting.Signal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +79,26 @@ public record Story(
     }
 
     /** @param isReached whether the value is the threshold, or further from zero */
-    public record Because(String name, String value, String threshold, boolean isReached) {}
+    public record Because(String name, String value, String threshold, boolean isReached) {
+        /** The threshold of a portfolio strategy's signal includes its relation, as in "below 30". A log line has only a name. */
+        static Because of(Signal signal) {
+            final Relation relation = signal.relation();
+            return relation == null
+                    ? new Because(signal.name(), "", "", true)
+                    : new Because(
+                            signal.name(),
+                            Relation.text(signal.value()),
+                            relation.condition(signal.threshold()),
+                            relation.holds(signal.value(), signal.threshold()));
+        }
+
+        public String sentence() {
+            if (threshold.isEmpty()) {
+                return value.isEmpty() ? name : name + " was " + value;
+            }
+            return name + " was " + value + ", threshold " + threshold;
+        }
+    }
 
     /** Risk was asked whether it may be sent. The check that refused comes first. */
     public record Review(long position, long timeNs, List<Checked> checks) {}

@@ -87,8 +87,7 @@ public final class StoryText {
                     + strategy.variables().stream().map(StoryText::text).collect(Collectors.joining(", ")));
         }
         for (final Because because : strategy.because()) {
-            lines.accept("  because     " + because.name() + " was " + because.value() + ", threshold "
-                    + because.threshold());
+            lines.accept("  because     " + because.sentence());
         }
     }
 

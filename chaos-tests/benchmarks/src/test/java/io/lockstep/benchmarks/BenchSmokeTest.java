@@ -131,6 +131,7 @@ final class BenchSmokeTest {
                         "backtest.candles.ta4j",
                         "backtest.candles.onlyRead",
                         "backtest.candles.timesAsFastAsTa4j",
+                        "backtest.portfolio.singleInstrumentRatio",
                         "backtest.search.twoCoreRatio")
                 .allSatisfy((name, figure) -> assertThat(figure).isPositive());
     }

@@ -1,6 +1,7 @@
 package io.lockstep.commands;
 
 import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.MaxLength;
 import io.lockstep.commands.json.Numeric;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,10 @@ public record DefineStrategy(
         @Doc("An included strategy such as market-maker, or NAME@VERSION of a jar that every member has")
         String kind,
 
-        @Doc("The shard that it trades") @Numeric String shard,
+        @Doc("The shard that it trades; for a portfolio strategy up to 200, separated by commas")
+        @Numeric
+        @MaxLength(8_000)
+        String shard,
+
         @Doc("The second leg of a pair") @Numeric @Nullable String otherShard)
         implements OperatorCommand {}

@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Applies {@code cell.conf}: defines shards, limits and strategies, sets parameters, and starts the strategies that are to run. */
 public final class CellApply {
     private final Desk desk;
     private final Commands commands;
+    private final WarmUp warmUp;
     private final CellConfig cell;
     private final long instrumentTimeoutNs;
     private final List<String> notes = new ArrayList<>();
@@ -33,10 +35,16 @@ public final class CellApply {
 
     /** @param instrumentTimeoutNs how long a feed may take to define the instruments */
     public CellApply(Desk desk, CellConfig cell, long instrumentTimeoutNs) {
+        this(desk, cell, instrumentTimeoutNs, HistorySource.NONE);
+    }
+
+    /** @param history supplies the bars that portfolio strategies lack, before they are started */
+    public CellApply(Desk desk, CellConfig cell, long instrumentTimeoutNs, HistorySource history) {
         this.desk = desk;
         this.cell = cell;
         this.instrumentTimeoutNs = instrumentTimeoutNs;
         commands = new Commands(desk, instrumentTimeoutNs);
+        warmUp = new WarmUp(commands, history);
     }
 
     /** Applies the file, and leaves strategies running that it no longer lists. */
@@ -99,11 +107,11 @@ public final class CellApply {
     }
 
     private boolean isKnown(CellConfig.Strategy strategy) {
-        return isKnown(cell.shard(strategy.shardId()))
-                && (!strategy.isPair() || isKnown(cell.shard(strategy.otherShardId())));
+        return strategy.shardIds().stream().map(cell::shard).allMatch(this::isKnown);
     }
 
-    /** Each strategy's kind for the log. A strategy of a jar gets the newest version that the members have, unless it is running. */
+    /** Each strategy's kind for the log. A strategy of a jar gets the newest version that the members have, unless it is running
+     * and is not a portfolio strategy. */
     private Map<String, String> kinds(Directory there) throws IOException {
         final StrategyVersions versions = desk.versions();
         final Map<String, String> kinds = new HashMap<>();
@@ -113,10 +121,19 @@ public final class CellApply {
             final boolean keepsVersion = known != null
                     && !known.kind().equals(newest)
                     && StrategyVersions.areVersions(known.kind(), newest)
-                    && !known.isStopped();
+                    && !known.isStopped()
+                    && !commands.query(queries -> queries.isPortfolio(known));
             if (known != null && keepsVersion) {
                 notes.add("\n" + strategy.name() + " still runs " + known.kind() + ", not " + newest
                         + ": to change that, stop it and apply again");
+            }
+            if (known != null
+                    && !keepsVersion
+                    && !known.isStopped()
+                    && StrategyVersions.areVersions(known.kind(), newest)
+                    && !known.kind().equals(newest)) {
+                notes.add("\n" + strategy.name() + " was upgraded from " + known.kind() + " to " + newest
+                        + " while running");
             }
             kinds.put(strategy.name(), known != null && keepsVersion ? known.kind() : newest);
         }
@@ -217,12 +234,17 @@ public final class CellApply {
                         Integer.toString(strategy.id()),
                         strategy.name(),
                         kind,
-                        Integer.toString(strategy.shardId()),
+                        strategy.isPair()
+                                ? Integer.toString(strategy.shardId())
+                                : strategy.shardIds().stream()
+                                        .map(String::valueOf)
+                                        .collect(Collectors.joining(",")),
                         strategy.isPair() ? Integer.toString(strategy.otherShardId()) : null));
         final String reference = commands.directory().strategyReference(strategy.id());
         for (Map.Entry<String, String> parameter : strategy.parameters().entrySet()) {
             execute(place, new SetParameter(reference, parameter.getKey(), parameter.getValue()));
         }
+        notes.addAll(warmUp.supply(strategy));
         return strategy.start() && commands.executeIfApplicable(new ControlStrategy(reference, StrategyAction.START));
     }
 

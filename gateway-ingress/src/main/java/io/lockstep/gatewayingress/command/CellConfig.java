@@ -80,16 +80,45 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
      * @param parameters by name, each with or without a unit
      */
     public record Strategy(
-            int id,
-            String name,
-            String kind,
-            int shardId,
-            int otherShardId,
-            boolean start,
-            Map<String, String> parameters) {
+            int id, String name, String kind, List<Integer> shardIds, boolean start, Map<String, String> parameters) {
+        public Strategy {
+            shardIds = List.copyOf(shardIds);
+            if (shardIds.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "strategies: the shards of " + name + " are empty. List at least one");
+            }
+        }
+
+        /** With one leg, or with two. */
+        public Strategy(
+                int id,
+                String name,
+                String kind,
+                int shardId,
+                int otherShardId,
+                boolean start,
+                Map<String, String> parameters) {
+            this(
+                    id,
+                    name,
+                    kind,
+                    otherShardId == NO_SHARD ? List.of(shardId) : List.of(shardId, otherShardId),
+                    start,
+                    parameters);
+        }
+
+        public int shardId() {
+            return shardIds.getFirst();
+        }
+
+        /** {@link #NO_SHARD} unless it has exactly two. */
+        public int otherShardId() {
+            return isPair() ? shardIds.getLast() : NO_SHARD;
+        }
+
         /** Whether it has another leg. */
         public boolean isPair() {
-            return otherShardId != NO_SHARD;
+            return shardIds.size() == 2;
         }
     }
 
@@ -165,10 +194,22 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
                 config.getInt("id"),
                 config.getString("name"),
                 config.getString("kind"),
-                config.getInt("shard"),
-                config.hasPath("other-shard") ? config.getInt("other-shard") : NO_SHARD,
+                shardIds(config),
                 config.getBoolean("start"),
                 parameters);
+    }
+
+    private static List<Integer> shardIds(Config strategy) {
+        if (!strategy.hasPath("shards")) {
+            return strategy.hasPath("other-shard")
+                    ? List.of(strategy.getInt("shard"), strategy.getInt("other-shard"))
+                    : List.of(strategy.getInt("shard"));
+        }
+        if (strategy.hasPath("shard") || strategy.hasPath("other-shard")) {
+            throw new IllegalArgumentException("strategies: " + strategy.getString("name")
+                    + " has shards, and also shard or other-shard. Keep only shards");
+        }
+        return strategy.getIntList("shards");
     }
 
     /** Null for a number that no instrument has. */

@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.command;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Directory;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Prints a cell's shards and strategies, or one strategy's parameters. */
@@ -10,12 +11,12 @@ final class CellText {
     private CellText() {}
 
     /** @param strategyName null lists all shards and strategies */
-    static String of(CellQueries cell, @Nullable String strategyName) {
+    static String of(ClusterQueries cell, @Nullable String strategyName) {
         final Directory directory = cell.directory();
-        return strategyName == null ? all(directory) : one(cell, directory.strategy(strategyName));
+        return strategyName == null ? all(cell, directory) : one(cell, directory.strategy(strategyName));
     }
 
-    private static String all(Directory directory) {
+    private static String all(ClusterQueries cell, Directory directory) {
         final StringBuilder text = new StringBuilder(String.format("%-6s %-24s%n", "shard", "name"));
         for (Directory.Shard shard : directory.shards()) {
             text.append(String.format("%-6d %-24s%n", shard.id(), shard.name()));
@@ -24,7 +25,7 @@ final class CellText {
         for (Directory.Strategy strategy : directory.strategies()) {
             text.append(String.format(
                     "%-9d %-24s %-14s %-9s %s%n",
-                    strategy.id(), strategy.name(), strategy.kind(), strategy.state(), shards(directory, strategy)));
+                    strategy.id(), strategy.name(), strategy.kind(), strategy.state(), shards(cell, strategy)));
         }
         final String more = directory.knownLevel() > directory.level()
                 ? "; every member supports level " + directory.knownLevel() + ": ./lockstep command upgrade"
@@ -32,20 +33,35 @@ final class CellText {
         return text + "\nbehaviour level " + directory.level() + more;
     }
 
-    private static String shards(Directory directory, Directory.Strategy strategy) {
+    private static List<LegStatus> legs(ClusterQueries cell, Directory.Strategy strategy) {
+        return cell.isPortfolio(strategy) ? cell.legs(strategy.id(), 1) : List.of();
+    }
+
+    private static String shards(ClusterQueries cell, Directory.Strategy strategy) {
+        final Directory directory = cell.directory();
+        final int legs = legs(cell, strategy).size();
+        if (legs > 2) {
+            return legs + " shards";
+        }
         final Directory.Shard other = directory.findShard(strategy.otherShardId());
         return directory.shard(strategy.shardId()).name() + (other == null ? "" : ", " + other.name());
     }
 
-    private static String one(CellQueries cell, Directory.Strategy strategy) {
+    private static String one(ClusterQueries cell, Directory.Strategy strategy) {
         final Directory.Shard shard = cell.directory().shard(strategy.shardId());
-        final StringBuilder text = new StringBuilder(strategy.name() + ", a " + strategy.kind() + " on "
-                + shards(cell.directory(), strategy) + ", " + strategy.state());
+        final StringBuilder text = new StringBuilder(
+                strategy.name() + ", a " + strategy.kind() + " on " + shards(cell, strategy) + ", " + strategy.state());
         for (CellQueries.Parameter parameter : cell.parameters(strategy)) {
             final Unit unit = shard.unit(parameter.name());
             text.append(String.format(
                     "%n  %-22s %-14s default %s",
-                    parameter.name(), unit.format(parameter.value()), unit.format(parameter.standard())));
+                    Unit.plainName(parameter.name()),
+                    unit.format(parameter.value()),
+                    unit.format(parameter.standard())));
+        }
+        for (LegStatus leg : legs(cell, strategy)) {
+            final Directory.Shard of = cell.directory().shard(leg.shardId());
+            text.append(String.format("%n  %-22s %s", of.name(), leg.text(of)));
         }
         return text.toString();
     }

@@ -1,9 +1,11 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.DirectoryQueryEncoder;
 import io.lockstep.codecs.log.InstrumentQueryEncoder;
 import io.lockstep.codecs.log.LedgerQueryEncoder;
 import io.lockstep.codecs.log.ParametersQueryEncoder;
+import io.lockstep.codecs.log.PortfolioQueryEncoder;
 import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.codecs.venue.VenueRegistry;
@@ -12,7 +14,10 @@ import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.input.CommandEncoder;
 import io.lockstep.commands.input.LogInput;
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.strategy.Parameter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
@@ -145,6 +150,20 @@ final class ClusterQueries implements CellQueries {
                 told -> !told.hasAnyParameter() && empty.incrementAndGet() == EMPTY_RESPONSES
                         ? List.of()
                         : told.parameters());
+    }
+
+    /** Every portfolio strategy has the built-in parameter {@code capital}, under a name that no other strategy can mean. */
+    boolean isPortfolio(Directory.Strategy strategy) {
+        return directory().level() >= Behaviour.PORTFOLIOS.level()
+                && parameters(strategy).stream().anyMatch(each -> each.name().equals("capital" + Unit.DECIMAL_SUFFIX));
+    }
+
+    /** @param minCount the number of legs that a complete response has at least */
+    List<LegStatus> legs(int strategyId, int minCount) {
+        return query(
+                "the portfolio of strategy " + strategyId,
+                writer -> writer.begin(new PortfolioQueryEncoder()).strategyId(strategyId),
+                told -> told.legs().size() < minCount ? null : told.legs());
     }
 
     RiskStatus riskStatus() {

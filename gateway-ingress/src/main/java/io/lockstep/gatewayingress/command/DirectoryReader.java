@@ -9,6 +9,7 @@ import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OpenAttemptsInfoDecoder;
 import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
 import io.lockstep.codecs.outbox.ParameterInfoDecoder;
+import io.lockstep.codecs.outbox.PortfolioLegInfoDecoder;
 import io.lockstep.codecs.outbox.ShardInfoDecoder;
 import io.lockstep.codecs.outbox.StrategyInfoDecoder;
 import io.lockstep.codecs.outbox.Venue;
@@ -17,6 +18,7 @@ import io.lockstep.commands.cell.CellQueries.Parameter;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,7 @@ public final class DirectoryReader {
     private final Map<Integer, Directory.Strategy> strategies = new TreeMap<>();
     private final Map<Integer, Parameter> parameters = new TreeMap<>();
     private final Map<Long, Long> orders = new HashMap<>();
+    private final List<LegStatus> legs = new ArrayList<>();
     private final RiskStatusReader risk = new RiskStatusReader();
     private final LedgerReader ledger = new LedgerReader();
     private int parameterCount;
@@ -60,6 +63,8 @@ public final class DirectoryReader {
             case DirectoryEndDecoder.TEMPLATE_ID -> onEnd(directoryEnd.wrapAndApplyHeader(buffer, offset, header));
             case ParameterInfoDecoder.TEMPLATE_ID ->
                 onParameter(parameterInfo.wrapAndApplyHeader(buffer, offset, header));
+            case PortfolioLegInfoDecoder.TEMPLATE_ID ->
+                legs.add(LegStatus.of(new PortfolioLegInfoDecoder().wrapAndApplyHeader(buffer, offset, header)));
             case OpenAttemptsInfoDecoder.TEMPLATE_ID -> {
                 final var m = new OpenAttemptsInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
                 openAttempts = new CancelConfirmation.OpenAttempts(m.accountId(), m.gatewayId(), m.count());
@@ -132,6 +137,7 @@ public final class DirectoryReader {
         shards.clear();
         strategies.clear();
         parameters.clear();
+        legs.clear();
         ledger.reset();
         risk.reset();
         parameterCount = -1;
@@ -163,6 +169,10 @@ public final class DirectoryReader {
     /** The ID of the first order that an input opened; null if no response reported it. */
     public @Nullable Long order(long sequence) {
         return orders.get(sequence);
+    }
+
+    List<LegStatus> legs() {
+        return List.copyOf(legs);
     }
 
     RiskStatusReader risk() {

@@ -96,7 +96,8 @@ final class StrategyCommands {
                 names = "--shard",
                 required = true,
                 paramLabel = "SHARD",
-                description = "The shard, by name (BTCUSDT.spot#0) or number.")
+                description =
+                        "The shard, by name (BTCUSDT.spot#0) or number. A portfolio strategy takes up to 200, separated by commas.")
         String shard;
 
         @Option(names = "--other-shard", paramLabel = "SHARD", description = "The second leg of a pair.")

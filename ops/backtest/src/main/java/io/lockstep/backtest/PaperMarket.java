@@ -3,6 +3,7 @@ package io.lockstep.backtest;
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.cell.EventTap;
 import io.lockstep.backtest.cell.PaperCell;
+import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.TrialCell;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.FeedState;
@@ -23,6 +24,9 @@ import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
+import io.lockstep.statemachine.hosting.HostedStrategy;
+import io.lockstep.strategyapi.Portfolio;
+import io.lockstep.strategyapi.PortfolioStrategy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -86,6 +90,15 @@ public final class PaperMarket {
     /** A copy of a one-leg strategy on each instrument. Instruments of the same market share an account. */
     public static PaperMarket onEach(Function<StrategyContext, Strategy> strategy, String... symbols) {
         return new PaperMarket(strategy, 1, List.of(symbols));
+    }
+
+    /**
+     * One portfolio strategy on all of these instruments.
+     *
+     * @param strategy its constructor: {@code MyStrategy::new}
+     */
+    public static PaperMarket portfolio(Function<Portfolio, ? extends PortfolioStrategy> strategy, String... symbols) {
+        return new PaperMarket(context -> new HostedStrategy(context, strategy), PlainCell.PORTFOLIO, List.of(symbols));
     }
 
     private PaperMarket(Function<StrategyContext, Strategy> strategy, int legs, List<String> symbols) {

@@ -92,6 +92,14 @@ final class Setup {
         if (options.cell != null) {
             return choice.resolve(CellFile.load(options.cell, instruments), instruments);
         }
+        if (choice.isPortfolio()) {
+            if (options.legs != null) {
+                throw new IOException(
+                        choice.name() + " is a portfolio strategy, which trades all instruments: leave out --legs");
+            }
+            return PlainCell.portfolio(
+                    inLegOrder(instruments, options.symbols), choice.kind(), choice.name(), market.pauseNs());
+        }
         final int legs = legs(options.legs, choice, instruments, warnings);
         // The included pairs expect spot as their first leg.
         final List<String> order = Strategies.isIncluded(choice.name()) ? List.of() : options.symbols;

@@ -88,6 +88,11 @@ record StrategyChoice(String option, String selected, StrategyJars jars) {
         return jars.resolve(name());
     }
 
+    boolean isPortfolio() throws IOException {
+        final StrategyKind own = jars.newest(name());
+        return own != null && own.isPortfolio();
+    }
+
     boolean usesSecondLeg() throws IOException {
         final StrategyKind own = jars.newest(name());
         return own == null ? PairStrategy.isKind(name()) : own.usesSecondLeg();
@@ -123,13 +128,7 @@ record StrategyChoice(String option, String selected, StrategyJars jars) {
                 check(each, kind, instruments.get(cell.shard(each.shardId()).instrumentId()));
             }
             strategies.add(new CellConfig.Strategy(
-                    each.id(),
-                    each.name(),
-                    kind,
-                    each.shardId(),
-                    each.otherShardId(),
-                    each.start(),
-                    each.parameters()));
+                    each.id(), each.name(), kind, each.shardIds(), each.start(), each.parameters()));
         }
         if (!option.isEmpty() && strategies.stream().noneMatch(each -> Strategies.isOfJar(each.kind()))) {
             throw new IOException("--strategy " + option + " is not used: with --cell, the cell file selects the"

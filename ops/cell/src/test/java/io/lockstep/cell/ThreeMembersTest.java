@@ -263,8 +263,7 @@ final class ThreeMembersTest {
                                 strategy.id(),
                                 "my-" + strategy.name(),
                                 strategy.kind(),
-                                strategy.shardId(),
-                                strategy.otherShardId(),
+                                strategy.shardIds(),
                                 strategy.start(),
                                 strategy.parameters()))
                         .toList());

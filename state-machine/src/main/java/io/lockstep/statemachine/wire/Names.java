@@ -55,7 +55,7 @@ public final class Names {
         final StrategySlot slot = state.strategies().find(strategyId);
         return slot == null
                 ? "parameter-" + index
-                : slot.context().parameters().get(index).name();
+                : Unit.plainName(slot.context().parameters().get(index).name());
     }
 
     String calculation(int strategyId, int index) {

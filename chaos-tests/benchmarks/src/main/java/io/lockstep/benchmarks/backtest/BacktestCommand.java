@@ -56,6 +56,7 @@ public final class BacktestCommand implements Callable<Integer> {
             bench.run(figures, "trades", SyntheticFiles.trades(folder, rows));
             bench.runBesideTa4j(figures, "candles", SyntheticFiles.candles(folder, rows));
             SearchBench.run(figures, folder, 2 * rows, options.orDefault(rounds, 5, 1));
+            PortfolioBench.run(figures, folder, rows, options.orDefault(rounds, 5, 1));
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }

@@ -19,8 +19,8 @@ public final class SyntheticFiles {
         void append(StringBuilder line, int number, long cents, Random random);
     }
 
-    private static Path write(Path file, int rows, Row row) throws IOException {
-        final Random random = new Random(1);
+    private static Path write(Path file, int rows, long seed, Row row) throws IOException {
+        final Random random = new Random(seed);
         final StringBuilder line = new StringBuilder();
         long cents = 4_200_000;
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
@@ -44,7 +44,11 @@ public final class SyntheticFiles {
     }
 
     public static Path candles(Path folder, int rows) throws IOException {
-        return write(folder.resolve("BTCUSDT-1m-2024-01.csv"), rows, (line, i, cents, random) -> {
+        return candles(folder, rows, "BTCUSDT", 1);
+    }
+
+    public static Path candles(Path folder, int rows, String symbol, long seed) throws IOException {
+        return write(folder.resolve(symbol + "-1m-2024-01.csv"), rows, seed, (line, i, cents, random) -> {
             final long time = BEGIN_MS + i * MINUTE_MS;
             price(line.append(time).append(','), cents).append(',');
             price(line, cents + 9).append(',');
@@ -58,7 +62,7 @@ public final class SyntheticFiles {
     }
 
     public static Path trades(Path folder, int rows) throws IOException {
-        return write(folder.resolve("BTCUSDT-trades-2024-01.csv"), rows, (line, i, cents, random) -> {
+        return write(folder.resolve("BTCUSDT-trades-2024-01.csv"), rows, 1, (line, i, cents, random) -> {
             price(line.append(3_300_000_000L + i).append(','), cents).append(',');
             quantity(line, random).append(',');
             quantity(line, random)
@@ -70,7 +74,7 @@ public final class SyntheticFiles {
     }
 
     public static Path quotes(Path folder, int rows) throws IOException {
-        return write(folder.resolve("BTCUSDT-bookTicker-2024-01.csv"), rows, (line, i, cents, random) -> {
+        return write(folder.resolve("BTCUSDT-bookTicker-2024-01.csv"), rows, 1, (line, i, cents, random) -> {
             price(line.append(3_800_000_000_000L + i).append(','), cents).append(',');
             quantity(line, random).append(',');
             price(line, cents + 10).append(',');

@@ -56,7 +56,7 @@ public final class Strategies {
     private static StrategyInfo.Parameter parameter(StrategySlot slot, Parameter parameter) {
         final Unit unit = Units.of(parameter, slot.context().shard().instrument());
         return new StrategyInfo.Parameter(
-                parameter.name(),
+                Unit.plainName(parameter.name()),
                 new Decimal(unit.number(parameter.get())),
                 unit.symbol(),
                 new Decimal(unit.number(parameter.standard())),

@@ -13,6 +13,7 @@ import io.lockstep.codecs.log.LevelRaisedEncoder;
 import io.lockstep.codecs.log.LimitSetEncoder;
 import io.lockstep.codecs.log.MarginBracketsSetEncoder;
 import io.lockstep.codecs.log.OrderType;
+import io.lockstep.codecs.log.PortfolioDefinedEncoder;
 import io.lockstep.codecs.log.ReportingAssetSetEncoder;
 import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
@@ -185,7 +186,21 @@ public final class CommandEncoder {
                 .positionSide(wire(io.lockstep.codecs.log.PositionSide.class, side));
     }
 
-    public static LogInput defineStrategy(int strategyId, String name, String kind, int shardId, int otherShardId) {
+    /** One or two shards use the older message, which every behaviour level accepts. */
+    public static LogInput defineStrategy(int strategyId, String name, String kind, List<Integer> shardIds) {
+        if (shardIds.size() > 2) {
+            return writer -> {
+                final PortfolioDefinedEncoder message = writer.begin(new PortfolioDefinedEncoder())
+                        .strategyId(strategyId)
+                        .kind(kind)
+                        .name(name);
+                final PortfolioDefinedEncoder.ShardsEncoder shards = message.shardsCount(shardIds.size());
+                shardIds.forEach(id -> shards.next().shardId(id));
+                return message;
+            };
+        }
+        final int shardId = shardIds.getFirst();
+        final int otherShardId = shardIds.size() == 2 ? shardIds.getLast() : Directory.NO_SHARD;
         return writer -> writer.begin(new StrategyDefinedEncoder())
                 .strategyId(strategyId)
                 .shardId(shardId)

@@ -10,10 +10,13 @@ import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.input.CommandEncoder;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates the commands that define, control and configure strategies. */
 final class StrategyValidator {
@@ -32,10 +35,7 @@ final class StrategyValidator {
         final int id = arguments.id("id", define.id());
         final String name = name("name", define.name());
         final String kind = name("kind", define.kind());
-        final Directory.Shard shard = directory.shard(define.shard());
-        final String other = define.otherShard();
-        final int otherShardId =
-                other == null ? Directory.NO_SHARD : directory.shard(other).id();
+        final List<Directory.Shard> shards = shards(directory, define);
         for (final Directory.Strategy known : directory.strategies()) {
             if (known.id() == id && !known.name().equals(name)) {
                 throw InvalidCommandException.rejected(
@@ -48,11 +48,38 @@ final class StrategyValidator {
             }
         }
         return ValidCommand.of(
-                        CommandEncoder.defineStrategy(id, name, kind, shard.id(), otherShardId),
+                        CommandEncoder.defineStrategy(
+                                id,
+                                name,
+                                kind,
+                                shards.stream().map(Directory.Shard::id).toList()),
                         "definition of strategy " + name,
-                        "strategy " + id + " is " + name + ", a " + kind + " on " + shard.name())
+                        "strategy " + id + " is " + name + ", a " + kind + " on "
+                                + shards.getFirst().name()
+                                + (shards.size() > 2 ? " and " + (shards.size() - 1) + " more shards" : ""))
                 .withRemedy(RejectReason.UNKNOWN_STRATEGY, unknownKind(kind))
-                .withRemedy(RejectReason.WRONG_STATE, "Stop the strategy before changing its version.");
+                .withRemedy(RejectReason.INVALID_VALUE, "Only a portfolio strategy can have more than two shards.")
+                .withRemedy(
+                        RejectReason.WRONG_STATE,
+                        "Stop the strategy before changing its version. A portfolio strategy need not be stopped, but must keep each shard on which it has a position or an order.");
+    }
+
+    private List<Directory.Shard> shards(Directory directory, DefineStrategy define) {
+        final String other = define.otherShard();
+        final List<Directory.Shard> shards = Stream.of(
+                        (define.shard() + (other == null ? "" : "," + other)).split(",", -1))
+                .map(each -> directory.shard(each.strip()))
+                .toList();
+        if (shards.size() > StrategyPortfolio.MAX_LEGS) {
+            throw arguments.invalid(
+                    "shard",
+                    "must list at most " + StrategyPortfolio.MAX_LEGS + " shards, but lists " + shards.size(),
+                    "Split the portfolio.");
+        }
+        if (other == null && Set.copyOf(shards).size() < shards.size()) {
+            throw arguments.invalid("shard", "lists a shard twice: " + define.shard(), "List each shard once.");
+        }
+        return shards;
     }
 
     private String name(String field, String text) {
@@ -68,7 +95,7 @@ final class StrategyValidator {
     private static String unknownKind(String kind) {
         return Strategies.isOfJar(kind)
                 ? kind
-                        + " cannot trade on this shard (its constructor threw an exception), or the cell's behaviour level is too"
+                        + " cannot trade on this shard (its constructor threw an exception, or the shards of a portfolio settle in different assets), or the cell's behaviour level is too"
                         + " low: run ./lockstep command upgrade."
                 : "There is no strategy " + kind
                         + " for these shards. If it is your own, copy its jar into the folder strategies of each"
@@ -93,8 +120,8 @@ final class StrategyValidator {
         final Directory directory = cell.directory();
         final Directory.Strategy strategy = directory.strategy(set.strategy());
         final CellQueries.Parameter parameter = find(strategy, set.parameter());
-        final String name = parameter.name();
-        final Unit unit = directory.shard(strategy.shardId()).unit(name);
+        final String name = Unit.plainName(parameter.name());
+        final Unit unit = directory.shard(strategy.shardId()).unit(parameter.name());
         final long value = arguments.setting("value", name, set.value(), unit, Long.MIN_VALUE, Long.MAX_VALUE);
         if (value < parameter.min() || value > parameter.max()) {
             throw InvalidCommandException.rejected(
@@ -104,7 +131,7 @@ final class StrategyValidator {
                     "Choose a value in that range.");
         }
         return ValidCommand.of(
-                        CommandEncoder.parameter(strategy, name, value),
+                        CommandEncoder.parameter(strategy, parameter.name(), value),
                         name + " of " + strategy.name(),
                         strategy.name() + ": " + name + " " + unit.format(parameter.value()) + " → "
                                 + unit.format(value))
@@ -115,7 +142,7 @@ final class StrategyValidator {
     private CellQueries.Parameter find(Directory.Strategy strategy, String name) {
         final List<CellQueries.Parameter> parameters = cell.parameters(strategy);
         return parameters.stream()
-                .filter(each -> each.name().equalsIgnoreCase(name))
+                .filter(each -> Unit.plainName(each.name()).equalsIgnoreCase(Unit.plainName(name)))
                 .min(Comparator.comparing(each -> !each.name().equals(name)))
                 .orElseThrow(() -> InvalidCommandException.rejected(
                         RejectReason.UNKNOWN_PARAMETER,
@@ -124,7 +151,7 @@ final class StrategyValidator {
                                 ? "It has no parameters at all."
                                 : "Use one of "
                                         + parameters.stream()
-                                                .map(CellQueries.Parameter::name)
+                                                .map(each -> Unit.plainName(each.name()))
                                                 .toList() + "."));
     }
 }

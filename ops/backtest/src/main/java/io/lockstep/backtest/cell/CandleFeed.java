@@ -22,6 +22,7 @@ final class CandleFeed {
     private final Latency latency;
     private final DeferredOrders deferred;
     private final CandleInputs engine;
+    private final QuietCandles quiet;
     private final Slots<PricePath> paths = new Slots<>();
     private final Slots<SimulatedInstrument> instruments;
     private boolean hasBars;
@@ -41,6 +42,7 @@ final class CandleFeed {
         this.deferred = deferred;
         this.instruments = instruments;
         engine = log.engine().candles();
+        quiet = new QuietCandles(log.state(), engine, instruments);
         for (int id = 0; id < instruments.end(); id++) {
             final SimulatedInstrument instrument = instruments.find(id);
             if (instrument != null) {
@@ -52,6 +54,7 @@ final class CandleFeed {
     /** To be called after the strategies have been defined. */
     void start() {
         hasBars = engine.hasBars();
+        quiet.start();
     }
 
     long ambiguousCandles() {
@@ -71,7 +74,10 @@ final class CandleFeed {
             isSafe &= instrument.margin().isSafe(candle.low(), candle.high());
         }
         if (!isSafe || log.state().orders().openCount() > 0) {
-            walk(candles);
+            final List<TickCandle> active = isSafe ? quiet.skipQuiet(candles) : candles;
+            if (!active.isEmpty()) {
+                walk(active);
+            }
         }
         for (int i = 0; i < candles.size(); i++) {
             final TickCandle candle = candles.get(i);

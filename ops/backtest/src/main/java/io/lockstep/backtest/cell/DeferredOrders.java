@@ -16,7 +16,6 @@ import io.lockstep.venue.exchange.order.OrderSide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back orders that would execute at a candle price which the strategy could not have traded at: a price on the assumed path
@@ -102,13 +101,16 @@ final class DeferredOrders {
         final StrategySlot strategy = engine.strategies().find(order.strategyId());
         return engine.clock().nowNs() - pricedNs >= instrument.candleLengthNs()
                 || (book.markedNs() > pricedNs && book.markTicks() != book.bidTicks())
-                || (strategy != null
-                        && (isNewer(strategy.context().shard(), pricedNs)
-                                || isNewer(strategy.context().otherShard(), pricedNs)));
+                || (strategy != null && hasNewerLeg(strategy.shards(), pricedNs));
     }
 
-    private static boolean isNewer(@Nullable Shard leg, long thanNs) {
-        return leg != null && leg.book().updatedNs() > thanNs;
+    private static boolean hasNewerLeg(Slots<Shard> legs, long thanNs) {
+        for (int i = 0; i < legs.end(); i++) {
+            if (legs.get(i).book().updatedNs() > thanNs) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean rests(PlaceRequest request, SimulatedInstrument instrument) {

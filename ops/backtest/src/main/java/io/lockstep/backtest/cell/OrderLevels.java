@@ -1,5 +1,6 @@
 package io.lockstep.backtest.cell;
 
+import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
@@ -112,6 +113,18 @@ final class OrderLevels {
             }
         }
         return false;
+    }
+
+    /** False only if the order certainly stays as it is, whichever path the price takes. */
+    boolean mayExecute(SyntheticOrder order, TickCandle candle) {
+        if (level(order) == 0 || !(order.isArmed() || order.state().isOnBook()) || isReached(order, candle)) {
+            return true;
+        }
+        // A trailing stop can also be hit on the way from one extreme to the other. Ticks and rounding count against
+        // it.
+        return order.terms().type() == OrderType.TRAILING_STOP
+                && (double) (candle.high() - candle.low() + 2) * Money.PPM
+                        >= (double) candle.low() * order.terms().trailingPpm();
     }
 
     private boolean isReached(SyntheticOrder order, TickCandle candle) {

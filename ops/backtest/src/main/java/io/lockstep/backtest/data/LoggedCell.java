@@ -1,6 +1,7 @@
 package io.lockstep.backtest.data;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.statemachine.engine.EngineState;
@@ -19,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A cell as a log knows it.
@@ -107,13 +110,16 @@ public record LoggedCell(CellConfig config, StrategyFactory strategies, Map<Stri
     }
 
     private static boolean isTradable(StrategySlot slot) {
-        final Shard other = slot.context().otherShard();
-        return isTradable(slot.context().shard()) && (other == null || isTradable(other));
+        return shardsOf(slot).allMatch(LoggedCell::isTradable);
+    }
+
+    private static Stream<Shard> shardsOf(StrategySlot slot) {
+        return IntStream.range(0, slot.shards().end()).mapToObj(slot.shards()::get);
     }
 
     private static CellConfig.Strategy strategy(StrategySlot slot, boolean start) {
         final Shard shard = slot.context().shard();
-        final Shard other = slot.context().otherShard();
+
         final Map<String, String> parameters = new TreeMap<>();
         for (int i = 0; i < slot.context().parameters().end(); i++) {
             final Parameter parameter = slot.context().parameters().get(i);
@@ -123,8 +129,7 @@ public record LoggedCell(CellConfig config, StrategyFactory strategies, Map<Stri
                 slot.strategyId(),
                 slot.name(),
                 slot.kind(),
-                shard.shardId(),
-                other == null ? CellConfig.NO_SHARD : other.shardId(),
+                shardsOf(slot).map(Shard::shardId).toList(),
                 start,
                 parameters);
     }
@@ -134,7 +139,7 @@ public record LoggedCell(CellConfig config, StrategyFactory strategies, Map<Stri
         if (parameter.name().endsWith("Lots")) {
             return Decimals.plain(parameter.get(), instrument.quantityExponent());
         }
-        return parameter.name().endsWith("Units")
+        return parameter.name().endsWith("Units") || parameter.name().endsWith(Unit.DECIMAL_SUFFIX)
                 ? Decimals.plain(parameter.get(), Instrument.UNIT_EXPONENT)
                 : Long.toString(parameter.get());
     }

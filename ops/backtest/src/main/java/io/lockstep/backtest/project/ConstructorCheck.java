@@ -1,6 +1,7 @@
 package io.lockstep.backtest.project;
 
 import io.lockstep.backtest.cell.Faults;
+import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.TrialCell;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.statemachine.engine.strategy.WrongAssetException;
@@ -31,10 +32,12 @@ final class ConstructorCheck {
      * @throws StrategyJarException if a constructor throws
      */
     static void run(StrategyJars jars, List<String> symbols) {
-        if (symbols.size() > 2) {
-            throw new IllegalArgumentException("--symbol takes one instrument, or the two legs of a pair: " + symbols);
-        }
+
         for (final StrategyKind kind : jars.jars().getFirst().kinds()) {
+            if (symbols.size() > 2 && !kind.isPortfolio()) {
+                throw new IllegalArgumentException(
+                        "--symbol takes one instrument, or the two legs of a pair: " + symbols);
+            }
             final RuntimeException thrown = symbols.isEmpty() ? tryAll(jars, kind) : construct(jars, kind, symbols);
             if (thrown != null) {
                 throw new StrategyJarException("the constructor of " + kind.name() + " threw " + Faults.text(thrown)
@@ -48,7 +51,10 @@ final class ConstructorCheck {
     /** @return null if any attempt succeeds; otherwise the most telling exception */
     private static @Nullable RuntimeException tryAll(StrategyJars jars, StrategyKind kind) {
         final Deque<List<String>> next = new ArrayDeque<>();
-        if (kind.usesSecondLeg()) {
+        if (kind.isPortfolio()) {
+            next.add(List.of("BTC/USDT", "ETH/USDT", "SOL/USDT", "BNB/USDT", "XRP/USDT"));
+        }
+        if (kind.usesSecondLeg() || kind.isPortfolio()) {
             next.add(List.of("BTC/USDT", "BTC/USDT.usdm"));
             next.add(List.of("BTC/USDT.usdm", "ETH/USDT.usdm"));
             next.add(List.of("BTC/USDT", "ETH/USDT"));
@@ -96,7 +102,10 @@ final class ConstructorCheck {
                 .mapToObj(id -> TrialCell.instrument(id, symbols.get(id)))
                 .toList();
         try {
-            TrialCell.construct(instruments, instruments.size(), (_, context) -> jars.create(kind.id(), context));
+            TrialCell.construct(
+                    instruments,
+                    kind.isPortfolio() ? PlainCell.PORTFOLIO : instruments.size(),
+                    (_, context) -> jars.create(kind.id(), context));
             return null;
         } catch (IOException e) {
             return e.getCause() instanceof RuntimeException thrown

@@ -25,7 +25,8 @@ final class JarReview {
         ConstructorCheck.run(jars, symbols);
         out.println(jar + " may trade. Its strategies, with the version that the log records:");
         for (final StrategyKind kind : jars.jars().getFirst().kinds()) {
-            out.println("  " + kind.id() + (kind.usesSecondLeg() ? " (two legs)" : ""));
+            out.println("  " + kind.id()
+                    + (kind.usesSecondLeg() ? " (two legs)" : kind.isPortfolio() ? " (portfolio)" : ""));
         }
         out.flush();
     }

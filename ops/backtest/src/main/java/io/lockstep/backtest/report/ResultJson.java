@@ -59,6 +59,7 @@ public final class ResultJson {
         table("months", Tables.periods("from", result.days().months()));
         table("parameters", Tables.parameters(result));
         texts("notes", result.notes());
+        texts("log", WhyNot.log(result));
         table("tradeList", Tables.trades(result));
         table("fillList", Tables.fills(result));
     }

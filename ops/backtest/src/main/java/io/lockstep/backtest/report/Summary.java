@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 /** Prints a result for a terminal of 80 columns. */
 public final class Summary {
     private static final int WIDTH = 80;
+    private static final int LOG_LINES = 10;
     private static final int NAME = 10;
     private static final String TABLE_ROW = "%-20s %13s %7s %9s %14s %12s";
 
@@ -30,11 +31,23 @@ public final class Summary {
                     .byExit()
                     .forEach((type, trades) -> tableRow(type.label(), trades.profitUnits(), trades, "", out));
         }
+        printLog(result, out);
         if (!result.notes().isEmpty()) {
             out.println();
             result.notes().forEach(line -> row("note", line, out));
         }
         out.flush();
+    }
+
+    private static void printLog(Result result, PrintWriter out) {
+        final long count = result.funnel().signals().lineCount();
+        if (count > 0) {
+            out.println();
+            WhyNot.log(result).stream().limit(LOG_LINES).forEach(line -> row("log", line, out));
+        }
+        if (count > LOG_LINES) {
+            row("log", "and " + (count - LOG_LINES) + " more lines; --json lists the first 1,000", out);
+        }
     }
 
     private static void heading(String first, String last, PrintWriter out) {

@@ -47,6 +47,14 @@ public final class WhyNot {
         return lines;
     }
 
+    /** The lines that strategies logged, each with its time and symbol. */
+    public static List<String> log(Result result) {
+        return result.funnel().signals().lines().stream()
+                .map(line -> Words.millisecond(line.timeNs()) + " "
+                        + (line.symbol().isEmpty() ? "" : line.symbol() + ": ") + line.message())
+                .toList();
+    }
+
     /** The reasons of each strategy that proposed no order, in the units of its own instrument. */
     private static List<String> idleStrategies(Result result) {
         final Funnel funnel = result.funnel();
@@ -58,7 +66,13 @@ public final class WhyNot {
                 strategy.reasons().forEach((name, reason) -> lines.add(prefix + reason(name, reason, instrument)));
             }
         }
-        if (lines.isEmpty() && funnel.looked() > 0 && funnel.wanted() == 0) {
+        if (funnel.wanted() == 0) {
+            lines.addAll(funnel.signals().ranges());
+        }
+        if (lines.isEmpty()
+                && funnel.looked() > 0
+                && funnel.wanted() == 0
+                && funnel.signals().lineCount() == 0) {
             lines.add("the strategy proposed no order and gave no reason: call context.because(name, value, threshold)"
                     + " to see its signals here");
         }

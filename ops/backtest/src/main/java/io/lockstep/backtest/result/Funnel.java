@@ -76,6 +76,7 @@ public final class Funnel {
     }
 
     private final long[] closed = new long[RejectReason.values().length];
+    private final SignalStats signals = new SignalStats();
     private final Slots<Activity> strategies = new Slots<>();
     private final Map<RejectReason, Count> refusals = new EnumMap<>(RejectReason.class);
     private final Map<Integer, Count> venueRefusals = new TreeMap<>();
@@ -150,6 +151,11 @@ public final class Funnel {
             }
         }
         return counts;
+    }
+
+    /** The signals and log lines of portfolio strategies. */
+    public SignalStats signals() {
+        return signals;
     }
 
     /** By strategy id. */

@@ -8,9 +8,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /** Observes a cell during a backtest and produces its {@link Result}. */
 public final class Measurements {
@@ -39,8 +38,8 @@ public final class Measurements {
         engine = cell.engine();
         this.capitalUnits = capitalUnits;
         shardIds = strategies.stream()
-                .flatMap(context -> Stream.of(context.shard(), context.otherShard()))
-                .filter(Objects::nonNull)
+                .map(context -> context.host().shards())
+                .flatMap(shards -> IntStream.range(0, shards.end()).mapToObj(shards::get))
                 .map(Shard::shardId)
                 .distinct()
                 .sorted()

@@ -14,14 +14,18 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
-import io.lockstep.statemachine.engine.strategy.StrategyTrace;
+import io.lockstep.statemachine.hosting.RecentSignals;
+import io.lockstep.statemachine.hosting.Relation;
+import io.lockstep.statemachine.hosting.Signal;
+import io.lockstep.statemachine.hosting.SignalTrace;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 
 /** Records the engine's decisions and outputs: the order funnel, fills and trades. */
-final class Recorder implements EventSink, ExecutionListener, StrategyTrace {
+final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private static final double UNITS = 1e8;
 
     /** An attempt that was sent to the venue. */
@@ -42,6 +46,7 @@ final class Recorder implements EventSink, ExecutionListener, StrategyTrace {
     private final Trades trades;
     private final Latest<Sent> sent = new Latest<>();
     private final Latest<String> reasons = new Latest<>();
+    private final RecentSignals signals = new RecentSignals();
     private final Slots<Explanation> explanations = new Slots<>();
     private final Map<Integer, Booked> booked = new HashMap<>();
     private final ExecutionDecoder decoder = new ExecutionDecoder(this);
@@ -114,8 +119,39 @@ final class Recorder implements EventSink, ExecutionListener, StrategyTrace {
         if (explanation != null) {
             explanation.complete();
             if (reason == RejectReason.NONE) {
-                reasons.put(proposal.orderId(), explanation.textAt(nowNs()));
+                reasons.put(proposal.orderId(), explanation.textAt(nowNs()) + signalsOf(proposal));
             }
+        }
+    }
+
+    /** Exits have no reason of their own. */
+    private String signalsOf(Proposal proposal) {
+        return proposal.terms().type().isTriggered()
+                ? ""
+                : signals.of(proposal.strategyId(), proposal.shard().shardId(), nowNs()).stream()
+                        .map(Signal::text)
+                        .collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public void onSignal(int strategyId, int shardId, String name, double value, Relation relation, double threshold) {
+        if (hasBegun) {
+            funnel.signals().add(name, value, relation, threshold);
+            signals.add(strategyId, shardId, nowNs(), name, value, relation, threshold);
+        }
+    }
+
+    @Override
+    public void onLog(int strategyId, int shardId, String message) {
+        if (hasBegun) {
+            funnel.signals()
+                    .log(
+                            nowNs(),
+                            shardId == Shard.NONE
+                                    ? ""
+                                    : engine.shards().get(shardId).instrument().symbol(),
+                            message);
+            signals.add(strategyId, shardId, nowNs(), message, 0, null, 0);
         }
     }
 

@@ -56,7 +56,7 @@ public final class CellFile {
             }
         }
         final List<CellConfig.Strategy> strategies = cell.strategies().stream()
-                .filter(each -> ids.contains(each.shardId()) && (!each.isPair() || ids.contains(each.otherShardId())))
+                .filter(each -> ids.containsAll(each.shardIds()))
                 .toList();
         if (strategies.isEmpty()) {
             throw new IOException("no strategy of the cell can run on this data: the cell trades "

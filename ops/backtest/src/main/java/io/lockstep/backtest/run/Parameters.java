@@ -65,7 +65,8 @@ final class Parameters {
         }
         if (!isFound) {
             final Set<String> names = new TreeSet<>();
-            strategies.forEach(each -> all(each.context).forEach(parameter -> names.add(parameter.name())));
+            strategies.forEach(
+                    each -> all(each.context).forEach(parameter -> names.add(Unit.plainName(parameter.name()))));
             throw new IOException("--set " + name + ": unknown parameter; the strategy has "
                     + (names.isEmpty() ? "none" : String.join(", ", names)));
         }
@@ -89,7 +90,7 @@ final class Parameters {
         final String wanted = name.toLowerCase(Locale.ROOT).replace("-", "");
         Parameter found = null;
         for (final Parameter parameter : all(context)) {
-            final String known = parameter.name().toLowerCase(Locale.ROOT);
+            final String known = Unit.plainName(parameter.name()).toLowerCase(Locale.ROOT);
             if (known.equals(wanted)) {
                 return parameter;
             }
@@ -155,7 +156,9 @@ final class Parameters {
             final Instrument instrument = strategy.context.shard().instrument();
             for (final Parameter parameter : all(strategy.context)) {
                 settings.add(new Result.Setting(
-                        strategy.name, parameter.name(), UnitWords.of(parameter.name(), parameter.get(), instrument)));
+                        strategy.name,
+                        Unit.plainName(parameter.name()),
+                        UnitWords.of(parameter.name(), parameter.get(), instrument)));
             }
         }
         return settings;

@@ -11,11 +11,19 @@ import java.util.concurrent.TimeUnit;
 
 /** The cell for {@code --strategy} without a cell file. Its risk limits are wide and only stop absurd orders. */
 public final class PlainCell {
+    /** In place of a number of legs: one strategy on all instruments. */
+    public static final int PORTFOLIO = 0;
+
     private static final int NO_SHARD = 65_535;
     private static final long COLLAR_PPM = 50_000;
     private static final long MOST_ORDERS = 1_000;
 
     private PlainCell() {}
+
+    /** One portfolio strategy on all instruments, in their order. */
+    public static CellConfig portfolio(List<FeedInstrument> instruments, String kind, String name, long pauseNs) {
+        return of(instruments, kind, name, PORTFOLIO, pauseNs);
+    }
 
     /** A pair has spot as its first leg. */
     public static CellConfig of(
@@ -29,7 +37,7 @@ public final class PlainCell {
     /**
      * @param kind the strategy's name in the engine
      * @param name its name in results
-     * @param legs 1 for a copy of the strategy on each instrument, 2 for one strategy on the first two
+     * @param legs 1 for a copy of the strategy on each instrument, 2 for one strategy on the first two, or {@link #PORTFOLIO}
      * @param pauseNs the usual interval between market events; older prices count as stale
      */
     public static CellConfig of(List<FeedInstrument> instruments, String kind, String name, int legs, long pauseNs) {
@@ -41,7 +49,7 @@ public final class PlainCell {
             final int id = each.instrumentId();
             shards.add(new CellConfig.Shard(
                     id, Market.of(each.venue()) == Market.SPOT ? 0 : 1, id, limits(each, pauseNs)));
-            if (!isPair) {
+            if (legs == 1) {
                 strategies.add(new CellConfig.Strategy(
                         id, instruments.size() == 1 ? name : name + "-" + id, kind, id, NO_SHARD, true, Map.of()));
             }
@@ -50,6 +58,10 @@ public final class PlainCell {
             final int first = instruments.get(0).instrumentId();
             final int other = instruments.get(1).instrumentId();
             strategies.add(new CellConfig.Strategy(0, name, kind, first, other, true, Map.of()));
+        }
+        if (legs == PORTFOLIO) {
+            strategies.add(new CellConfig.Strategy(
+                    0, name, kind, shards.stream().map(CellConfig.Shard::id).toList(), true, Map.of()));
         }
         return new CellConfig(
                 instruments.stream()

@@ -1,10 +1,13 @@
 package io.lockstep.backtest.run;
 
 import io.lockstep.archivetools.text.UnitWords;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Tracks how long the strategies' indicators lacked data, so that the result can recommend a warm-up. */
 final class Readiness {
@@ -20,9 +23,14 @@ final class Readiness {
     private int count() {
         int count = 0;
         for (int i = 0; i < strategies.size(); i++) {
-            count += strategies.get(i).memory().unreadyIndicators();
+            final StrategyPortfolio portfolio = strategies.get(i).host().portfolio();
+            count += portfolio == null ? strategies.get(i).memory().unreadyIndicators() : isCold(portfolio) ? 1 : 0;
         }
         return count;
+    }
+
+    private static boolean isCold(StrategyPortfolio portfolio) {
+        return Stream.of(portfolio.legs()).noneMatch(PortfolioLeg::isWarm);
     }
 
     void sample(long nowNs) {

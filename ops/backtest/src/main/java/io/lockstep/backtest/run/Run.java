@@ -12,6 +12,7 @@ import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.portfolio.PortfolioHost;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Runs one plan through a market: starts its strategies, ends the warm-up, and takes measurements. */
 final class Run {
@@ -109,13 +111,7 @@ final class Run {
                 cell.shards(),
                 cell.strategies().stream()
                         .map(each -> new CellConfig.Strategy(
-                                each.id(),
-                                each.name(),
-                                each.kind(),
-                                each.shardId(),
-                                each.otherShardId(),
-                                false,
-                                each.parameters()))
+                                each.id(), each.name(), each.kind(), each.shardIds(), false, each.parameters()))
                         .toList());
     }
 
@@ -183,8 +179,7 @@ final class Run {
     /** Starts each strategy as soon as its instruments have a price. */
     private void start() throws IOException {
         for (final Parameters.Of strategy : List.copyOf(toStart)) {
-            final Shard other = strategy.context().otherShard();
-            if (hasPrice(strategy.context().shard()) && (other == null || hasPrice(other))) {
+            if (hasPrices(strategy.context().host())) {
                 toStart.remove(strategy);
                 parameters.fit(strategy, measurements.cashUnits());
                 if (startedNs == 0) {
@@ -199,6 +194,14 @@ final class Run {
                 cell.commands().tell(strategy.name(), StrategyAction.START);
             }
         }
+    }
+
+    /** A portfolio starts with its first instrument, because others may be listed later. */
+    private boolean hasPrices(PortfolioHost strategy) {
+        final IntStream legs = IntStream.range(0, strategy.shards().end());
+        return strategy.portfolio() == null
+                ? legs.allMatch(i -> hasPrice(strategy.shards().get(i)))
+                : legs.anyMatch(i -> hasPrice(strategy.shards().get(i)));
     }
 
     /** A price from before the warm-up and the tested period does not count. */

@@ -7,7 +7,9 @@ import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
-import io.lockstep.statemachine.engine.strategy.StrategyTrace;
+import io.lockstep.statemachine.hosting.Relation;
+import io.lockstep.statemachine.hosting.Signal;
+import io.lockstep.statemachine.hosting.SignalTrace;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +19,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Why strategies did not trade: how far each came, from news of the market to an order. */
-public final class QuietStrategies implements StrategyTrace {
+public final class QuietStrategies implements SignalTrace {
     /** How far one came. */
     private static final class Way {
         private long told;
@@ -26,6 +28,7 @@ public final class QuietStrategies implements StrategyTrace {
         private final Map<RejectReason, Long> closed = new TreeMap<>();
         private final Map<RejectReason, Long> refused = new TreeMap<>();
         private final Map<String, Reason> reasons = new LinkedHashMap<>();
+        private final Map<String, Signal> signals = new LinkedHashMap<>();
         private @Nullable RuntimeException thrown;
     }
 
@@ -52,6 +55,11 @@ public final class QuietStrategies implements StrategyTrace {
     @Override
     public void onReason(int strategyId, String name, long value, long threshold) {
         way(strategyId).reasons.put(name, new Reason(value, threshold));
+    }
+
+    @Override
+    public void onSignal(int strategyId, int shardId, String name, double value, Relation relation, double threshold) {
+        way(strategyId).signals.put(name, new Signal(name, value, relation, threshold));
     }
 
     @Override
@@ -94,11 +102,14 @@ public final class QuietStrategies implements StrategyTrace {
             return String.format("all %,d proposed orders were rejected: %s", way.wanted, counts(way.refused));
         }
         final String reasons = way.reasons.entrySet().stream()
-                .map(reason -> reason.getKey() + " was "
-                        + UnitWords.of(reason.getKey(), reason.getValue().value(), instrument)
-                        + " and had to reach "
-                        + UnitWords.of(reason.getKey(), reason.getValue().threshold(), instrument))
-                .collect(Collectors.joining(", "));
+                        .map(reason -> reason.getKey() + " was "
+                                + UnitWords.of(
+                                        reason.getKey(), reason.getValue().value(), instrument)
+                                + " and had to reach "
+                                + UnitWords.of(
+                                        reason.getKey(), reason.getValue().threshold(), instrument))
+                        .collect(Collectors.joining(", "))
+                + way.signals.values().stream().map(Signal::sentence).collect(Collectors.joining(", "));
         return String.format("it received %,d market events and proposed no order", way.told)
                 + (reasons.isEmpty() ? "" : ". Most recently, " + reasons)
                 + (way.closed.isEmpty() ? "" : ". At times, orders would have been rejected: " + counts(way.closed));

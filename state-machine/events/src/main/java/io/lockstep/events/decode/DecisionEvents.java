@@ -7,12 +7,14 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
+import io.lockstep.statemachine.hosting.Relation;
+import io.lockstep.statemachine.hosting.SignalTrace;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Collects an entry's decisions from the strategy trace. They are not outputs, so they are emitted when the entry ends. */
-final class DecisionEvents implements StrategyTrace {
+final class DecisionEvents implements SignalTrace {
     private final Directory directory;
     private final EventOutput out;
     private final @Nullable StrategyTrace next;
@@ -56,6 +58,20 @@ final class DecisionEvents implements StrategyTrace {
     public void onReason(int strategyId, String name, long value, long threshold) {
         if (next != null) {
             next.onReason(strategyId, name, value, threshold);
+        }
+    }
+
+    @Override
+    public void onSignal(int strategyId, int shardId, String name, double value, Relation relation, double threshold) {
+        if (next instanceof SignalTrace signals) {
+            signals.onSignal(strategyId, shardId, name, value, relation, threshold);
+        }
+    }
+
+    @Override
+    public void onLog(int strategyId, int shardId, String message) {
+        if (next != null) {
+            next.onLog(strategyId, shardId, message);
         }
     }
 

@@ -163,7 +163,7 @@ final class NoticeEvents {
                 id,
                 directory.strategy(m.strategyId()),
                 m.parameterIndex(),
-                name,
+                Unit.plainName(name),
                 measure(unit, m.oldValue()),
                 measure(unit, m.newValue()),
                 text);

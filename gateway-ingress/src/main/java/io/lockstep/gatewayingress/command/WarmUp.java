@@ -1,0 +1,182 @@
+package io.lockstep.gatewayingress.command;
+
+import io.lockstep.codecs.log.HistorySuppliedEncoder;
+import io.lockstep.codecs.outbox.RejectReason;
+import io.lockstep.commands.cell.Directory;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Sends the history that a portfolio strategy lacks into the log, so that members and replays need no other source. */
+final class WarmUp {
+    /** With 40 bytes each, this many fit into one input. */
+    private static final int BARS_PER_MESSAGE = 25;
+
+    private static final int MAX_LISTED = 10;
+    private static final int UNITS_SCALE = 8;
+
+    /** In ticks and lots. */
+    private record Bar(long open, long high, long low, long close, long lots) {}
+
+    private final Commands commands;
+    private final HistorySource source;
+
+    WarmUp(Commands commands, HistorySource source) {
+        this.commands = commands;
+        this.source = source;
+    }
+
+    /** Returns lines for the user, each with a leading line break. History that is missing delays trading, but is no error. */
+    List<String> supply(CellConfig.Strategy strategy) throws IOException {
+        final Directory.Strategy defined = commands.directory().findStrategy(strategy.id());
+        if (defined == null || !commands.query(queries -> queries.isPortfolio(defined))) {
+            return List.of();
+        }
+        final Set<String> problems = new LinkedHashSet<>();
+        int supplied = 0;
+        for (final LegStatus leg : legs(strategy)) {
+            for (final LegStatus.Series series : leg.series()) {
+                if (series.isCold()) {
+                    supplied += supply(strategy.id(), leg, series, problems);
+                }
+            }
+        }
+        final List<String> lines = new ArrayList<>();
+        if (supplied > 0) {
+            lines.add(strategy.name() + " received " + supplied + " bars of history");
+        }
+        problems.stream().limit(MAX_LISTED).forEach(problem -> lines.add(strategy.name() + ": " + problem));
+        final List<String> cold = cold(strategy);
+        if (!cold.isEmpty()) {
+            lines.add(strategy.name() + " does not trade these until live bars have warmed them up: "
+                    + String.join("; ", cold.subList(0, Math.min(MAX_LISTED, cold.size())))
+                    + (cold.size() > MAX_LISTED ? "; and " + (cold.size() - MAX_LISTED) + " more" : "")
+                    + ". To supply history: ./lockstep strategy deploy FILE.jar --cell FILE");
+        }
+        return lines.stream().map(line -> "\n" + line).toList();
+    }
+
+    private List<LegStatus> legs(CellConfig.Strategy strategy) throws IOException {
+        return commands.query(
+                queries -> queries.legs(strategy.id(), strategy.shardIds().size()));
+    }
+
+    private List<String> cold(CellConfig.Strategy strategy) throws IOException {
+        final Directory directory = commands.directory();
+        return legs(strategy).stream()
+                .flatMap(leg -> leg.series().stream()
+                        .filter(LegStatus.Series::isCold)
+                        .map(each -> directory.shard(leg.shardId()).name() + " has " + each.progress()))
+                .toList();
+    }
+
+    /** Returns the number of bars that the engine accepted. */
+    private int supply(int strategyId, LegStatus leg, LegStatus.Series series, Set<String> problems)
+            throws IOException {
+        final Directory.Shard shard = commands.directory().shard(leg.shardId());
+        final DirectoryReader.Instrument instrument = commands.query(
+                        queries -> queries.findInstrument(shard.instrumentId()))
+                .orElseThrow();
+        final NavigableMap<Long, Bar> bars;
+        try {
+            final var venue =
+                    io.lockstep.codecs.log.Venue.valueOf(instrument.venue().name());
+            bars = gapless(
+                    source.latest(venue, instrument.symbol(), series.lengthNs(), series.kept()),
+                    series,
+                    instrument,
+                    leg);
+        } catch (IOException | ArithmeticException e) {
+            problems.add("no history for " + shard.name() + ": " + e.getMessage());
+            return 0;
+        }
+        final List<Map.Entry<Long, Bar>> all = List.copyOf(bars.entrySet());
+        for (int end = all.size(); end > 0; end -= BARS_PER_MESSAGE) {
+            final RejectReason reason =
+                    send(strategyId, leg, series, all.subList(Math.max(0, end - BARS_PER_MESSAGE), end));
+            if (reason != RejectReason.NONE) {
+                problems.add(
+                        "the history of " + shard.name() + " was rejected: " + explanation(reason, bars.lastKey()));
+                return all.size() - end;
+            }
+        }
+        return all.size();
+    }
+
+    private static String explanation(RejectReason reason, long lastOpenNs) {
+        return switch (reason) {
+            case OUT_OF_SEQUENCE ->
+                "it ends at " + Instant.ofEpochSecond(0, lastOpenNs) + ", but must reach to within two bars of now";
+            case INVALID_VALUE ->
+                "its candles must be aligned to UTC, with the open and close between a positive low and the high";
+            default -> reason.name();
+        };
+    }
+
+    /** By opening time. A missing candle becomes a flat bar, as it would have live. */
+    private static NavigableMap<Long, Bar> gapless(
+            List<HistorySource.Candle> candles,
+            LegStatus.Series series,
+            DirectoryReader.Instrument instrument,
+            LegStatus leg) {
+        final NavigableMap<Long, Bar> given = new TreeMap<>();
+        for (final HistorySource.Candle each : candles) {
+            if (each.openNs() <= series.openNs()) {
+                given.put(each.openNs(), bar(each, instrument.priceExponent(), leg.unitsPerLot()));
+            }
+        }
+        final NavigableMap<Long, Bar> bars = new TreeMap<>();
+        long openNs = given.isEmpty() ? 0 : given.lastKey();
+        for (; given.floorKey(openNs) != null && bars.size() <= series.kept(); openNs -= series.lengthNs()) {
+            final long close = given.floorEntry(openNs).getValue().close();
+            bars.put(openNs, given.getOrDefault(openNs, new Bar(close, close, close, close, 0)));
+        }
+        return bars;
+    }
+
+    private static Bar bar(HistorySource.Candle candle, int priceExponent, long unitsPerLot) {
+        final BigDecimal lots = candle.volume()
+                .movePointRight(UNITS_SCALE)
+                .divide(BigDecimal.valueOf(unitsPerLot), 0, RoundingMode.HALF_EVEN);
+        return new Bar(
+                ticks(candle.open(), priceExponent),
+                ticks(candle.high(), priceExponent),
+                ticks(candle.low(), priceExponent),
+                ticks(candle.close(), priceExponent),
+                lots.longValueExact());
+    }
+
+    /** An old candle can be finer than today's tick. */
+    private static long ticks(BigDecimal price, int exponent) {
+        return price.movePointLeft(exponent).setScale(0, RoundingMode.HALF_EVEN).longValueExact();
+    }
+
+    private RejectReason send(int strategyId, LegStatus leg, LegStatus.Series series, List<Map.Entry<Long, Bar>> bars)
+            throws IOException {
+        final HistorySuppliedEncoder message = commands.desk()
+                .begin(new HistorySuppliedEncoder())
+                .strategyId(strategyId)
+                .shardId(leg.shardId())
+                .lengthNs(series.lengthNs())
+                .lastOpenNs(bars.getLast().getKey());
+        final HistorySuppliedEncoder.BarsEncoder group = message.barsCount(bars.size());
+        for (final Map.Entry<Long, Bar> each : bars) {
+            final Bar bar = each.getValue();
+            group.next()
+                    .openTicks(bar.open())
+                    .highTicks(bar.high())
+                    .lowTicks(bar.low())
+                    .closeTicks(bar.close())
+                    .volumeLots(bar.lots());
+        }
+        return commands.desk().carryOut(message);
+    }
+}
