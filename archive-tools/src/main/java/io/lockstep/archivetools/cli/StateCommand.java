@@ -1,6 +1,5 @@
 package io.lockstep.archivetools.cli;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
@@ -10,14 +9,15 @@ import io.lockstep.archivetools.state.Difference;
 import io.lockstep.archivetools.state.Part;
 import io.lockstep.archivetools.state.StateText;
 import io.lockstep.archivetools.state.StateView;
-import io.lockstep.archivetools.text.JsonText;
-import io.lockstep.archivetools.text.JsonValue;
+import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,7 +86,7 @@ public final class StateCommand implements Callable<Integer> {
         final Part state = chosen(StateView.of(playhead));
         if (diff == null) {
             if (isJson) {
-                out.println(JsonText.object(json -> write(state, json)));
+                out.println(JsonOutput.of(fields(state)));
             } else {
                 StateText.write(state, out::println);
             }
@@ -95,7 +95,7 @@ public final class StateCommand implements Callable<Integer> {
         final Part other = chosen(StateView.of(history.at(LogSource.position(diff, history), new Watcher() {})));
         final List<Difference> differences = Difference.between(state, other);
         if (isJson) {
-            out.println(JsonText.object(json -> write(differences, json)));
+            out.println(JsonOutput.of(Map.of("differences", differences)));
         } else {
             differences.forEach(difference -> out.println(difference.text()));
         }
@@ -118,20 +118,9 @@ public final class StateCommand implements Callable<Integer> {
         return new Part(state.name(), state.facts(), parts);
     }
 
-    private static void write(Part part, JsonGenerator json) throws IOException {
-        for (final var fact : part.facts().entrySet()) {
-            json.writeFieldName(fact.getKey());
-            JsonValue.write(fact.getValue(), json);
-        }
-        for (final Part below : part.parts()) {
-            json.writeObjectFieldStart(below.name());
-            write(below, json);
-            json.writeEndObject();
-        }
-    }
-
-    private static void write(List<Difference> differences, JsonGenerator json) throws IOException {
-        json.writeFieldName("differences");
-        JsonValue.write(differences, json);
+    private static Map<String, Object> fields(Part part) {
+        final Map<String, Object> fields = new LinkedHashMap<>(part.facts());
+        part.parts().forEach(child -> fields.put(child.name(), fields(child)));
+        return fields;
     }
 }

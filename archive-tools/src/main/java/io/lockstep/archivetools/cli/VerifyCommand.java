@@ -1,6 +1,6 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.text.JsonText;
+import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.archivetools.verify.MemberReplay;
 import io.lockstep.archivetools.verify.Verification;
 import io.lockstep.codecs.FileErrors;
@@ -8,6 +8,7 @@ import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -99,33 +100,34 @@ public final class VerifyCommand implements Callable<Integer> {
         }
     }
 
+    private record JsonReport(
+            boolean good,
+            long committedPosition,
+            long checkpointsCompared,
+            long liveReportsCompared,
+            List<JsonMember> members,
+            List<JsonFinding> findings) {}
+
+    private record JsonMember(int id, long endPosition, long inputs, String stateHash, boolean running) {}
+
+    private record JsonFinding(int member, long position, String what, String whatToDo) {}
+
     private static String json(Verification verification) {
-        return JsonText.object(json -> {
-            json.writeBooleanField("good", verification.isGood());
-            json.writeNumberField("committedPosition", verification.committedPosition());
-            json.writeNumberField("checkpointsCompared", verification.checkpointsCompared());
-            json.writeNumberField("liveReportsCompared", verification.liveReportsCompared());
-            json.writeArrayFieldStart("members");
-            for (MemberReplay member : verification.members().values()) {
-                json.writeStartObject();
-                json.writeNumberField("id", member.memberId());
-                json.writeNumberField("endPosition", member.endPosition());
-                json.writeNumberField("inputs", member.inputs());
-                json.writeStringField("stateHash", String.format("%016x", member.hash()));
-                json.writeBooleanField("running", member.isRunning());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeArrayFieldStart("findings");
-            for (Verification.Finding finding : verification.findings()) {
-                json.writeStartObject();
-                json.writeNumberField("member", finding.memberId());
-                json.writeNumberField("position", finding.position());
-                json.writeStringField("what", finding.what());
-                json.writeStringField("whatToDo", finding.whatToDo());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        });
+        return JsonOutput.of(new JsonReport(
+                verification.isGood(),
+                verification.committedPosition(),
+                verification.checkpointsCompared(),
+                verification.liveReportsCompared(),
+                verification.members().values().stream()
+                        .map(each -> new JsonMember(
+                                each.memberId(),
+                                each.endPosition(),
+                                each.inputs(),
+                                HexFormat.of().toHexDigits(each.hash()),
+                                each.isRunning()))
+                        .toList(),
+                verification.findings().stream()
+                        .map(each -> new JsonFinding(each.memberId(), each.position(), each.what(), each.whatToDo()))
+                        .toList()));
     }
 }

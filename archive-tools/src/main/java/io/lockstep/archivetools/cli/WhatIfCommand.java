@@ -7,8 +7,7 @@ import io.lockstep.archivetools.grid.Grid;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.range.LogRange;
 import io.lockstep.archivetools.text.CountLine;
-import io.lockstep.archivetools.text.JsonText;
-import io.lockstep.archivetools.text.JsonValue;
+import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.whatif.Changes;
 import io.lockstep.archivetools.whatif.Deviation;
@@ -167,7 +166,7 @@ public final class WhatIfCommand implements Callable<Integer> {
             Files.writeString(page, text.page("positions " + range.from() + " to " + range.to() + " of the log"));
         }
         if (isJson) {
-            out.println(JsonText.object(json -> JsonValue.writeFields(variants, json)));
+            out.println(JsonOutput.of(variants));
         } else {
             text.write(out::println);
             if (page != null) {
@@ -178,7 +177,7 @@ public final class WhatIfCommand implements Callable<Integer> {
 
     private void print(Outcome outcome, LineOutput out) {
         if (isJson) {
-            out.println(JsonText.object(json -> JsonValue.writeFields(outcome, json)));
+            out.println(JsonOutput.of(outcome));
             return;
         }
         if (outcome.different() == 0) {

@@ -1,7 +1,6 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.text.JsonText;
-import io.lockstep.archivetools.text.JsonValue;
+import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.why.Holding;
 import io.lockstep.archivetools.why.Moment;
@@ -141,7 +140,7 @@ public final class WhyCommand implements Callable<Integer> {
             out.println(story.title());
             out.println("written to " + page);
         } else if (isJson) {
-            out.println(JsonText.object(json -> JsonValue.writeFields(story, json)));
+            out.println(JsonOutput.of(story));
         } else {
             new StoryText(out::println, isLong).write(story);
         }
@@ -169,7 +168,7 @@ public final class WhyCommand implements Callable<Integer> {
 
     private void tell(Holding holding, LineOutput out) {
         if (isJson) {
-            out.println(JsonText.object(json -> JsonValue.writeFields(holding, json)));
+            out.println(JsonOutput.of(holding));
             return;
         }
         out.println(holding.position());
@@ -187,7 +186,7 @@ public final class WhyCommand implements Callable<Integer> {
             throw new IllegalArgumentException("the log has no entry at that position or time");
         }
         if (isJson) {
-            out.println(JsonText.object(json -> JsonValue.writeFields(moment, json)));
+            out.println(JsonOutput.of(moment));
         } else {
             print(moment, out);
         }
@@ -205,7 +204,7 @@ public final class WhyCommand implements Callable<Integer> {
     /** In a line, or with JSON whole. */
     private void print(Story story, LineOutput out) {
         if (isJson) {
-            out.println(JsonText.object(json -> JsonValue.writeFields(story, json)));
+            out.println(JsonOutput.of(story));
             return;
         }
         out.println(story.title() + ", by " + story.owner());

@@ -5,8 +5,7 @@ import io.lockstep.archivetools.range.LogRange;
 import io.lockstep.archivetools.silence.Activity;
 import io.lockstep.archivetools.silence.Silence;
 import io.lockstep.archivetools.silence.WhyNot;
-import io.lockstep.archivetools.text.JsonText;
-import io.lockstep.archivetools.text.JsonValue;
+import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.codecs.Release;
@@ -99,7 +98,7 @@ public final class WhyNotCommand implements Callable<Integer> {
 
     private void print(Activity activity, LineOutput out) {
         if (isJson) {
-            out.println(JsonText.object(json -> JsonValue.writeFields(activity, json)));
+            out.println(JsonOutput.of(activity));
             return;
         }
         out.println(activity.strategy() + ": " + activity.decisions() + " accepted proposals; none in "

@@ -1,7 +1,7 @@
 package io.lockstep.archivetools.cli;
 
 import io.lockstep.archivetools.log.DamagedLogException;
-import io.lockstep.archivetools.text.JsonText;
+import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.wire.WireEntry;
 import io.lockstep.archivetools.wire.WireReader;
@@ -61,7 +61,7 @@ public final class WireCommand implements Callable<Integer> {
             WireReader.readGrowing(dataDir, entry -> {
                 accounts.add(entry.accountId());
                 if (account == null || account == entry.accountId()) {
-                    out.println(json ? json(entry) : text(entry));
+                    out.println(json ? JsonOutput.of(entry) : text(entry));
                 }
             });
         } catch (LineOutput.ClosedException e) {
@@ -113,19 +113,5 @@ public final class WireCommand implements Callable<Integer> {
                 .map(c -> Character.isISOControl(c) ? ' ' : c)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
-    }
-
-    private static String json(WireEntry entry) {
-        return JsonText.object(json -> {
-            json.writeNumberField("timeNs", entry.timeNs());
-            json.writeNumberField("accountId", entry.accountId());
-            json.writeStringField("kind", entry.kind().name());
-            json.writeStringField("channel", entry.channel().name());
-            json.writeNumberField("requestId", entry.requestId());
-            json.writeNumberField("status", entry.status());
-            json.writeNumberField("usedWeight", entry.usedWeight());
-            json.writeNumberField("retryAfterS", entry.retryAfterS());
-            json.writeStringField("text", entry.text());
-        });
     }
 }

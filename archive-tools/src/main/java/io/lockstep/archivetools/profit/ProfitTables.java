@@ -1,10 +1,11 @@
 package io.lockstep.archivetools.profit;
 
-import io.lockstep.archivetools.text.JsonText;
+import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.events.pnl.PnlKey;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -105,33 +106,27 @@ final class ProfitTables {
     }
 
     String json() {
-        return JsonText.object(json -> {
-            json.writeStringField("from", from);
-            json.writeStringField("to", to);
-            for (final Map.Entry<String, Function<PnlKey, String>> group : GROUPS.entrySet()) {
-                json.writeArrayFieldStart(
-                        "by" + Character.toUpperCase(group.getKey().charAt(0))
-                                + group.getKey().substring(1));
-                for (final Map.Entry<List<String>, Pnl> row :
-                        rows(group.getValue()).entrySet()) {
-                    final Pnl profit = row.getValue();
-                    json.writeStartObject();
-                    json.writeStringField(group.getKey(), row.getKey().get(0));
-                    json.writeStringField("asset", row.getKey().get(1));
-                    json.writeFieldName("profit");
-                    json.writeNumber(exact(profit.totalUnits()));
-                    json.writeFieldName("closed");
-                    json.writeNumber(exact(profit.realisedUnits()));
-                    json.writeFieldName("open");
-                    json.writeNumber(exact(profit.unrealisedUnits()));
-                    json.writeFieldName("fees");
-                    json.writeNumber(exact(profit.feesUnits()));
-                    json.writeFieldName("funding");
-                    json.writeNumber(exact(profit.fundingUnits()));
-                    json.writeEndObject();
-                }
-                json.writeEndArray();
-            }
-        });
+        final Map<String, Object> report = new LinkedHashMap<>();
+        report.put("from", from);
+        report.put("to", to);
+        GROUPS.forEach((name, group) -> report.put(
+                "by" + Character.toUpperCase(name.charAt(0)) + name.substring(1),
+                rows(group).entrySet().stream()
+                        .map(row -> jsonRow(name, row.getKey(), row.getValue()))
+                        .toList()));
+        return JsonOutput.of(report);
+    }
+
+    /** A map, because the first field is named after the group. */
+    private static Map<String, Object> jsonRow(String group, List<String> key, Pnl pnl) {
+        final Map<String, Object> row = new LinkedHashMap<>();
+        row.put(group, key.get(0));
+        row.put("asset", key.get(1));
+        row.put("profit", new BigDecimal(exact(pnl.totalUnits())));
+        row.put("closed", new BigDecimal(exact(pnl.realisedUnits())));
+        row.put("open", new BigDecimal(exact(pnl.unrealisedUnits())));
+        row.put("fees", new BigDecimal(exact(pnl.feesUnits())));
+        row.put("funding", new BigDecimal(exact(pnl.fundingUnits())));
+        return row;
     }
 }

@@ -1,7 +1,7 @@
 package io.lockstep.chaostests.upkeep;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.archivetools.text.JsonText;
+import com.fasterxml.jackson.annotation.JsonRawValue;
+import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.audit.OrderAudit;
 import java.io.IOException;
@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * What came of a cell's years.
@@ -103,52 +104,48 @@ record UpkeepResult(
         return String.format("%.1f", ns / (double) TimeUnit.SECONDS.toNanos(1));
     }
 
+    private record JsonReport(
+            boolean good,
+            long seed,
+            long seconds,
+            int snapshots,
+            long logBytes,
+            long coldBytes,
+            long coldFiles,
+            int newRisk,
+            String firstOrder,
+            List<JsonFault> faults,
+            List<JsonDisk> disks,
+            List<String> findings,
+            @JsonRawValue String cell) {}
+
+    private record JsonFault(String fault, int times, long longestMillis) {}
+
+    private record JsonDisk(int member, long firstHalfBytes, long secondHalfBytes) {}
+
     /** For scripts. */
     String json() throws IOException {
-        final String ofCell = report.json().strip();
-        return JsonText.object(json -> {
-            json.writeBooleanField("good", isGood());
-            json.writeNumberField("seed", seed);
-            json.writeNumberField("seconds", duration.toSeconds());
-            json.writeNumberField("snapshots", snapshots);
-            json.writeNumberField("logBytes", logBytes);
-            json.writeNumberField("coldBytes", cold.bytes());
-            json.writeNumberField("coldFiles", cold.files());
-            json.writeNumberField("newRisk", newRisk);
-            json.writeStringField("firstOrder", oldest.title());
-            writeBlows(json);
-            writeDisks(json);
-            json.writeArrayFieldStart("findings");
-            for (String finding : findings()) {
-                json.writeString(finding);
-            }
-            json.writeEndArray();
-            json.writeFieldName("cell");
-            json.writeRawValue(ofCell);
-        });
-    }
-
-    private void writeBlows(JsonGenerator json) throws IOException {
-        json.writeArrayFieldStart("faults");
-        for (Map.Entry<Blow, List<Long>> blow : dealt.entrySet()) {
-            json.writeStartObject();
-            json.writeStringField("fault", blow.getKey().toString());
-            json.writeNumberField("times", blow.getValue().size());
-            json.writeNumberField("longestMillis", TimeUnit.NANOSECONDS.toMillis(longest(blow.getValue())));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-    }
-
-    private void writeDisks(JsonGenerator json) throws IOException {
-        json.writeArrayFieldStart("disks");
-        for (int id = 0; id < disks.size(); id++) {
-            json.writeStartObject();
-            json.writeNumberField("member", id);
-            json.writeNumberField("firstHalfBytes", disks.get(id).first());
-            json.writeNumberField("secondHalfBytes", disks.get(id).second());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+        return JsonOutput.of(new JsonReport(
+                isGood(),
+                seed,
+                duration.toSeconds(),
+                snapshots,
+                logBytes,
+                cold.bytes(),
+                cold.files(),
+                newRisk,
+                oldest.title(),
+                dealt.entrySet().stream()
+                        .map(each -> new JsonFault(
+                                each.getKey().toString(),
+                                each.getValue().size(),
+                                TimeUnit.NANOSECONDS.toMillis(longest(each.getValue()))))
+                        .toList(),
+                IntStream.range(0, disks.size())
+                        .mapToObj(id -> new JsonDisk(
+                                id, disks.get(id).first(), disks.get(id).second()))
+                        .toList(),
+                findings(),
+                report.json().strip()));
     }
 }

@@ -1,9 +1,9 @@
 package io.lockstep.simulation.exchange;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,7 +22,7 @@ final class ExchangeBook {
     private long lastId;
 
     /** All there is, or what changed: quantities are absolute, and 0 removes a level. */
-    synchronized void apply(long id, boolean isSnapshot, List<Object> newBids, List<Object> newAsks) {
+    synchronized void apply(long id, boolean isSnapshot, JsonNode newBids, JsonNode newAsks) {
         if (isSnapshot) {
             bids.clear();
             asks.clear();
@@ -36,11 +36,10 @@ final class ExchangeBook {
         }
     }
 
-    private static void apply(List<Object> levels, SortedMap<BigDecimal, String> side) {
-        for (final Object each : levels) {
-            final List<?> level = (List<?>) each;
-            final BigDecimal price = new BigDecimal(String.valueOf(level.get(0)));
-            final String quantity = String.valueOf(level.get(1));
+    private static void apply(JsonNode levels, SortedMap<BigDecimal, String> side) {
+        for (final JsonNode each : levels) {
+            final BigDecimal price = new BigDecimal(each.get(0).asText());
+            final String quantity = each.get(1).asText();
             if (new BigDecimal(quantity).signum() == 0) {
                 side.remove(price);
             } else {

@@ -1,5 +1,7 @@
 package io.lockstep.simulation.exchange;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.FrameSource;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Plays recorded or synthetic frames at their pace, and keeps each symbol's book. */
 final class ExchangeMarket {
+    private static final ObjectMapper JSON = new ObjectMapper();
     /** Takes what happened. */
     @FunctionalInterface
     interface Sink {
@@ -62,28 +65,26 @@ final class ExchangeMarket {
     private void play(Sink sink) throws IOException {
         final byte[] bytes = source.bytes();
         if (source.kind() == FrameKind.DEPTH_SNAPSHOT) {
-            final Map<String, Object> body = JsonTree.object(JsonTree.parse(bytes, source.length()));
-            final long id = JsonTree.number(body, "lastUpdateId");
-            book(source.venue(), source.symbol())
-                    .apply(id, true, JsonTree.list(body, "bids"), JsonTree.list(body, "asks"));
+            final JsonNode body = JSON.readTree(bytes, 0, source.length());
+            final long id = body.required("lastUpdateId").asLong();
+            book(source.venue(), source.symbol()).apply(id, true, body.path("bids"), body.path("asks"));
         } else if (source.kind() == FrameKind.STREAM) {
             frames++;
             final String frame = new String(bytes, 0, source.length(), StandardCharsets.UTF_8);
-            final Map<String, Object> tree = JsonTree.object(JsonTree.parse(bytes, source.length()));
-            onFrame(source.venue(), frame, JsonTree.text(tree, "stream"), JsonTree.object(tree, "data"), sink);
+            final JsonNode tree = JSON.readTree(bytes, 0, source.length());
+            onFrame(source.venue(), frame, tree.path("stream").asText(), tree.path("data"), sink);
         }
         step();
     }
 
-    private void onFrame(Venue venue, String frame, String name, Map<String, Object> event, Sink sink) {
+    private void onFrame(Venue venue, String frame, String name, JsonNode event, Sink sink) {
         final String[] words = name.split("@");
         final String data = frame.substring(frame.indexOf(DATA) + DATA.length(), frame.length() - 1);
         if (words[1].equals("depth")) {
-            book(venue, words[0])
-                    .apply(JsonTree.number(event, "u"), false, JsonTree.list(event, "b"), JsonTree.list(event, "a"));
+            book(venue, words[0]).apply(event.required("u").asLong(), false, event.path("b"), event.path("a"));
         }
         if (venue == Venue.BINANCE_USDM && words[1].equals("trade")) {
-            if (JsonTree.text(event, "X").equals("MARKET")) {
+            if (event.path("X").asText().equals("MARKET")) {
                 sink.onEvent(venue, words[0] + "@aggTrade", aggregate(event));
             }
             return;
@@ -92,13 +93,15 @@ final class ExchangeMarket {
     }
 
     /** USD-M documents trades only in sums: each is one of its own here. */
-    private static String aggregate(Map<String, Object> trade) {
-        final String id = JsonTree.text(trade, "t");
-        final String quantity = JsonTree.text(trade, "q");
-        return "{\"e\":\"aggTrade\",\"E\":" + JsonTree.text(trade, "E") + ",\"s\":\"" + JsonTree.text(trade, "s")
-                + "\",\"a\":" + id + ",\"p\":\"" + JsonTree.text(trade, "p") + "\",\"q\":\"" + quantity + "\",\"nq\":\""
-                + quantity + "\",\"f\":" + id + ",\"l\":" + id + ",\"T\":" + JsonTree.text(trade, "T") + ",\"m\":"
-                + JsonTree.text(trade, "m") + ",\"st\":1}";
+    private static String aggregate(JsonNode trade) {
+        final String id = trade.path("t").asText();
+        final String quantity = trade.path("q").asText();
+        return "{\"e\":\"aggTrade\",\"E\":" + trade.path("E").asText() + ",\"s\":\""
+                + trade.path("s").asText()
+                + "\",\"a\":" + id + ",\"p\":\"" + trade.path("p").asText() + "\",\"q\":\"" + quantity + "\",\"nq\":\""
+                + quantity + "\",\"f\":" + id + ",\"l\":" + id + ",\"T\":"
+                + trade.path("T").asText() + ",\"m\":"
+                + trade.path("m").asText() + ",\"st\":1}";
     }
 
     private ExchangeBook book(Venue venue, String symbol) {

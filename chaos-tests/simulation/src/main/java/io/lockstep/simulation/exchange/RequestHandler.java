@@ -1,5 +1,6 @@
 package io.lockstep.simulation.exchange;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 
 /** A connection: answers requests over REST, and becomes a web socket where one is asked for. */
 final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int FRAME_BYTES = 64 * 1024;
 
     private final StandIn exchange;
@@ -86,7 +88,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
                 context.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
             } else if (frame instanceof TextWebSocketFrame) {
                 final byte[] text = ByteBufUtil.getBytes(frame.content());
-                session.onRequest(JsonTree.object(JsonTree.parse(text, text.length)));
+                session.onRequest(JSON.readTree(text, 0, text.length));
             }
         }
 

@@ -1,11 +1,11 @@
 package io.lockstep.simulation.exchange;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.codecs.log.Venue;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -75,14 +75,14 @@ final class Session {
         pongedNs = nowNs;
     }
 
-    void onRequest(Map<String, Object> request) {
-        final List<Object> names = JsonTree.list(request, "params");
-        if (!JsonTree.text(request, "method").equals("SUBSCRIBE")) {
+    void onRequest(JsonNode request) {
+        final JsonNode names = request.path("params");
+        if (!request.path("method").asText().equals("SUBSCRIBE")) {
             violate("asks for " + request);
             return;
         }
-        for (final Object each : names) {
-            final String name = String.valueOf(each);
+        for (final JsonNode each : names) {
+            final String name = each.asText();
             if (!place.names.matcher(name).matches()) {
                 violate("wants " + name + ", which is not documented for that path");
                 return;
@@ -94,7 +94,7 @@ final class Session {
             violate("wants " + wanted.size() + " streams");
             return;
         }
-        send("{\"result\":null,\"id\":" + JsonTree.text(request, "id") + "}");
+        send("{\"result\":null,\"id\":" + request.path("id").asText() + "}");
     }
 
     private void violate(String what) {
