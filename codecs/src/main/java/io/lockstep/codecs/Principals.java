@@ -120,7 +120,9 @@ public final class Principals {
                 return role;
             }
         }
-        throw new IllegalArgumentException("a principal's name must begin with its role: " + name);
+        throw new IllegalArgumentException(
+                "a principal's name must begin with its role (member, feed, gateway, operator or reader), but is \""
+                        + name + "\". Use a name such as operator-" + name);
     }
 
     /** All names in the file. */
@@ -153,7 +155,7 @@ public final class Principals {
     public Principal require(String name) throws IOException {
         final Principal principal = find(name);
         if (principal == null) {
-            throw new IOException("no principal " + name + " in the principals file, only " + byName.keySet());
+            throw new IOException("no principal " + name + " in the principals file. Use one of " + byName.keySet());
         }
         return principal;
     }

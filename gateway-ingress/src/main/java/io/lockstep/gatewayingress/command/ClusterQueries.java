@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.LedgerQueryEncoder;
 import io.lockstep.codecs.log.ParametersQueryEncoder;
 import io.lockstep.codecs.log.PortfolioQueryEncoder;
 import io.lockstep.codecs.log.RiskStatusQueryEncoder;
+import io.lockstep.codecs.log.ShardStatusQueryEncoder;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.cell.CellQueries;
@@ -211,12 +212,26 @@ final class ClusterQueries implements CellQueries {
 
     @Override
     public Optional<ShardStatus> status(Directory.Shard shard) {
-        return Optional.empty();
+        return shardReport(shard).map(DirectoryReader.ShardReport::status);
     }
 
     @Override
     public Optional<String> reportingAsset() {
-        return Optional.empty();
+        return directory().shards().stream()
+                .findFirst()
+                .flatMap(this::shardReport)
+                .map(DirectoryReader.ShardReport::reportingAsset)
+                .filter(asset -> !asset.isEmpty());
+    }
+
+    private Optional<DirectoryReader.ShardReport> shardReport(Directory.Shard shard) {
+        if (directory().level() < STATUS_LEVEL) {
+            return Optional.empty();
+        }
+        return Optional.of(query(
+                "the status of " + shard.name(),
+                writer -> writer.begin(new ShardStatusQueryEncoder()).shardId(shard.id()),
+                told -> told.shardReport(shard.id())));
     }
 
     /** The cluster has no such query, so the command line requires the order's shard. */

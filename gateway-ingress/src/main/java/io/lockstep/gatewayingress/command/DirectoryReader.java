@@ -11,10 +11,12 @@ import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
 import io.lockstep.codecs.outbox.ParameterInfoDecoder;
 import io.lockstep.codecs.outbox.PortfolioLegInfoDecoder;
 import io.lockstep.codecs.outbox.ShardInfoDecoder;
+import io.lockstep.codecs.outbox.ShardStatusInfoDecoder;
 import io.lockstep.codecs.outbox.StrategyInfoDecoder;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.cell.CellQueries.Parameter;
+import io.lockstep.commands.cell.CellQueries.ShardStatus;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
@@ -31,6 +33,9 @@ public final class DirectoryReader {
     /** An instrument with the exponents of its ticks and lots. */
     record Instrument(Venue venue, String symbol, int priceExponent, int quantityExponent) {}
 
+    /** @param reportingAsset of the whole cell; empty if none is set */
+    record ShardReport(ShardStatus status, String reportingAsset) {}
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final InstrumentInfoDecoder instrumentInfo = new InstrumentInfoDecoder();
     private final ShardInfoDecoder shardInfo = new ShardInfoDecoder();
@@ -43,6 +48,7 @@ public final class DirectoryReader {
     private final Map<Integer, Directory.Shard> shards = new TreeMap<>();
     private final Map<Integer, Directory.Strategy> strategies = new TreeMap<>();
     private final Map<Integer, Parameter> parameters = new TreeMap<>();
+    private final Map<Integer, ShardReport> shardReports = new HashMap<>();
     private final Map<Long, Long> orders = new HashMap<>();
     private final List<LegStatus> legs = new ArrayList<>();
     private final RiskStatusReader risk = new RiskStatusReader();
@@ -65,6 +71,8 @@ public final class DirectoryReader {
                 onParameter(parameterInfo.wrapAndApplyHeader(buffer, offset, header));
             case PortfolioLegInfoDecoder.TEMPLATE_ID ->
                 legs.add(LegStatus.of(new PortfolioLegInfoDecoder().wrapAndApplyHeader(buffer, offset, header)));
+            case ShardStatusInfoDecoder.TEMPLATE_ID ->
+                onShardStatus(new ShardStatusInfoDecoder().wrapAndApplyHeader(buffer, offset, header));
             case OpenAttemptsInfoDecoder.TEMPLATE_ID -> {
                 final var m = new OpenAttemptsInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
                 openAttempts = new CancelConfirmation.OpenAttempts(m.accountId(), m.gatewayId(), m.count());
@@ -108,6 +116,13 @@ public final class DirectoryReader {
                         isInverse ? m.baseAsset() : m.quoteAsset()));
     }
 
+    private void onShardStatus(ShardStatusInfoDecoder m) {
+        final ShardStatus status = new ShardStatus(
+                        m.positionLots(), m.quantityStepLots(), m.maxQuantityLots(), m.bidTicks(), m.askTicks())
+                .withMarketRules(m.marketStepLots(), m.marketMaxLots());
+        shardReports.put(m.shardId(), new ShardReport(status, m.reportingAsset()));
+    }
+
     private void onStrategy(StrategyInfoDecoder m) {
         strategies.put(
                 m.strategyId(),
@@ -138,6 +153,7 @@ public final class DirectoryReader {
         strategies.clear();
         parameters.clear();
         legs.clear();
+        shardReports.clear();
         ledger.reset();
         risk.reset();
         parameterCount = -1;
@@ -173,6 +189,11 @@ public final class DirectoryReader {
 
     List<LegStatus> legs() {
         return List.copyOf(legs);
+    }
+
+    @Nullable
+    ShardReport shardReport(int shardId) {
+        return shardReports.get(shardId);
     }
 
     RiskStatusReader risk() {

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An operator's desk's settings; {@code ops/config/operator.conf} says what each means. */
+/** The settings of an operator's session; {@code ops/config/operator.conf} documents them. */
 public record OperatorConfig(ClusterAddress cluster, Path principals, String principal, int sourceId, long timeoutNs) {
-    /** @throws RuntimeException that says what is wrong */
+    /** @throws RuntimeException that names the invalid setting */
     public static OperatorConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("operator", file, settings);
         return new OperatorConfig(

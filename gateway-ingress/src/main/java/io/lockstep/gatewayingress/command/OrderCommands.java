@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.command;
 import io.lockstep.commands.AmendOrder;
 import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.CancelOrder;
+import io.lockstep.commands.ClosePosition;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.PlaceOrder;
@@ -242,6 +243,24 @@ final class OrderCommands {
         @Override
         OperatorCommand bind() {
             return new AmendOrder(order, shard, price, quantity, trigger);
+        }
+    }
+
+    @Command(
+            name = "close",
+            description =
+                    "Closes a shard's position with reduce-only market orders, split to fit the order size limit. Running strategies may open it again.")
+    static final class Close extends Subcommand.Binding {
+        @Option(
+                names = "--shard",
+                required = true,
+                paramLabel = "SHARD",
+                description = "The shard, by name (BTCUSDT.spot#0) or number.")
+        String shard;
+
+        @Override
+        OperatorCommand bind() {
+            return new ClosePosition(shard);
         }
     }
 

@@ -7,6 +7,7 @@ import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetMargin;
 import io.lockstep.commands.SetMarginBrackets;
+import io.lockstep.commands.SetReportingAsset;
 import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.SetTradingState;
 import io.lockstep.statemachine.engine.risk.MarginMode;
@@ -276,6 +277,20 @@ final class RiskCommands {
         public Integer call() {
             return parent.run(commands -> commands.execute(new DecideChange(change, DecideChange.Decision.APPROVE))
                     + RiskReport.query(commands, RiskReport::remaining));
+        }
+    }
+
+    @Command(
+            name = "reporting-asset",
+            description =
+                    "Sets the asset in which limits on exposure, funds and loss are measured, so that they can span shards that settle in different assets.")
+    static final class ReportingAsset extends Subcommand.Binding {
+        @Parameters(index = "0", paramLabel = "ASSET", description = "The settlement asset of a shard, such as USDT.")
+        String asset;
+
+        @Override
+        OperatorCommand bind() {
+            return new SetReportingAsset(asset);
         }
     }
 

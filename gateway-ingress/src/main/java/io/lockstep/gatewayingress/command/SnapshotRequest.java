@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Whether every member has the snapshot that was asked for. The cluster answers when it has agreed to take one; when a member has
- * it whole, its status page says so.
+ * Checks that every member has completed a requested snapshot. The cluster responds as soon as it has accepted the request; only a
+ * member's status page reports completion.
  */
 final class SnapshotRequest {
 
@@ -23,9 +23,9 @@ final class SnapshotRequest {
     private List<Integer> missing;
 
     /**
-     * Before it is asked for.
+     * To be created before the request is sent.
      *
-     * @throws IOException where it would not be taken
+     * @throws IOException if the disks are too full for a snapshot
      */
     SnapshotRequest(ClusterAddress cluster) throws IOException {
         this.cluster = cluster;
@@ -38,10 +38,10 @@ final class SnapshotRequest {
         askedAt = statuses.stream()
                 .mapToLong(MemberStatus::commitPosition)
                 .max()
-                .orElse(Long.MAX_VALUE); // nobody says: then nobody's snapshot is known to be a later one
+                .orElse(Long.MAX_VALUE); // without a position, no snapshot counts as newer
     }
 
-    /** Asks the members. */
+    /** Queries the members. */
     boolean isDone() {
         final Map<Integer, MemberStatus> statuses = StatusPages.ask(cluster);
         final List<Integer> without = new ArrayList<>();
@@ -55,7 +55,7 @@ final class SnapshotRequest {
         return missing.isEmpty();
     }
 
-    /** @throws IOException that names those of whom it is not known */
+    /** @throws IOException that names the members that have not confirmed it */
     void mustBeDone() throws IOException {
         if (!missing.isEmpty()) {
             throw new IOException(

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which version is meant of a strategy that lives in a jar. Members say in their status what jars they have, from the oldest to
- * the newest; one that lacks a jar would stop when the log comes to it.
+ * Resolves the version of a strategy in a jar. Members list their jars in their status, oldest first. A member that lacks a jar stops
+ * when the log defines a strategy from it.
  */
 public final class StrategyVersions {
-    /** Where every kind is already called as the log is to call it. */
+    /** For a cell whose strategy kinds already include their versions. */
     public static final StrategyVersions NONE = new StrategyVersions(Map.of(), List.of());
 
     private static final char BEFORE_VERSION = '@';
@@ -24,9 +24,9 @@ public final class StrategyVersions {
     private final List<String> silent;
 
     /**
-     * What was heard.
+     * Takes the responses.
      *
-     * @param ofMembers what each member has that answered
+     * @param ofMembers the versions of each member that responded
      * @param silent the others
      */
     StrategyVersions(Map<Integer, List<String>> ofMembers, List<String> silent) {
@@ -34,7 +34,7 @@ public final class StrategyVersions {
         this.silent = silent;
     }
 
-    /** Asks the members. */
+    /** Queries the members. */
     static StrategyVersions ask(ClusterAddress cluster) {
         final Map<Integer, List<String>> answers = new TreeMap<>();
         final List<String> silent = new ArrayList<>();
@@ -51,11 +51,11 @@ public final class StrategyVersions {
     }
 
     /**
-     * What the log is to call a strategy.
+     * A strategy's kind for the log.
      *
-     * @param kind as people write it: with a version or without
-     * @return the same where no member has a jar with it
-     * @throws IOException where a member lacks a jar that another has, with its number
+     * @param kind with or without a version
+     * @return the kind unchanged if no member has a jar with it
+     * @throws IOException if a member lacks a jar that another has
      */
     String newest(String kind) throws IOException {
         String newest = kind;
