@@ -6,6 +6,7 @@ import io.lockstep.benchmarks.cell.FailoverCommand;
 import io.lockstep.benchmarks.cluster.ClusterCommand;
 import io.lockstep.benchmarks.cluster.DurabilityCommand;
 import io.lockstep.benchmarks.cluster.SnapshotCommand;
+import io.lockstep.benchmarks.connect.ConnectCommand;
 import io.lockstep.benchmarks.data.DataCommand;
 import io.lockstep.benchmarks.data.FeedCommand;
 import io.lockstep.benchmarks.engine.EngineCommand;
@@ -39,7 +40,8 @@ import picocli.CommandLine.Command;
             DurabilityCommand.class,
             DataCommand.class,
             BacktestCommand.class,
-            FeedCommand.class
+            FeedCommand.class,
+            ConnectCommand.class
         },
         synopsisSubcommandLabel = "COMMAND")
 public final class BenchMain {

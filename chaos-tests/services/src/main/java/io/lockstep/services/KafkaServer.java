@@ -51,6 +51,7 @@ public final class KafkaServer extends Server {
             controller.quorum.bootstrap.servers=127.0.0.1:%2$d
             listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d,SASL_SSL://127.0.0.1:%3$d
             controller.listener.names=CONTROLLER
+            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL
             log.dirs=%4$s/data
             offsets.topic.replication.factor=1
             offsets.topic.num.partitions=1

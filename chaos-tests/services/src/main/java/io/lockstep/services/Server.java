@@ -86,14 +86,30 @@ public abstract class Server implements AutoCloseable {
         }
     }
 
-    /** Sends SIGKILL to the server and its child processes, and waits for the server's exit. */
+    /** Sends SIGKILL to the server and its child processes, and waits until they have released their resources. */
     public final void kill() {
         final Process running = process;
         if (running != null && running.isAlive()) {
+            freeze(running);
             final List<ProcessHandle> children = running.descendants().toList();
-            running.destroyForcibly();
             children.forEach(ProcessHandle::destroyForcibly);
+            final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_SECONDS);
+            // A zombie counts as alive, but has no command any more.
+            while (children.stream().anyMatch(child -> child.info().command().isPresent())
+                    && System.nanoTime() < deadlineNs) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+            }
+            running.destroyForcibly();
             Programs.awaitExit(running, START_TIMEOUT_SECONDS);
+        }
+    }
+
+    /** A child that is forked after the others were listed would survive, and keep PostgreSQL from restarting. */
+    private static void freeze(Process running) {
+        try {
+            Programs.run(List.of("sh", "-c", "kill -STOP " + running.pid()), "");
+        } catch (IOException _) {
+            // it has just exited
         }
     }
 

@@ -3,7 +3,9 @@ package io.lockstep.chaostests.chaos;
 import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.cell.demo.Durations;
 import io.lockstep.chaostests.chaos.containers.Images;
+import io.lockstep.chaostests.connect.ConnectChaos;
 import io.lockstep.codecs.Release;
+import io.lockstep.events.EventJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,6 +67,14 @@ public final class ChaosMain implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     private Duration attack;
 
+    @Option(
+            names = "--kills",
+            paramLabel = "N",
+            defaultValue = "20",
+            description =
+                    "Number of kills in the scenario connect, which runs only on request (default: ${DEFAULT-VALUE}).")
+    private int kills;
+
     @Option(names = "--list", description = "List the scenarios.")
     private boolean list;
 
@@ -96,13 +107,44 @@ public final class ChaosMain implements Callable<Integer> {
                 for (Scenario each : Scenario.values()) {
                     System.out.printf("%-20s %s%n", each.word(), each.what());
                 }
+                System.out.printf("%-20s %s%n", ConnectChaos.NAME, ConnectChaos.DESCRIPTION);
                 return 0;
             }
-            return run();
-        } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+            return ConnectChaos.NAME.equals(scenario) ? runConnect() : run();
+        } catch (IOException
+                | UncheckedIOException
+                | IllegalArgumentException
+                | IllegalStateException
+                | TestAbortedException e) {
             System.err.println("lockstep chaos: " + e.getMessage());
             return 2;
         }
+    }
+
+    private int runConnect() throws IOException {
+        if (kills < 0) {
+            throw new IllegalArgumentException("--kills must not be negative, but is " + kills);
+        } else if (duration != null || record != null) {
+            throw new IllegalArgumentException(
+                    "the scenario connect runs once: use --kills instead of --for and --record");
+        }
+        final Path directory =
+                report == null ? Files.createTempDirectory("lockstep-chaos-") : report.resolve("connect-" + seed);
+        if (report != null && Files.exists(directory)) {
+            throw new IOException(directory + " exists: choose another --report or --seed");
+        }
+        final ConnectChaos.Result result = ConnectChaos.run(kills, seed, directory, System.out::println);
+        result.violations().forEach(System.out::println);
+        System.out.println(result.summary());
+        if (result.violations().isEmpty() && report == null) {
+            IoUtil.delete(directory.toFile(), true);
+        } else {
+            System.out.println("kept: " + directory);
+        }
+        if (json) {
+            System.out.println(EventJson.newMapper().writeValueAsString(result));
+        }
+        return result.violations().isEmpty() ? 0 : 1;
     }
 
     private int run() throws IOException {

@@ -85,11 +85,11 @@ public final class BenchCluster implements AutoCloseable {
         }
     }
 
-    Path principals() {
+    public Path principals() {
         return directory.resolve("principals");
     }
 
-    ClusterAddress address() {
+    public ClusterAddress address() {
         return new ClusterAddress(addresses, "127.0.0.1");
     }
 

@@ -43,6 +43,13 @@ public final class ConnectorState {
         error = null;
     }
 
+    /** The connector is no longer a standby, but has not read the log yet. */
+    public synchronized void onElected() {
+        if (phase == Phase.STANDBY) {
+            phase = Phase.STARTING;
+        }
+    }
+
     /** The connector is active, and has durably processed the log up to this position and time. */
     public synchronized void onProgress(long newPosition, long newLogTimeNs, int newRecords) {
         if (phase != Phase.ACTIVE) {

@@ -1,0 +1,80 @@
+package io.lockstep.chaostests.connect;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.cell.Cell;
+import io.lockstep.cell.CellProcess;
+import io.lockstep.cell.ThisMachine;
+import io.lockstep.connect.ConnectMain;
+import io.lockstep.connect.ConnectProcess;
+import io.lockstep.connect.runtime.ConnectorStatus;
+import io.lockstep.events.EventJson;
+import io.lockstep.services.Server;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+
+/** One {@code ./lockstep connect} process. */
+final class ConnectInstance implements AutoCloseable {
+    private static final ObjectMapper JSON = EventJson.newMapper();
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final int port = Server.freePort();
+    private final CellProcess process;
+    private final Thread shutdownHook;
+
+    /** @param settings each {@code path=value}, in addition to the cell's addresses */
+    ConnectInstance(String name, Cell cell, List<String> settings) throws IOException {
+        final Stream<String> own = Stream.of(
+                "members=" + JSON.writeValueAsString(cell.address().members()),
+                "principals=" + cell.principals(),
+                "data-dir=" + cell.directory().resolve(name),
+                "http-port=" + port);
+        final List<String> arguments = Stream.concat(own, settings.stream())
+                .flatMap(setting -> Stream.of("--set", setting))
+                .toList();
+        process = new ThisMachine(cell.logs(), 0).process(name, ConnectMain.class.getName(), "-Xmx256m", arguments);
+        shutdownHook = new Thread(process::kill);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
+        process.start();
+    }
+
+    CellProcess process() {
+        return process;
+    }
+
+    /** The connectors that are active in this instance; none if it does not respond. */
+    List<ConnectorStatus> active() {
+        try {
+            return JSON.readValue(get("/status"), ConnectProcess.Status.class).connectors().stream()
+                    .filter(connector -> connector.state() == ConnectorStatus.Phase.ACTIVE)
+                    .toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    String get(String path) throws IOException {
+        final HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .timeout(Duration.ofSeconds(5))
+                .build();
+        try {
+            return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        process.stop();
+        http.close();
+        CloseHelper.quietClose(() -> Runtime.getRuntime().removeShutdownHook(shutdownHook));
+    }
+}

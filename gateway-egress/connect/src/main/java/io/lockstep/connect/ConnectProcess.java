@@ -1,0 +1,105 @@
+package io.lockstep.connect;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.connect.kafka.KafkaSink;
+import io.lockstep.connect.orders.OrderConnector;
+import io.lockstep.connect.postgres.PostgresSink;
+import io.lockstep.connect.redis.RedisSink;
+import io.lockstep.connect.runtime.CellLog;
+import io.lockstep.connect.runtime.Connector;
+import io.lockstep.connect.runtime.ConnectorStatus;
+import io.lockstep.connect.runtime.ConnectorThread;
+import io.lockstep.events.EventJson;
+import io.lockstep.process.StatusServer;
+import io.lockstep.process.WorkLoop;
+import io.prometheus.client.CollectorRegistry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/** The enabled connectors, each on its own thread, and the status server. */
+public final class ConnectProcess implements WorkLoop.Worker {
+    private static final ObjectMapper JSON = EventJson.newMapper();
+
+    /** The body of {@code /status}. */
+    public record Status(boolean healthy, List<ConnectorStatus> connectors) {}
+
+    private final Duration maxLag;
+    private final CellLog log;
+    private final StatusServer statusServer;
+    private final List<ConnectorThread> threads = new CopyOnWriteArrayList<>();
+
+    /** @param rebuild whether the PostgreSQL connector discards its rows and starts from the beginning of the log */
+    public ConnectProcess(ConnectConfig config, boolean rebuild) throws IOException {
+        maxLag = config.maxLag();
+        log = new CellLog(config.log());
+        try {
+            final List<Connector> connectors = connectors(config, rebuild);
+            final CollectorRegistry metrics = new CollectorRegistry();
+            metrics.register(new ConnectMetrics(() -> status().connectors()));
+            statusServer = new StatusServer(
+                    config.httpHost(),
+                    config.httpPort(),
+                    metrics,
+                    () -> JSON.valueToTree(status()).toString(),
+                    () -> status().healthy());
+            connectors.forEach(connector -> threads.add(new ConnectorThread(connector)));
+        } catch (IOException | RuntimeException e) {
+            log.close();
+            throw e;
+        }
+    }
+
+    private List<Connector> connectors(ConnectConfig config, boolean rebuild) throws IOException {
+        final List<Connector> connectors = new ArrayList<>();
+        if (config.kafkaEvents() != null) {
+            connectors.add(KafkaSink.connector(config.kafkaEvents(), log));
+        }
+        if (config.kafkaOrders() != null) {
+            connectors.add(OrderConnector.of(config.kafkaOrders(), log));
+        }
+        if (config.postgres() != null) {
+            connectors.add(PostgresSink.connector(config.postgres(), log, rebuild));
+        }
+        if (config.redis() != null) {
+            connectors.add(RedisSink.connector(config.redis(), log));
+        }
+        return connectors;
+    }
+
+    public Status status() {
+        final List<ConnectorStatus> connectors =
+                threads.stream().map(ConnectorThread::status).toList();
+        return new Status(
+                !connectors.isEmpty() && connectors.stream().allMatch(each -> each.isHealthy(maxLag.toMillis())),
+                connectors);
+    }
+
+    @Override
+    public int poll() {
+        for (final ConnectorThread thread : threads) {
+            if (!thread.isAlive()) {
+                throw new IllegalStateException(
+                        "the thread of the connector " + thread.status().name() + " has died");
+            }
+        }
+        return 0;
+    }
+
+    @Override
+    public IdleStrategy idle() {
+        return new SleepingMillisIdleStrategy(100);
+    }
+
+    @Override
+    public void close() {
+        threads.forEach(ConnectorThread::stop);
+        threads.forEach(ConnectorThread::close);
+        CloseHelper.quietCloseAll(statusServer, log);
+    }
+}

@@ -1,0 +1,49 @@
+package io.lockstep.connect.postgres;
+
+import com.typesafe.config.Config;
+import io.lockstep.process.secrets.Secret;
+import io.lockstep.process.secrets.Secrets;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.Driver;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** @param password null if the URL has it, or none is needed */
+public record PostgresSettings(Secret url, @Nullable Secret password, String schema) {
+    private static final int SOCKET_TIMEOUT_SECONDS = 120;
+
+    public static PostgresSettings of(Config config, Secrets secrets) {
+        final String schema = config.getString("postgres.schema");
+        if (!schema.matches("[a-z_][a-z0-9_]{0,62}")) {
+            throw new IllegalArgumentException("postgres.schema must have 1 to 63 lower-case letters, digits and"
+                    + " underscores, and not begin with a digit, but is \"" + schema + '"');
+        }
+        final Secret url = secrets.value(config.getString("postgres.url"));
+        if (url instanceof Secret.Literal literal) {
+            checked(literal.value());
+        }
+        final String password = config.getString("postgres.password");
+        return new PostgresSettings(url, password.isEmpty() ? null : secrets.value(password), schema);
+    }
+
+    /** The message leaves the URL out, because it can contain a password. */
+    private static String checked(String url) {
+        if (!url.matches("jdbc:postgresql://[^@/?]+/.*") || Driver.parseURL(url, null) == null) {
+            throw new IllegalArgumentException(
+                    "postgres.url must have the form jdbc:postgresql://HOST:PORT/DATABASE?user=NAME");
+        }
+        return url;
+    }
+
+    /** Reads the secrets again, so that a reconnect picks up a rotated password. */
+    PGSimpleDataSource dataSource() throws IOException {
+        final PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setApplicationName("lockstep connect");
+        source.setSocketTimeout(SOCKET_TIMEOUT_SECONDS);
+        source.setURL(checked(url.read()));
+        if (password != null) {
+            source.setPassword(password.read());
+        }
+        return source;
+    }
+}

@@ -1,0 +1,75 @@
+package io.lockstep.connect.runtime;
+
+import io.aeron.driver.MediaDriver;
+import io.lockstep.archivetools.history.FileEventStream;
+import io.lockstep.archivetools.history.History;
+import io.lockstep.codecs.Principals;
+import io.lockstep.commands.session.CommandSender;
+import io.lockstep.events.stream.EventStream;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.gatewayegress.observer.LiveEventStream;
+import io.lockstep.gatewayegress.observer.ObservedLog;
+import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.log.EmbeddedDriver;
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
+import io.lockstep.strategies.KeptStrategies;
+import io.lockstep.strategies.StrategyFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The connectors' access to the cell. They share a media driver, but each replays the log at its own pace. */
+public final class CellLog implements EventSource, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(CellLog.class);
+
+    private final LogSettings settings;
+    private final StrategyFactory strategies;
+    private final RuntimeDirectory runtime;
+    private final MediaDriver driver;
+
+    public CellLog(LogSettings settings) throws IOException {
+        this.settings = settings;
+        ObservedLog.of(settings.cluster(), settings.principals()); // rejects an invalid principals file at the start
+        strategies = new StrategyFolder(
+                settings.strategies(), new KeptStrategies(settings.dataDir().resolve("strategies")), LOG::warn);
+        runtime = new RuntimeDirectory("connect");
+        driver = EmbeddedDriver.launchCalm(runtime);
+    }
+
+    @Override
+    public EventStream open(StreamStart start, @Nullable String readerName) throws IOException {
+        return withArchive(openLive(start, readerName), start);
+    }
+
+    /** Reads the principals file again, so that a reconnect picks up a rotated secret. */
+    public LiveEventStream openLive(StreamStart start, @Nullable String readerName) throws IOException {
+        final ObservedLog log = ObservedLog.of(settings.cluster(), settings.principals());
+        return new LiveEventStream(log, driver.aeronDirectoryName(), strategies, start, readerName);
+    }
+
+    /** Completes a live stream from cold storage, if {@code archive-dir} is set. */
+    public EventStream withArchive(EventStream live, StreamStart start) {
+        final Path archiveDir = settings.archiveDir();
+        return archiveDir == null
+                ? live
+                : new GapFillingStream(
+                        live, start, (from, end) -> new FileEventStream(History.open(archiveDir, null), from, end));
+    }
+
+    /** Connects when the first command is sent. */
+    public CommandSender sender(String principal, int sourceId) throws IOException {
+        return new CommandSender(
+                settings.cluster(),
+                Principals.read(settings.principals()).require(principal),
+                driver.aeronDirectoryName(),
+                sourceId);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(driver, runtime);
+    }
+}

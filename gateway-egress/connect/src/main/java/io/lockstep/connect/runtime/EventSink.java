@@ -1,0 +1,28 @@
+package io.lockstep.connect.runtime;
+
+import io.lockstep.events.stream.EventPoller;
+import io.lockstep.events.stream.StreamStart;
+import org.jspecify.annotations.Nullable;
+
+/** A connection to a server that stores events together with their cursor. After any exception it is closed and replaced. */
+public interface EventSink extends AutoCloseable {
+    /**
+     * Tries to become the only writer. It is called until it succeeds.
+     *
+     * @return where to continue, from the cursor on the server; null while another instance is the writer
+     */
+    @Nullable
+    StreamStart acquire() throws Exception;
+
+    /**
+     * Stores the events and the cursor atomically, or throws if this instance is no longer the writer. It is called at least once a
+     * second, with an empty batch if need be.
+     */
+    void write(EventPoller.Batch batch) throws Exception;
+
+    /** The log cannot continue from the stored cursor. Only a cache may discard its content and start again. */
+    default void onUnusableCursor() {}
+
+    @Override
+    void close();
+}

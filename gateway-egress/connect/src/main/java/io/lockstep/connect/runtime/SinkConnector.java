@@ -1,0 +1,72 @@
+package io.lockstep.connect.runtime;
+
+import io.lockstep.events.EventKind;
+import io.lockstep.events.stream.EventPoller;
+import io.lockstep.events.stream.EventStreamException;
+import io.lockstep.events.stream.StreamStart;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies events from the log to a sink, exactly once. Each run starts from the cursor on the server, so it does not matter whether the
+ * last commit of a failed run took effect.
+ *
+ * @param readerName see {@link EventSource#open}
+ * @param sinks connects to the server
+ */
+public record SinkConnector(
+        String name, @Nullable String readerName, Set<EventKind> kinds, EventSource source, Callable<EventSink> sinks)
+        implements Connector {
+    /** The most events in one transaction. */
+    public static final int MAX_BATCH = 5_000;
+
+    /** The log is not read further while this many events wait for the server. */
+    private static final int BUFFER_CAPACITY = 2 * MAX_BATCH;
+
+    private static final Duration HEARTBEAT = Duration.ofSeconds(1);
+    private static final Duration STANDBY_POLL = Duration.ofMillis(250);
+
+    /** Bounds the rate of transactions, which are far more expensive than records. */
+    private static final Duration MIN_COMMIT_INTERVAL = Duration.ofMillis(30);
+
+    @Override
+    public void run(ConnectorState state) throws Exception {
+        try (EventSink sink = sinks.call()) {
+            while (state.isRunning()) {
+                final StreamStart start = sink.acquire();
+                if (start != null) {
+                    state.onElected();
+                    copy(start, sink, state);
+                    return;
+                }
+                state.onStandby();
+                state.pause(STANDBY_POLL);
+            }
+        }
+    }
+
+    private void copy(StreamStart start, EventSink sink, ConnectorState state) throws Exception {
+        try (EventPoller poller = new EventPoller(source.open(start, readerName), start, kinds, BUFFER_CAPACITY)) {
+            while (state.isRunning()) {
+                final EventPoller.Batch batch = poller.poll(MAX_BATCH, HEARTBEAT);
+                final long startNs = System.nanoTime();
+                sink.write(batch);
+                poller.acknowledge(batch.cursor());
+                if (batch.timeNs() > 0) {
+                    state.onProgress(
+                            batch.cursor().position(),
+                            batch.timeNs(),
+                            batch.events().size());
+                }
+                if (batch.events().size() < MAX_BATCH) {
+                    state.pause(MIN_COMMIT_INTERVAL.minusNanos(System.nanoTime() - startNs));
+                }
+            }
+        } catch (EventStreamException e) {
+            sink.onUnusableCursor();
+            throw e;
+        }
+    }
+}

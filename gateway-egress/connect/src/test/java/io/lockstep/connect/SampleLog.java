@@ -1,0 +1,123 @@
+package io.lockstep.connect;
+
+import io.lockstep.connect.runtime.ConnectorThread;
+import io.lockstep.connect.runtime.EventSource;
+import io.lockstep.events.Event;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.stream.EventContext;
+import io.lockstep.events.stream.EventListener;
+import io.lockstep.events.stream.EventPoller;
+import io.lockstep.events.stream.EventStream;
+import io.lockstep.events.stream.EventStreamException;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.services.Await;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** A log of events in memory. Its streams follow it as it grows. */
+public final class SampleLog implements EventSource {
+    private final List<Event> events = new CopyOnWriteArrayList<>();
+    private final AtomicLong delivered = new AtomicLong();
+    private volatile String cell = SampleEvents.CELL;
+    private volatile boolean isPurged;
+
+    public void append(List<? extends Event> more) {
+        events.addAll(more);
+    }
+
+    public void append(Event... more) {
+        append(List.of(more));
+    }
+
+    public List<Event> events() {
+        return events;
+    }
+
+    /** How many events its streams have delivered. */
+    public long delivered() {
+        return delivered.get();
+    }
+
+    public SampleLog ofCell(String identity) {
+        cell = identity;
+        return this;
+    }
+
+    /** From now on its beginning is missing. */
+    public void purge() {
+        isPurged = true;
+    }
+
+    /** Waits until a connector has committed the last event. */
+    public void awaitCopy(ConnectorThread connector) throws Exception {
+        try {
+            Await.until(
+                    "the last event",
+                    () -> connector.status().position() >= events.getLast().position());
+        } catch (TimeoutException e) {
+            throw new AssertionError(connector.status().toString(), e);
+        }
+    }
+
+    public static EventPoller.Batch batch(Event event) {
+        return new EventPoller.Batch(List.of(event), SampleEvents.CELL, event.cursor(), event.timeNs(), true, false);
+    }
+
+    /** A context that has only a cell and a position. */
+    public static EventContext context(String cell, long position) {
+        return (EventContext) Proxy.newProxyInstance(
+                EventContext.class.getClassLoader(),
+                new Class<?>[] {EventContext.class},
+                (_, method, _) -> method.getName().equals("cell") ? cell : (Object) position);
+    }
+
+    @Override
+    public EventStream open(StreamStart start, @Nullable String readerName) {
+        return new EventStream() {
+            private volatile boolean isClosed;
+
+            @Override
+            public void run(EventListener listener) {
+                if (!start.cell().isEmpty() && !start.cell().equals(cell)) {
+                    throw EventStreamException.differentCell(start.cell(), cell);
+                } else if (isPurged && start.after().position() == 0) {
+                    listener.onGap(0, 32);
+                }
+                listener.onStart(context(cell, 0));
+                for (int next = 0; !isClosed; ) {
+                    if (next < events.size()) {
+                        deliver(next++, start, listener);
+                    } else {
+                        listener.onCaughtUp();
+                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+                    }
+                }
+            }
+
+            @Override
+            public void close() {
+                isClosed = true;
+            }
+        };
+    }
+
+    private void deliver(int index, StreamStart start, EventListener listener) {
+        final Event event = events.get(index);
+        if (event.cursor().compareTo(start.after()) <= 0) {
+            return;
+        }
+        if (listener.kinds().contains(EventKind.of(event))) {
+            listener.onEvent(event);
+            delivered.incrementAndGet();
+        }
+        if (index + 1 == events.size() || events.get(index + 1).position() > event.position()) {
+            listener.onEntryEnd(event.position(), event.timeNs());
+        }
+    }
+}

@@ -1,0 +1,225 @@
+package io.lockstep.connect.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lockstep.connect.ConnectConfig;
+import io.lockstep.connect.SampleEvents;
+import io.lockstep.connect.SampleLog;
+import io.lockstep.connect.runtime.ConnectorStatus;
+import io.lockstep.connect.runtime.ConnectorThread;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.services.Await;
+import io.lockstep.services.PostgresServer;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+final class PostgresSinkTest {
+    private static final AtomicInteger DATABASES = new AtomicInteger();
+
+    @AutoClose
+    @SuppressWarnings("NullAway.Init")
+    private static PostgresServer server;
+
+    private final SampleEvents sample = new SampleEvents();
+    private final SampleLog log = new SampleLog();
+    private String url = server.jdbcUrl();
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        server = new PostgresServer();
+        server.start();
+    }
+
+    @BeforeEach
+    void createDatabase() throws SQLException {
+        final String name = "test_" + DATABASES.incrementAndGet();
+        query("CREATE DATABASE " + name);
+        url = url.replace("/postgres?", "/" + name + "?");
+    }
+
+    private PostgresSettings settings() {
+        return Objects.requireNonNull(
+                ConnectConfig.load(null, List.of("postgres.url=" + url)).postgres());
+    }
+
+    private ConnectorThread start(SampleLog source, boolean rebuild) {
+        return new ConnectorThread(PostgresSink.connector(settings(), source, rebuild));
+    }
+
+    private void copyAll(boolean rebuild) throws Exception {
+        try (ConnectorThread connector = start(log, rebuild)) {
+            log.awaitCopy(connector);
+        }
+    }
+
+    /** Each row as its values, separated by spaces. */
+    private List<String> query(String sql) throws SQLException {
+        final List<String> rows = new ArrayList<>();
+        try (Connection connection = DriverManager.getConnection(url + "&currentSchema=lockstep,public");
+                Statement statement = connection.createStatement()) {
+            final ResultSet result = statement.execute(sql) ? statement.getResultSet() : null;
+            while (result != null && result.next()) {
+                final List<String> values = new ArrayList<>();
+                for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+                    values.add(String.valueOf(result.getString(column)));
+                }
+                rows.add(String.join(" ", values));
+            }
+        }
+        return rows;
+    }
+
+    @Test
+    void shouldFillEveryTableWithExactValues() throws Exception {
+        log.append(sample.oneOfEach());
+        final String text = "tab\t line\n\\N \\u0000 ü€😀 '); --";
+        log.append(sample.attempt(7, true), sample.order(7, OrderState.FILLED), sample.command(200, 2, text + '\0'));
+        copyAll(false);
+        for (final Table table : Table.values()) {
+            assertThat(query("SELECT 1 FROM " + table.sqlName()))
+                    .as(table.sqlName())
+                    .isNotEmpty();
+        }
+        assertThat(query("SELECT order_id, side, price, quantity, state, ended FROM orders"))
+                .containsExactly("7 BUY 60000.10 0.002 FILLED t");
+        assertThat(query("SELECT order_id, attempt, post_only, reduce_only FROM attempts"))
+                .containsExactly("7 1 t f");
+        assertThat(query("SELECT asset, balance FROM balances")).containsExactly("USDT 123456789012345678901.00000001");
+        assertThat(query("SELECT venue_order_id, price FROM execution_reports"))
+                .containsExactly(Long.MAX_VALUE + " null");
+        assertThat(query("SELECT shard, quantity, cost FROM positions")).containsExactly("BTCUSDT.usdm#1 0.002 120");
+        assertThat(query("SELECT text, details->>'text' FROM audit_trail WHERE details->>'writerId' = '2'"))
+                .containsExactly(text + "\uFFFD " + text + "\uFFFD");
+    }
+
+    @Test
+    void shouldReportByUtcDayAcrossPartitions() throws Exception {
+        log.append(sample.at("2026-01-31T23:59:59.999999999Z").strategy(StrategyState.RUNNING));
+        log.append(sample.trade(1, "10.5", "0.1"));
+        log.append(sample.trade(2, "-0.2", "-0.00000001"));
+        log.append(sample.at("2026-02-01T00:00:00Z").trade(3, "1", "0.25"));
+        log.append(
+                sample.funding("-0.5"), sample.strategy(StrategyState.FAULTED), sample.strategy(StrategyState.STOPPED));
+        log.append(
+                sample.at("2026-02-02T00:00:00Z").strategy(StrategyState.RUNNING),
+                sample.strategy(StrategyState.PAUSED));
+        copyAll(false);
+        assertThat(query("SELECT day, strategy, asset, realised, fees, funding, net FROM daily_pnl ORDER BY day"))
+                .containsExactly(
+                        "2026-01-31 maker USDT 10.3 0.09999999 0 10.20000001",
+                        "2026-02-01 maker USDT 1 0.25 -0.5 0.25");
+        assertThat(query("SELECT day, trades, fees FROM daily_fees ORDER BY day"))
+                .containsExactly("2026-01-31 2 0.09999999", "2026-02-01 1 0.25");
+        assertThat(query("SELECT tableoid::regclass, count(*) FROM fills GROUP BY 1 ORDER BY 2 DESC"))
+                .containsExactly("fills_2026_01 2", "fills_2026_02 1");
+        assertThat(query("SELECT state, ended_at IS NULL FROM strategy_runs ORDER BY started_at"))
+                .containsExactly("FAULTED f", "PAUSED t");
+
+        final Path manual = Path.of(System.getProperty("lockstep.root"), "ops/docs/postgres.md");
+        final List<String> examples = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(manual))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+        assertThat(examples).hasSizeGreaterThan(2);
+        for (final String example : examples) {
+            query(example);
+        }
+    }
+
+    @Test
+    void shouldHoldEachEventOnceAfterACrashAndAFailover() throws Exception {
+        final Runnable trade = () -> log.append(sample.trade(log.events().size(), "1", "0"));
+        trade.run();
+        try (ConnectorThread first = start(log, false)) {
+            log.awaitCopy(first);
+            IntStream.range(0, 3_000).forEach(_ -> trade.run());
+            server.kill();
+            trade.run();
+            server.start();
+            log.awaitCopy(first);
+            try (ConnectorThread second = start(log, false)) {
+                Await.until("the standby", () -> second.status().state() == ConnectorStatus.Phase.STANDBY);
+                first.stop();
+                log.append(sample.fill(-1, "0", "0"));
+                log.awaitCopy(second);
+            }
+        }
+        assertThat(query("SELECT count(*), count(DISTINCT trade_id) FROM fills"))
+                .containsExactly("3003 3003");
+        assertThat(query("SELECT count(*), sum(amount) FROM postings")).containsExactly("9006 0");
+    }
+
+    @Test
+    void shouldRefuseToCommitAfterAnotherWriter() throws Exception {
+        try (PostgresSink sink = new PostgresSink(settings(), new AtomicBoolean())) {
+            assertThat(sink.acquire()).isEqualTo(StreamStart.BEGINNING);
+            query("UPDATE log_cursor SET log_position = 32");
+            assertThatThrownBy(() -> sink.write(SampleLog.batch(sample.fill(1, "0", "0"))))
+                    .hasMessageContaining("another writer");
+        }
+        assertThat(query("SELECT 1 FROM fills")).isEmpty();
+    }
+
+    @Test
+    void shouldRebuildOnlyOnRequestAndFromACompleteLog() throws Exception {
+        log.append(sample.oneOfEach());
+        copyAll(false);
+        query("UPDATE fills SET fee = 99; CREATE VIEW own_view AS SELECT fee FROM fills");
+        try (ConnectorThread connector = start(new SampleLog().ofCell("00000000000000c2"), false)) {
+            Await.until(
+                    "the refusal",
+                    () -> String.valueOf(connector.status().error()).contains("00000000000000c2"));
+        }
+        final SampleLog purged = new SampleLog();
+        purged.purge();
+        try (ConnectorThread connector = start(purged, true)) {
+            Await.until(
+                    "the refusal",
+                    () -> String.valueOf(connector.status().error()).contains("0 to 32"));
+        }
+        assertThat(query("SELECT fee FROM own_view")).containsExactly("99");
+        copyAll(true);
+        assertThat(query("SELECT fee FROM own_view")).containsExactly("0.024");
+    }
+
+    /** No package has TimescaleDB: a catalogue row and a function with its documented signature stand in for it. */
+    @Test
+    void shouldCreateHypertablesWhereTheExtensionExists() throws Exception {
+        query("""
+            CREATE SCHEMA timescale;
+            CREATE TABLE public.hypertables (name text);
+            CREATE FUNCTION timescale.create_hypertable(relation regclass, time_column_name name, create_default_indexes boolean = true)
+                RETURNS void LANGUAGE sql AS 'INSERT INTO public.hypertables SELECT relname FROM pg_class WHERE oid = relation AND relkind = ''r''';
+            INSERT INTO pg_extension (oid, extname, extowner, extnamespace, extrelocatable, extversion)
+                VALUES (999999, 'timescaledb', 10, 'timescale'::regnamespace, false, '2')""");
+        log.append(sample.oneOfEach());
+        copyAll(false);
+        assertThat(query("SELECT name FROM hypertables"))
+                .isEqualTo(Stream.of(Table.values()).map(Table::sqlName).toList());
+        assertThat(query("SELECT tableoid::regclass FROM fills")).containsExactly("fills");
+    }
+}

@@ -1,0 +1,87 @@
+package io.lockstep.connect.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.connect.SampleEvents;
+import io.lockstep.connect.SampleLog;
+import io.lockstep.events.Cursor;
+import io.lockstep.events.Event;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.stream.EventPoller;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.services.Await;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class SinkConnectorTest {
+    private final SampleEvents sample = new SampleEvents();
+    private final SampleLog log = new SampleLog();
+    private final List<Event> stored = new ArrayList<>();
+    private StoredCursor cursor = StoredCursor.of("", Cursor.START);
+
+    /** A server that runs a step before and after each commit. */
+    private ConnectorThread start(Callable<?> aroundCommit) {
+        final EventSink sink = new EventSink() {
+            @Override
+            public StreamStart acquire() {
+                return cursor.resumeOr(StreamStart.BEGINNING);
+            }
+
+            @Override
+            public void write(EventPoller.Batch batch) throws Exception {
+                aroundCommit.call();
+                stored.addAll(batch.events());
+                cursor = StoredCursor.of(batch);
+                aroundCommit.call();
+            }
+
+            @Override
+            public void close() {}
+        };
+        return new ConnectorThread(new SinkConnector("test", null, EventKind.withoutMarketData(), log, () -> sink));
+    }
+
+    private void appendTrades(int count) {
+        log.append(IntStream.range(0, count)
+                .mapToObj(id -> sample.trade(id, "1", "0"))
+                .flatMap(List::stream)
+                .toList());
+    }
+
+    @Test
+    void shouldStoreEachEventOnceWhetherOrNotAFailedCommitTookEffect() throws Exception {
+        appendTrades(10_000);
+        final AtomicInteger steps = new AtomicInteger();
+        try (ConnectorThread connector = start(() -> {
+            if (Set.of(2, 5, 9).contains(steps.incrementAndGet())) {
+                throw new IOException("connection reset");
+            }
+            return 0;
+        })) {
+            log.append(sample.position("1"));
+            log.awaitCopy(connector);
+            assertThat(connector.status().failures()).isEqualTo(3);
+        }
+        assertThat(stored).isEqualTo(log.events());
+    }
+
+    @Test
+    void shouldStopReadingWhileTheServerHangs() throws Exception {
+        appendTrades(20_000);
+        final CompletableFuture<Integer> response = new CompletableFuture<>();
+        try (ConnectorThread connector = start(response::get)) {
+            Await.until("a full buffer", () -> log.delivered() >= 2 * SinkConnector.MAX_BATCH);
+            final long readAhead = log.delivered();
+            response.complete(0);
+            log.awaitCopy(connector);
+            assertThat(readAhead).isLessThanOrEqualTo(3 * SinkConnector.MAX_BATCH);
+        }
+    }
+}
