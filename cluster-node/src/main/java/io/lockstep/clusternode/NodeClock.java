@@ -5,8 +5,8 @@ import io.lockstep.process.ProcessClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time a leader gives to log entries, and the consensus module's own: nanoseconds that never go back and know no
- * steps. A wall clock that is set would otherwise start elections.
+ * The leader's clock for log entries, and the consensus module's clock: monotonic nanoseconds. A step of the wall clock would
+ * otherwise start elections.
  */
 public final class NodeClock implements ClusterClock {
     @Override

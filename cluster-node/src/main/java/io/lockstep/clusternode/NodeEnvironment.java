@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a member takes from the machine it runs on. Tests give it a network, a clock or an engine's thread with faults. */
+/** A member's dependencies on its machine. Tests replace the network, the clock or the engine's thread to inject faults. */
 public interface NodeEnvironment {
     /** The machine as it is. */
     NodeEnvironment REAL = new NodeEnvironment() {};

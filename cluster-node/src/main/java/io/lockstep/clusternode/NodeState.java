@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
-/** What the engine's thread lets the member's other threads know; written by it alone. */
+/** State that the engine's thread publishes to the member's other threads. Only the engine's thread writes it. */
 public final class NodeState {
     private final AtomicLong egressDropped = new AtomicLong();
     private final AtomicLongArray refusals = RejectionCounters.newCounts();

@@ -26,7 +26,7 @@ import org.agrona.IoUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A backup that follows a cell for years: a {@link LiveCopy} with a status page, which lets old log go as a member does. */
+/** A continuous backup: a {@link LiveCopy} with a status page and the same log retention as a member. */
 public final class Backup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
     private static final String FOLLOWS = "the backup is following the cell";

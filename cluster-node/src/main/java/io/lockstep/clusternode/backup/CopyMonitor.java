@@ -22,7 +22,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.status.CountersReader;
 import org.jspecify.annotations.Nullable;
 
-/** Steers a {@link LiveCopy}, on its thread, and tells others how far it is. */
+/** Controls a {@link LiveCopy} from its thread, and publishes its progress. */
 final class CopyMonitor implements ClusterBackupEventsListener {
     /** The log of a cell with a leader grows ten times a second at least. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether a member's log is one that a {@link LiveCopy} can go on with. Aeron adds whatever comes at the position where the copy ends,
- * also of another cell. So the member's status pages are asked first.
+ * Checks, through a member's status pages, that its log continues a {@link LiveCopy}. Aeron would append any log at the copy's
+ * end position, even that of another cell.
  */
 public final class CopySource {
     /** It will never fit, however often it is tried. */

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.agrona.collections.MutableLong;
 
-/** Checks that a member can start from a copy: its last snapshot and its log are there, and each frame of them is as it was written. */
+/** Checks that a member can start from a copy: its last snapshot and its log are present, and every frame is intact. */
 final class CopyVerifier {
     private CopyVerifier() {}
 

@@ -27,8 +27,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Keeps a directory like a member's, over the network: Aeron's ClusterBackup records what a follower has of the committed log, and takes
- * its snapshots. It does not vote and has no engine, and the cell never waits for it. All that it writes is forced to the disk.
+ * Maintains a copy of a member's directory over the network: Aeron's ClusterBackup records a follower's committed log and
+ * fetches its snapshots. The copy does not vote and has no engine, and the cell never waits for it. All writes are fsynced.
  */
 final class LiveCopy implements AutoCloseable {
     /** How soon it learns of a new snapshot or term. The log itself comes all the time. */

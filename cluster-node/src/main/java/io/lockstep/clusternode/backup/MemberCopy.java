@@ -25,9 +25,9 @@ import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of a member's directory, from which any member of the same cell can start. The member may run meanwhile: what says where things
- * are is copied first, and the log behind it, so that everything is there that something refers to. The end of the log may be torn, as
- * after a power cut, and is repaired at the start.
+ * A file copy of a member's directory, from which any member of the same cell can start. The member may keep running: metadata
+ * is copied before the log, so everything that it refers to is present. The log's tail may be torn, as after a power failure,
+ * and is repaired at start-up.
  */
 public final class MemberCopy {
     private static final int TRIES = 5;

@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a member other data: a copy of another member's, of a backup, or one over the network. It then remembers neither what it had
- * confirmed nor its votes, which is safe only while all others work together without it. Its own data is not touched until that, and the
- * copy, are checked.
+ * Replaces a member's data with a copy from another member, a backup or the network. The member loses its acknowledgements and
+ * votes, which is safe only while all other members form a healthy cluster. Its own data is untouched until both that and the
+ * copy are verified.
  */
 public final class MemberReplacement {
     private final NodeConfig config;

@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import java.util.List;
 
 /**
- * What a member does beside its work, so that it can run for years; {@code ops/config/node.conf} says what each setting means.
+ * Settings for snapshots, retention and disk space, documented in {@code ops/config/node.conf}.
  *
  * @param snapshotEveryNs 0 is never
  * @param snapshotLogBytes 0 is never

@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 
-/** Whether a member's ports are free. Aeron opens some of them only when they are needed, and does not name a port that is in use. */
+/** Checks that a member's ports are free. Aeron opens some of them lazily, and its error does not name the port. */
 public final class PortCheck {
     private static final int FIRST_UDP = 1;
     private static final int LAST_UDP = 5;

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files of the log in another place. {@code SHA256SUMS} lists them in the form that {@code sha256sum --check} reads, and the file
- * {@code cold} in the member's directory says where they are.
+ * A directory of old log segments. {@code SHA256SUMS} lists them for {@code sha256sum --check}, and the file {@code cold} in
+ * the member's directory holds its path.
  */
 public final class ColdStorage {
     private static final String PLACE = "cold";

@@ -7,7 +7,7 @@ import io.lockstep.statemachine.engine.risk.DiskSpace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How much room there is on this member's disk. */
+/** Monitors the free space on this member's disk. */
 public final class DiskMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
 

@@ -28,10 +28,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Does what keeps a member running for years, on a thread of its own: the leader has all members take snapshots, and each brings
- * to its disk what is complete.
- */
+/** The member's maintenance thread: the leader schedules snapshots, and each member fsyncs its completed files. */
 public final class Maintenance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Maintenance.class);
     private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a member's disk from filling: old files of the log go to a cold copy, and snapshots that nobody will start from are removed.
- * What a member may still need stays: the log behind its last snapshot, and what others need ({@link RetentionFloor}).
+ * Limits a member's disk usage: moves old log segments to cold storage, and deletes obsolete snapshots. It keeps the log after
+ * the member's last snapshot, and the log that others need ({@link RetentionFloor}).
  */
 public final class Retention {
     private static final Logger LOG = LoggerFactory.getLogger(Retention.class);

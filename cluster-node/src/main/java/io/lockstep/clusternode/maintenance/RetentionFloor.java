@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** From which position on a member may have to send its log to others: the last snapshot of each other member, and of the backup. */
+/** The oldest log position that others may need from this member: the last snapshot of each other member, and of the backup. */
 final class RetentionFloor implements LongSupplier {
     private static final Logger LOG = LoggerFactory.getLogger(RetentionFloor.class);
     private static final long WARN_EVERY_NS = TimeUnit.HOURS.toNanos(1);

@@ -14,8 +14,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The snapshots that this member has whole, as its consensus module has written them down, and when the next one is due. All
- * members take a snapshot at the same position, so whoever leads knows of the last one.
+ * This member's complete snapshots, as its consensus module recorded them, and the time of the next one. All members snapshot
+ * at the same position, so every leader has the last one.
  */
 public final class Snapshots implements AutoCloseable {
     /** Where the log has grown for so long, a snapshot that was asked for has failed, and is asked for again. */

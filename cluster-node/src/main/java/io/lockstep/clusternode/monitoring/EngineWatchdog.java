@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches a member from outside its engine's thread. Aeron's heartbeats come from the consensus module, so an engine
- * that hangs would be leader for ever: one that stands still while the log goes on is stopped.
+ * Stops a member whose engine stalls while the log advances. Aeron's heartbeats come from the consensus module, so a hung
+ * engine would otherwise remain leader forever.
  */
 public final class EngineWatchdog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EngineWatchdog.class);

@@ -10,7 +10,7 @@ import io.lockstep.statemachine.wire.OutputSink;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.DirectBuffer;
 
-/** Counts, by reason, what the engine refused: inputs, proposals, and orders that it ended. Written by its thread alone. */
+/** Counts the engine's rejections of inputs, proposals and orders, by reason. Only the engine's thread writes them. */
 public final class RejectionCounters implements OutputSink {
     private final OutputSink next;
     private final AtomicLongArray counts;

@@ -2,7 +2,7 @@ package io.lockstep.clusternode.monitoring;
 
 import java.util.concurrent.TimeUnit;
 
-/** How long an engine has had work and done none, while its process ran. */
+/** Measures how long an engine has had pending work without progress, excluding pauses of the whole process. */
 final class StallDetector {
     /** Who looks is waited for at most so long: what is longer was a pause of the whole process, and of the engine with it. */
     private static final long LONGEST_TURN_NS = TimeUnit.SECONDS.toNanos(1);

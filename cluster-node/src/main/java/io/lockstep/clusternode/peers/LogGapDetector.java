@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out that a member can never catch up: what would come next in its log has left the leader's disk. So it is with one that starts
- * empty, or from an old backup, in a cell that lets old log go. Aeron would try for ever.
+ * Detects that a member can never catch up, because the leader has purged the log that it needs next. That happens to a member
+ * that starts empty or from an old backup. Aeron would retry forever.
  */
 public final class LogGapDetector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogGapDetector.class);

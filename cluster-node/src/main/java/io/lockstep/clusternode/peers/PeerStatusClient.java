@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The other members of a cell, as their status pages show them. */
+/** Queries the status pages of the cell's other members. */
 public final class PeerStatusClient {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(200);
 

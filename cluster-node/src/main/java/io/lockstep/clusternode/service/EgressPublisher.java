@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 
 /**
- * Brings answers to their sessions, at most once: a few tries, then the message is dropped and counted. It never waits
- * for a client, because whoever misses something asks for it again; and nothing that happens here touches the state.
+ * Sends responses to client sessions at most once: after a few tries, a message is dropped and counted. It never blocks on a
+ * client, because clients request what they miss, and it never changes the engine's state.
  */
 final class EgressPublisher implements OutputSink {
     private static final int TRIES = 3;

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The engine as a clustered service. Each callback hands its event to the engine and fail-stops the member on anything
- * that is thrown: Aeron would go on behind a message that was applied by half.
+ * The engine as a clustered service. Each callback passes its event to the engine, and fail-stops the member on any exception:
+ * Aeron would otherwise continue after a partly applied message.
  */
 public final class EngineService implements ClusteredService {
     private final int memberId;

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the cluster this member's hash at each checkpoint, through the log like any client, so that every member can
- * compare. A report may get lost: the chain is in the next one.
+ * Submits this member's state hash at each checkpoint through the log, so that all members can compare. A lost report is
+ * harmless, because the hashes are chained.
  */
 public final class HashReporter implements EngineHost.CheckpointListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HashReporter.class);

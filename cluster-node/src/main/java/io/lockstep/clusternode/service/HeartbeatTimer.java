@@ -3,7 +3,7 @@ package io.lockstep.clusternode.service;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When the one cluster timer is to fire. It moves time on when nothing else does: as soon as something is due in the engine, and a
+ * Schedules the single cluster timer, which advances time when there are no other inputs: when an engine timer is due, and a
  * few times a second.
  */
 final class HeartbeatTimer {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What a member keeps: its archive and its Raft state. One process at a time; the lock goes with the process. */
+/** A member's archive and Raft state, locked by one process at a time. The lock is released when the process exits. */
 public final class DataDirectory implements AutoCloseable {
     /** An archive tool holds the lock for a moment, to see whether a member runs. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * Puts other data into a member's directory, and keeps what was there. It all happens inside of it, since the directory may be a disk of
- * its own; whoever does it has its lock. A member does not start from an exchange that was interrupted.
+ * Swaps new data into a member's directory, and keeps the old. All moves stay inside the directory, which may be a mount
+ * point, and the caller holds its lock. A member refuses to start after an interrupted swap.
  */
 public final class DataSwap implements AutoCloseable {
     private static final String PREPARED = "replacement";

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** A file that one has at a time, in whatever process. The lock goes with the process. */
+/** An exclusive file lock across processes and threads. It is released when the process exits. */
 public final class LockedFile implements AutoCloseable {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header of one frame of a log. It has a checksum of the frame, and so of its time in nanoseconds: members of one cell have the same
- * one at the same position, and no other cell has. A member shows its own at {@code /log-sample/POSITION}.
+ * The header of one log frame, whose checksum covers the frame's timestamp in nanoseconds. It is equal on all members of a
+ * cell at the same position, and differs between cells. A member serves it at {@code /log-sample/POSITION}.
  *
  * @param header in hex; empty where the log has no frame there
  */

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * How a member keeps its log, which a copy over the network must do alike: files of one length have the same names. A member shows it at
- * {@code /log-layout}, in two lines.
+ * The layout of a member's log, which a network copy must match, because segment names depend on the segment length. A member
+ * serves it at {@code /log-layout}, in two lines.
  *
  * @param segmentLength bytes of a file; 0 where it has none yet
  * @param coldPlace where the files are that have left its disk; empty where none has

@@ -12,7 +12,7 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a log's buffer and files were made with when it was begun: it keeps them, whatever the settings say later.
+ * The term buffer and segment lengths with which a log was created. Later changes of the settings do not apply to it.
  *
  * @param term bytes of the buffer in memory; 0 where the log is too short to tell
  * @param segment bytes of a file

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * Where each term of the log began, as a member shows it at {@code /log-terms}: term, position and time in a line. Aeron gives a copy only
- * the newest term. A member that led with such a copy could not tell one of an earlier term what to cut off and what to fetch, and that
- * one would never join.
+ * The start of each leadership term, served at {@code /log-terms} as lines of term, position and time. Aeron gives a copy only
+ * the newest term. A leader with such a copy could not tell a follower from an earlier term what to truncate and fetch, and
+ * that follower would never join.
  */
 public final class LogTerms {
     public static final String ROUTE = "/log-terms";

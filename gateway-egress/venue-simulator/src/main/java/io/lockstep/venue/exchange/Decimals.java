@@ -3,7 +3,7 @@ package io.lockstep.venue.exchange;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
-/** Decimal text and whole numbers, exactly. */
+/** Exact conversions between decimal text and scaled integers. */
 public final class Decimals {
     /** Money is counted in 10^-8 of an asset. */
     public static final int MONEY_EXPONENT = -8;

@@ -2,7 +2,7 @@ package io.lockstep.venue.exchange;
 
 import java.util.concurrent.TimeUnit;
 
-/** The capacities and times of the venue. What is beyond one is refused in the venue's words, or cut, and counted. */
+/** The venue's capacities and timeouts. Anything beyond them is rejected with a venue error or truncated, and counted. */
 public final class VenueLimits {
     /** Of one request, and of one value in it; five orders in one are JSON in one value. */
     public static final int PARAMETERS = 64;

@@ -3,8 +3,8 @@ package io.lockstep.venue.exchange;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The two times of the venue, as its driver last told them. Latencies run on the monotonic one, which never steps; dates
- * and receive windows are judged by the one since the Unix epoch, which may.
+ * The venue's two clocks, as last set by its caller. Latencies use the monotonic clock; dates and receive windows use the wall
+ * clock, which may step.
  */
 public final class VenueTime {
     private long monotonicNs;

@@ -14,7 +14,7 @@ import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.exchange.request.RequestPipeline;
 import java.util.List;
 
-/** What an account asks of itself: what it has, and how it wants its USD-M positions to be. */
+/** Handles account requests: balances, positions, and USD-M settings. */
 public final class AccountService {
     private final RequestPipeline path;
     private final Listings listings;

@@ -10,8 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which bookings are wanted: from a time on the oldest first, otherwise the latest. Either way they are listed in the
- * order in which they were made.
+ * Selects income records: the oldest from a start time, otherwise the latest. The result is in chronological order.
  *
  * @param symbol null for all
  * @param kind null for all

@@ -12,7 +12,7 @@ import io.lockstep.venue.exchange.request.RequestPipeline;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What accounts ask of their orders and trades. */
+/** Handles queries for an account's orders and trades. */
 public final class OrderHistory {
     private static final int TRADES_LISTED = 500;
     private static final int TRADES_LISTED_MAX = 1_000;

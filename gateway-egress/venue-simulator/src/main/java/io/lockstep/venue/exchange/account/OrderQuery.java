@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Which orders are wanted, open or ended: from an id on the oldest first, otherwise the latest.
+ * Selects open and closed orders: the oldest from a start id, otherwise the latest.
  *
  * @param fromId 0 where the latest are wanted
  */

@@ -7,7 +7,7 @@ import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.PaperTrade;
 import java.math.BigInteger;
 
-/** What an account holds of a contract, and what that cost. */
+/** An account's position in a contract, and its cost. */
 public final class Position {
     private final Listing listing;
     private final PositionSide side;

@@ -4,7 +4,7 @@ import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.exchange.request.VenueError;
 
-/** Which of a contract's positions an order changes, in the venue's words. */
+/** The position that an order changes, by the venue's names. */
 public enum PositionSide {
     /** The only one, of an account in one-way mode. */
     BOTH,

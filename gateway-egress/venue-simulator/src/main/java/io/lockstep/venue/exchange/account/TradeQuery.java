@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Which trades are wanted: from an id on the oldest first, otherwise the latest.
+ * Selects trades: the oldest from a start id, otherwise the latest.
  *
  * @param fromId -1 where the latest are wanted
  * @param orderId 0 for those of all orders

@@ -7,10 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * What an account set for its USD-M positions. Margin is always cross,
- * whatever its type is set to.
- */
+/** An account's USD-M settings. Margin is always cross, whichever margin type is selected. */
 public final class UsdmSettings {
     public static final int LEVERAGE_MAX = 125;
     private static final int LEVERAGE = 20;

@@ -3,7 +3,7 @@ package io.lockstep.venue.exchange.book;
 import io.lockstep.venue.exchange.Decimals;
 import io.lockstep.venue.exchange.listing.Listing;
 
-/** What traded in a time: first, highest, lowest and last price in ticks, volumes in lots and in 10^-8 of the quote asset. */
+/** One interval's trades: open, high, low and close in ticks, volumes in lots and in 10^-8 of the quote asset. */
 public final class Candle {
     private final Listing listing;
     private final long openMs;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What the market traded of one instrument since the venue began to play it: the last trades, and minutes. */
+/** The recent trades and one-minute candles of an instrument, since the venue started. */
 public final class MarketTape {
     /** A trade of the market's. */
     public record Print(long tradeId, long priceTicks, long lots, long timeMs, boolean isBuyerMaker) {}

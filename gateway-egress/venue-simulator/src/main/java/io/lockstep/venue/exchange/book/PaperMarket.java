@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Where the market enters: each call goes to its instrument's book. Of what is not listed nothing is known. */
+/** Routes market data to each instrument's book, and ignores instruments that are not listed. */
 public final class PaperMarket implements MarketData {
     private final Int2ObjectHashMap<PaperBook> books = new Int2ObjectHashMap<>();
     private final OrderRecorder recorder;

@@ -29,8 +29,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The conditional orders of USD-M. What one places when its price has come is an order like any other. Those that wait are in
- * the ledger; how far a trailing one has come is not, so after a restart it trails from the next price.
+ * The conditional orders of USD-M. A triggered one places an ordinary order. Waiting orders are in the ledger, but a trailing
+ * stop's best price is not, so after a restart it trails from the next price.
  */
 public final class AlgoOrders implements MarketTape.Listener {
     private static final int LISTED = 500;

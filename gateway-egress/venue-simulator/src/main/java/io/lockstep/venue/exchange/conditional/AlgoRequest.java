@@ -5,7 +5,7 @@ import io.lockstep.venue.exchange.request.Outcome;
 import io.lockstep.venue.exchange.request.Parameters;
 import io.lockstep.venue.exchange.request.Refusal;
 
-/** What can be asked of the conditional orders. */
+/** The operations on conditional orders. */
 public enum AlgoRequest {
     PLACE,
     CANCEL,

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a conditional order waits for, and the order that it places then, by its parameters. */
+/** The trigger of a conditional order and the order that it places, parsed from its parameters. */
 public final class AlgoTerms {
     /** All that a conditional order says, in the venue's words, but for its names. */
     public static final List<String> WORDS = List.of(

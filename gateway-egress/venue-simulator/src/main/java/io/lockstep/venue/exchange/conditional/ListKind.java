@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** How spot's order lists are asked for: each order's parameters begin with a word of its own. */
+/** The request formats of spot order lists: each order's parameters have their own prefix. */
 public enum ListKind {
     OCO("OCO", "above below"),
     OTO("OTO", "working pending"),

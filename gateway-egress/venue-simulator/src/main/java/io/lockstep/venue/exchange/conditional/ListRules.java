@@ -9,7 +9,7 @@ import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.exchange.request.VenueError;
 import java.util.List;
 
-/** Which orders may stand in a list together, by the venue's rules. */
+/** The venue's rules for the orders that a list may combine. */
 final class ListRules {
     private static final int LISTED = 500;
     private static final int LISTED_MAX = 1_000;

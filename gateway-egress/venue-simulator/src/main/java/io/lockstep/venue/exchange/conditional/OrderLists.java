@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Spot's order lists: takes them, and does to the other orders of a list what one of them brings about. */
+/** Accepts spot order lists, and releases or expires a list's other orders when one of them changes. */
 public final class OrderLists {
     private final VenueTime time;
     private final OrderTable table;

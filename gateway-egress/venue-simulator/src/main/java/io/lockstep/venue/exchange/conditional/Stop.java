@@ -9,8 +9,8 @@ import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.exchange.request.VenueError;
 
 /**
- * What an order waits for: a price, or, where it trails, that the price turns against it by so much after it has been its
- * best for the order. A sale trails behind rising prices, a purchase behind falling ones.
+ * A trigger: a price, or for a trailing stop a retracement from the best price so far. A sell trails rising prices, a buy
+ * falling ones.
  *
  * @param side the order's
  * @param isAbove whether the price must rise to the one that is named

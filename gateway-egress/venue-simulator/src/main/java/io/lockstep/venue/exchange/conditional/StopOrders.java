@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Spot orders that wait for a price: they are the venue's, open and in the ledger, but not on the book. The market's trades
- * are looked at; how far a trailing one has come is not in the ledger, so after a restart it trails from the next trade.
+ * Spot stop orders: open and in the ledger, but not in the book until a market trade triggers them. A trailing stop's best
+ * price is not in the ledger, so after a restart it trails from the next trade.
  */
 public final class StopOrders implements MarketTape.Listener {
     private final PaperMarket market;

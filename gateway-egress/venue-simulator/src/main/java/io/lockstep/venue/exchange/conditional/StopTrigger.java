@@ -1,6 +1,6 @@
 package io.lockstep.venue.exchange.conditional;
 
-/** Looks at prices for an order that waits, and remembers the best one since it trails. */
+/** Evaluates a {@link Stop} on each price, and tracks the best price for a trailing stop. */
 final class StopTrigger {
     private static final long NOT_TRAILING = 0;
 

@@ -19,10 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Several orders of USD-M in one request, that is signed and admitted as one; each then goes its own way, and has an answer
- * of its own.
- */
+/** USD-M batch requests. A batch is signed and admitted once; each of its orders has its own outcome. */
 public final class BatchOrders {
     private static final int PLACED_MAX = 5;
     private static final int CANCELLED_MAX = 10;

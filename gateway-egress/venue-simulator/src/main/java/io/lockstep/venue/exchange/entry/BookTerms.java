@@ -8,10 +8,7 @@ import io.lockstep.venue.exchange.order.OrderTerms;
 import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.exchange.request.VenueError;
 
-/**
- * What an order may leave to the book: how much its money buys or must be sold for it, and a price by its place. Both are
- * settled when the order is matched.
- */
+/** Terms that are resolved against the book at matching: the quantity for a quote amount, and a price by book level. */
 final class BookTerms {
     private BookTerms() {}
 

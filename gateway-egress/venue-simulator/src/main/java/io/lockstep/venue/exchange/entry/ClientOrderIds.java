@@ -7,7 +7,7 @@ import io.lockstep.venue.exchange.request.VenueError;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a client order id may look like. */
+/** Validates client order ids. */
 public final class ClientOrderIds {
     private static final int CHARS = 36;
     private static final Pattern SPOT = Pattern.compile("[a-zA-Z0-9-_]{1,36}");

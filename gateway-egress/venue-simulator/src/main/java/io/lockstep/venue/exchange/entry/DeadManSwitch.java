@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The venue's dead-man switch: an account's orders on a symbol are cancelled when its countdown ends, unless it was set
- * again or stopped before. It is not in the ledger: a venue that starts again counts nothing down.
+ * Cancels an account's orders on a symbol when its countdown expires without being renewed or stopped. Countdowns are not in
+ * the ledger, so a restart clears them.
  */
 final class DeadManSwitch {
     private final RequestPipeline path;

@@ -14,7 +14,7 @@ import io.lockstep.venue.exchange.order.PaperOrder;
 import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.exchange.request.VenueError;
 
-/** The rules of an instrument that an order's numbers must keep, and what the venue says where they do not. */
+/** Checks an order's price, quantity and notional against the instrument's filters. */
 public final class Filters {
     private static final int PPM_EXPONENT = -6;
 

@@ -11,7 +11,7 @@ import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.exchange.request.RequestPipeline;
 import io.lockstep.venue.exchange.request.VenueError;
 
-/** Takes orders of USD-M off when the date has come that they name. */
+/** Expires USD-M good-till-date orders. */
 public final class GoodTillDateExpiry {
     private static final long SOONEST_MS = 600_000;
     private static final long LATEST_MS = 253_402_300_799_000L;

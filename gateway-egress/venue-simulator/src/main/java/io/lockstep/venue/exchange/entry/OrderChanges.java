@@ -22,7 +22,7 @@ import io.lockstep.venue.exchange.request.VenueError;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What becomes of orders that rest: all of them cancelled, one replaced, made smaller or moved. */
+/** Changes resting orders: cancel all, cancel and replace, reduce, and modify. */
 public final class OrderChanges {
     private final VenueTime time;
     private final Listings listings;

@@ -29,10 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The way of an order into the book and off it. Each step is a ladder of checks, then a line from which on nothing can be
- * refused any more.
- */
+/** Places and cancels orders. Each operation runs all its checks first, and cannot be rejected after them. */
 public final class OrderEntry {
     private final VenueTime time;
     private final Listings listings;

@@ -10,7 +10,7 @@ import io.lockstep.venue.exchange.order.OrderType;
 import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.exchange.request.VenueError;
 
-/** Whether a spot account has what an order would take. Nobody looks until the venue is told to. */
+/** Checks that a spot account's balance covers an order. It is off by default. */
 public final class SpotBalanceCheck {
     private boolean isChecked;
 

@@ -19,8 +19,8 @@ import io.lockstep.venue.exchange.request.VenueError;
 import java.util.List;
 
 /**
- * What exchanges do otherwise where an account has one wallet for all markets, as OKX has: what the market forbids ends an order
- * after it was taken, price and size can be changed everywhere, and orders are cancelled on all symbols at once.
+ * Order handling for accounts with one wallet for all markets, as at OKX: an order that the market does not allow is accepted
+ * and then ended, price and size can be amended in every market, and cancel-all covers all symbols.
  */
 public final class UnifiedAccountOrders {
     /** What an account asks of itself. */

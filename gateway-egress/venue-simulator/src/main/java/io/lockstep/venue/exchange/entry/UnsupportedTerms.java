@@ -7,8 +7,8 @@ import io.lockstep.venue.exchange.request.VenueError;
 import java.util.Set;
 
 /**
- * Conditions that Binance knows and this venue does not keep: refused in the words that Binance has for a symbol without
- * them, never silently dropped. And words that must be one of a few.
+ * Rejects, with Binance's own errors, order parameters that Binance supports and this venue does not, and validates enumerated
+ * parameters.
  */
 public final class UnsupportedTerms {
     private static final Set<String> CONDITIONAL =

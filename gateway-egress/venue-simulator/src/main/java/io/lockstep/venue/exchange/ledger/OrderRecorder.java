@@ -29,8 +29,8 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts down what happens to orders: in the ledger, in the table, and to whoever listens. It decides nothing, and nothing
- * here can fail but the disk.
+ * Records order events in the ledger and the table, and notifies listeners. It makes no decisions, and fails only on a disk
+ * error.
  */
 public final class OrderRecorder implements PaperBook.Fills {
     private final VenueTime time;

@@ -29,8 +29,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the facts add up to: accounts, orders, trades, and the next numbers. Only {@link #apply} changes it, live and
- * when the ledger is read back, so both give the same.
+ * The state derived from the facts: accounts, orders, trades and the next ids. Only {@link #apply} changes it, so live
+ * operation and a replay of the ledger give the same state.
  */
 public final class OrderTable {
     private final VenueTime time;

@@ -3,7 +3,7 @@ package io.lockstep.venue.exchange.listing;
 import io.lockstep.venue.exchange.order.OrderSide;
 
 /**
- * What a trade costs, in parts per million of its notional, in the quote asset; below zero it is paid to the trader.
+ * Trading fees in parts per million of the notional, in the quote asset. A negative fee is a rebate.
  *
  * @param isSpotBuyFeeInBase whether a spot buy pays its fee in the asset bought instead
  */

@@ -20,9 +20,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values positions at the mark, and lets them pay funding. It is due when the market that is played begins to announce a
- * later time than before: so it keeps each symbol's interval, whatever the venue's own clock says. What is paid is the
- * rate that was announced last before that, on the position's worth at the first mark after it.
+ * Keeps mark prices and settles funding. Funding is due when the played market announces a later funding time, so each symbol
+ * keeps its interval regardless of the venue's clock. A payment uses the last rate announced before that, and the position's
+ * value at the first mark price after it.
  */
 public final class FundingPayments {
     /** Is told of every payment, at the moment of it. */

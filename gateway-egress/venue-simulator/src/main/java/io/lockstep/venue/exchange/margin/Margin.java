@@ -12,7 +12,7 @@ import io.lockstep.venue.exchange.order.PaperOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a USD-M account stands in one currency, all cross margin, in 10^-8 of it.
+ * A USD-M account's cross margin in one currency, in 10^-8 of it.
  *
  * @param unrealisedUnits profit of what is open, at the marks
  * @param positionUnits initial margin of what is open

@@ -4,7 +4,7 @@ import io.lockstep.venue.exchange.Decimals;
 import java.util.List;
 
 /**
- * What the margin of a position is by its notional: the larger, the more. All contracts have the same brackets here.
+ * A margin tier: a larger notional needs more margin. All contracts share the same tiers.
  *
  * @param leverageMax the venue lends no more for a notional in it
  * @param floorUsdt its notionals begin here

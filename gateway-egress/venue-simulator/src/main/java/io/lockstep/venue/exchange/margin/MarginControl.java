@@ -17,8 +17,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lends to USD-M accounts: an order that opens more than the account's margin allows is refused, and an account whose margin
- * is used up at the mark is called, and then liquidated.
+ * Enforces USD-M margin: rejects orders that exceed the available margin, issues margin calls, and liquidates accounts at the
+ * mark price.
  */
 public final class MarginControl {
     /** An account is called when this much of its balance must be there at least, in hundredths. */

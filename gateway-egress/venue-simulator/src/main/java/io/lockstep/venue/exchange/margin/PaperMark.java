@@ -6,7 +6,7 @@ import io.lockstep.venue.exchange.listing.Listing;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a perpetual is valued at, and the funding that it will pay.
+ * A perpetual's mark price and next funding.
  *
  * @param indexTicks 0 is not known
  * @param fundingRatePpb of the notional, 10^-9: longs pay where positive

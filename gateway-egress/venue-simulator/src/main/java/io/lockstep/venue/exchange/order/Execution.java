@@ -3,7 +3,7 @@ package io.lockstep.venue.exchange.order;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that an account's user stream tells of.
+ * An order event for an account's user stream.
  *
  * @param order as it is just after it; render it now, it changes
  * @param trade where the kind is TRADE or CALCULATED

@@ -1,6 +1,6 @@
 package io.lockstep.venue.exchange.order;
 
-/** The life of an accepted order, in the venue's words. */
+/** The states of an accepted order, by the venue's names. */
 public enum OrderStatus {
     NEW,
     PARTIALLY_FILLED,

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an order asks for, in the instrument's whole numbers.
+ * An order's parameters, in ticks and lots.
  *
  * @param priceTicks 0 for a market order
  * @param stop spot: what it waits for; null is nothing

@@ -1,6 +1,6 @@
 package io.lockstep.venue.exchange.order;
 
-/** How an order's price binds, in the venue's words. */
+/** Order types, by the venue's names. */
 public enum OrderType {
     /** This price or better. */
     LIMIT,

@@ -1,6 +1,6 @@
 package io.lockstep.venue.exchange.order;
 
-/** How long an order stays, in the venue's words. */
+/** Time in force, by the venue's names. */
 public enum TimeInForce {
     /** Until it is cancelled. */
     GTC,

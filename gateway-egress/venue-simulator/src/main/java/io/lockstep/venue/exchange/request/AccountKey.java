@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** What tells an account's signatures from others': a secret that both know, or the public half of a pair of keys. */
+/** Verifies an account's signatures, with a shared secret or a public key. */
 public sealed interface AccountKey {
     /** Whether the signature is this key's under exactly these bytes; never throws. */
     boolean verifies(String payload, String signature);

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who must sign: accounts with a key. Any other API key is an account too, and is believed without a signature, unless
- * the venue is closed to strangers.
+ * The accounts that must sign their requests. Any other API key is an unauthenticated account, unless the venue admits only
+ * known keys.
  *
  * @param byApiKey what each account's signatures are verified with
  * @param isOpen whether API keys that are not listed are accounts too

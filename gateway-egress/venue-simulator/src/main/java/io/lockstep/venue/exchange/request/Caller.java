@@ -3,7 +3,7 @@ package io.lockstep.venue.exchange.request;
 import io.lockstep.venue.exchange.listing.Market;
 
 /**
- * Who asks, and over what.
+ * The account and connection of a request.
  *
  * @param apiKey empty where none was sent
  */

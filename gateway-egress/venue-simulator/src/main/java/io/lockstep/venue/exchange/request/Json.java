@@ -8,7 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** JSON as bytes; readers trust nobody. */
+/** Writes JSON as bytes, and parses untrusted JSON within limits. */
 public final class Json {
     private static final int NESTING = 16;
 

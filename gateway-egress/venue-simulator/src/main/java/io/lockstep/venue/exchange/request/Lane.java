@@ -1,6 +1,6 @@
 package io.lockstep.venue.exchange.request;
 
-/** One connection, as far as time is concerned: what went in first takes effect first, and so do the answers. */
+/** Keeps one connection's requests and responses in order, despite latency jitter. */
 public final class Lane {
     long lastEntryNs = Long.MIN_VALUE;
     long lastResponseNs = Long.MIN_VALUE;

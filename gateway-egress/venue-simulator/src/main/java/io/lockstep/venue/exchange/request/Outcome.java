@@ -14,7 +14,7 @@ import io.lockstep.venue.exchange.order.PaperTrade;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a request. What it holds goes on changing: render it at once. */
+/** The result of a request. It refers to mutable state, so render it immediately. */
 public sealed interface Outcome {
     int OK = 200;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a request says, by name, as text. Bounded in number and length before it comes this far. */
+/** A request's parameters as text, by name. The server has already limited their number and length. */
 public final class Parameters {
     private static final int FIRST_PRINTABLE = ' ';
     private static final int LAST_PRINTABLE = '~';

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a request is good for: from its timestamp to so much later, by the venue's clock. Judged when it arrives and
- * once more just before it is matched, so a request that was held up on the way does nothing.
+ * The period after its timestamp in which a request is valid, by the venue's clock. It is checked on arrival and again before
+ * matching, so a delayed request has no effect.
  *
  * @param timestampNs when the sender says it was made, in nanoseconds since the Unix epoch
  * @param windowNs how old it may be

@@ -1,6 +1,6 @@
 package io.lockstep.venue.exchange.request;
 
-/** A check that failed, on its way to whoever answers the request. An expected event: it has no stack trace. */
+/** A rejected request. It is an expected event, and has no stack trace. */
 public final class Refusal extends Exception {
     private final transient VenueError error;
 

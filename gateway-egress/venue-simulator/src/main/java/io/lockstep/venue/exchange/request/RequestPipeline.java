@@ -6,10 +6,7 @@ import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.ledger.OrderRecorder;
 import io.lockstep.venue.exchange.ledger.OrderTable;
 
-/**
- * The way of a request: it is checked when it arrives, travels for the entry latency, takes effect, and its answer travels
- * for the response latency.
- */
+/** Validates a request on arrival, executes it after the entry latency, and delivers its response after the response latency. */
 public final class RequestPipeline {
     /** What a request does in the matching engine. */
     public interface Step {

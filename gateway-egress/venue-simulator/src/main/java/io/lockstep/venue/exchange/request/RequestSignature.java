@@ -1,7 +1,7 @@
 package io.lockstep.venue.exchange.request;
 
 /**
- * What shows that a caller is who it says it is.
+ * A request's proof of authentication.
  *
  * @param payload what was signed, as it was sent
  * @param signature empty where there is none

@@ -2,7 +2,7 @@ package io.lockstep.venue.exchange.request;
 
 import java.util.PriorityQueue;
 
-/** What is to happen later, in the order of time; at the same time, in the order in which it was put down. */
+/** Runs actions in order of their due time, and those with equal times in order of submission. */
 final class Scheduler {
     /** No deadline. */
     static final long NEVER = Long.MAX_VALUE;

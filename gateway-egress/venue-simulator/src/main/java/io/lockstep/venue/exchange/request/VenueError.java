@@ -1,7 +1,7 @@
 package io.lockstep.venue.exchange.request;
 
 /**
- * A refusal in the venue's words.
+ * An error code and message of the venue.
  *
  * @param httpStatus of the answer, over HTTP and over the WebSocket API alike
  */
