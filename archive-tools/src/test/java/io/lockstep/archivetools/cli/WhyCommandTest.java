@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log of one member without a gateway's journal; whole cells are asked in the tests of compatibility. */
+@Tag("slow")
 final class WhyCommandTest {
     @TempDir
     private static Path recorded;

@@ -9,10 +9,12 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** That the benchmarks run and say what they should; how fast it is depends on the machine and is no test's business. */
+@Tag("slow")
 final class BenchSmokeTest {
     private static final Pattern FIGURE = Pattern.compile(
             "\\{\"name\":\"([A-Za-z0-9.]+)\",\"value\":([0-9]+(?:\\.[0-9]+)?),\"unit\":\"[A-Za-z/]+\"}");

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A small campaign of {@code ./lockstep simulate}, and what the command itself must be able to do. */
+@Tag("slow")
 final class SimulationTest {
     private static final Path FOUND = Path.of("src/test/resources/simulate/seeds.txt");
     private static final Path PLANTED = Path.of("../../ops/docs/planted-defects.md");

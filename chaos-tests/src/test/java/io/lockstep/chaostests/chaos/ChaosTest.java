@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What of {@code ./lockstep chaos} needs containers most; faults of processes are in other tests, too. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class ChaosTest {
     private static final Path ROOT = Path.of(System.getProperty("lockstep.root", ".."));
 

@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two operators of a real member set a limit and consent to each other's changes; their history, and its log on the disk. */
+@Tag("slow")
 final class RecordedHistoryTest {
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int COMMANDS = 150;

@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may use a member's archive, and what happens to sessions when a secret is rotated. */
+@Tag("slow")
 final class AccessTest {
     private static final long LOG = 0;
 

@@ -20,11 +20,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Copies over the network, of clusters that take orders meanwhile: {@code backup --follow} and {@code replace --fetch}. */
+@Tag("slow")
 final class BackupTest {
     @TempDir
     private Path directory;

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.exceptions.AeronException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ErrorsTest {
     private final Errors errors = new Errors();
 

@@ -7,10 +7,12 @@ import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With the default durability, votes and terms are on disk at once, and the log shortly after it is written. */
+@Tag("slow")
 final class FsyncTest {
     /** Less than the 30 s after which Linux writes dirty pages back by itself. */
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(15);

@@ -12,10 +12,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operator mistakes: volumes that are not mounted, and members with different settings. */
+@Tag("slow")
 final class IdentityTest {
     @TempDir
     private Path directory;

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The winner of a ballot is out of reach before anybody follows it. Aeron has no time limit for what is waited for then. */
+@Tag("slow")
 final class InterruptedElectionTest {
     /** So slow are clocks that a ballot lasts until all is set. */
     private static final long SLOW_PPM = -900_000;

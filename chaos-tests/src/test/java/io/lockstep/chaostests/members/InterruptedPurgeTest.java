@@ -10,10 +10,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After a power cut the files are back that a member has just removed, and its archive knows them no more. */
+@Tag("slow")
 final class InterruptedPurgeTest {
     @TempDir
     private Path directory;

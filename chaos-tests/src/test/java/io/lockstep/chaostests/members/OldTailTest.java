@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * it is steered into exactly that: a member comes back with a tail that nobody else has, while the only other follower lags.
  * Members cut what they are told to what can be true.
  */
+@Tag("slow")
 final class OldTailTest {
     private static final int JUNK = 3_000;
     private static final int PIECES_OF_JUNK = 8;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The sender of the leader's log waits for a follower, which takes the log from the archive meanwhile: all that the leader may have
  * unsent. That is further than Aeron's sender thinks possible, and it would wait for ever.
  */
+@Tag("slow")
 final class OvertakenSenderTest {
     /** The longest message: the follower reports its position after each. */
     private static final int JUNK = MemberCluster.TERM_LENGTH / 8 - AeronCluster.SESSION_HEADER_LENGTH;

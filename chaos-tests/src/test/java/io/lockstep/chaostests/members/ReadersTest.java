@@ -24,10 +24,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that read the log: which member they use, where they start, and what retention keeps for them. */
+@Tag("slow")
 final class ReadersTest {
     @TempDir
     private Path directory;

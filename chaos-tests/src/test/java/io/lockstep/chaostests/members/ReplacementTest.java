@@ -20,11 +20,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code ./lockstep replace} in clusters that take orders meanwhile: what it refuses, and what comes of what it does. */
+@Tag("slow")
 final class ReplacementTest {
     /** Where there is payload. */
     private static final int IN_FIRST_FRAME = 40;

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Scenarios on real clusters. {@code -Dscenario=WORDS} runs those whose name contains the words, {@code -Dscenario=all} every
  * one; otherwise all that are told run, and some of the table's. {@code -Dscenario.seed=N} makes the same draw again.
  */
+@Tag("slow")
 final class ScenariosTest {
     private static final String ALL = "all";
 

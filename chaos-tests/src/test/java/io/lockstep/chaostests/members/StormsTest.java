@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Faults that nobody has thought of: members are killed, hear each other in one direction or not at all, and have clocks that run too
  * fast or too slow, all at once. {@code -Dstorms=N} runs N of them, {@code -Dstorm=SEED} from that one on.
  */
+@Tag("slow")
 final class StormsTest {
     private static final long FIRST = Long.getLong("storm", System.nanoTime() & 0xFFFFFF);
     private static final int COUNT = Integer.getInteger("storms", 2);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A member that has voted for a new leader hears of the old one again, and not of the new one. Without {@code KeptVotes} it helps the
  * old one to commit what the new one, which it has elected, does not know; and that is lost when they all hear of each other.
  */
+@Tag("slow")
 final class VotesTest {
     /** So slow are clocks at times that a leader does not notice that it is alone, and a ballot lasts until all is set. */
     private static final long SLOW_PPM = -900_000;

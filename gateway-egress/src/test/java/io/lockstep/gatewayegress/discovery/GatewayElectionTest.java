@@ -12,9 +12,11 @@ import java.util.function.BooleanSupplier;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two gateways that stand for election at a real ZooKeeper server. */
+@Tag("slow")
 final class GatewayElectionTest {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long SESSION_NS = TimeUnit.SECONDS.toNanos(2);

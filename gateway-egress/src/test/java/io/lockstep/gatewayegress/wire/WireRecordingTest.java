@@ -27,11 +27,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The wire journal on a disk, by a real archive. */
+@Tag("slow")
 final class WireRecordingTest {
     private static final long MIB = 1024 * 1024;
 

@@ -23,10 +23,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The feed's sockets against the venue's: books of both markets, and marks at an address of their own. */
+@Tag("slow")
 final class LiveFeedTest {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
 

@@ -12,12 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What never ends in a strategy of a jar ends with the strategy alone. */
+@Tag("slow")
 final class EndlessStrategyTest {
     private static final String LOOP = "does a loop never end?";
     private static final String DEEP = "does a method call itself?";

@@ -12,10 +12,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command with a user's jar, on ten days of hourly candles. */
+@Tag("slow")
 final class UserStrategyTest {
     private static final String IMPORTS = """
         package strategies;

@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each block of incidents.md as it stands there, and looks for what the page says that it prints. */
+@Tag("slow")
 final class IncidentsTest {
     private static final Path PAGE = Path.of(System.getProperty("lockstep.root", "../.."), "ops/docs/incidents.md");
     private static final Map<String, String> PROGRAMS = Map.of(

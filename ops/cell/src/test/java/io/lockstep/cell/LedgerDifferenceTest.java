@@ -11,12 +11,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Follows the runbook for a ledger difference on a running cell whose strategies trade. */
+@Tag("slow")
 final class LedgerDifferenceTest extends CellOperator {
     private static final List<String> SPOT_SHARDS = List.of("BTCUSDT.spot#0", "ETHUSDT.spot#0");
     private static final Pattern CHANGE = Pattern.compile("approve (\\d+)");

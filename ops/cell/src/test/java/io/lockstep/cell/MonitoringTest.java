@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an operator and Prometheus see of a running cell. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 final class MonitoringTest extends CellOperator {
     private static final Pattern FAMILY = Pattern.compile("(?m)^# TYPE (lockstep_(?!aeron_)\\w+) ");
     private static final Pattern DOCUMENTED = Pattern.compile("(?m)^\\| `(lockstep_\\w+)` \\|");

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A strategy has traded, and its author has changed it: what would the new version have decided? */
+@Tag("slow")
 final class NewVersionTest {
     private static final int SOME_ORDERS = 10;
 

@@ -46,10 +46,12 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients and operators of a cluster go through in the course of the years; one member is enough. */
+@Tag("slow")
 final class OneMemberTest {
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);

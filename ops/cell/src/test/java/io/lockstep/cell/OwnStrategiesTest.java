@@ -17,11 +17,13 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A whole cell in which a strategy trades that lives in a jar. */
+@Tag("slow")
 final class OwnStrategiesTest {
     private static final int SOME_ORDERS = 10;
     private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(1);

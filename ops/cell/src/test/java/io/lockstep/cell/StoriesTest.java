@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * every order, fill and refusal whole, and as the venue's ledger and each member's log have it; {@code archive why-not} names a gate for
  * every silent second of every strategy.
  */
+@Tag("slow")
 final class StoriesTest {
     private static final List<String> BAD_VENUE = List.of(
             "latency.entry=60ms",

@@ -34,6 +34,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Every wait is limited to a minute by {@link TradingCell#await}.
  */
+@Tag("slow")
 final class ThreeMembersTest {
     /** A slow venue: nearly always some order is on its way there, and some answer on its way back. */
     private static final List<String> SLOW_VENUE = List.of("latency.entry=60ms", "latency.response=200ms");
@@ -77,7 +79,7 @@ final class ThreeMembersTest {
 
     @BeforeEach
     void start() throws IOException {
-        final Cell.Market market = new Cell.Market("synthetic", "1", 7);
+        final Cell.Market market = new Cell.Market("synthetic", "2", 7); // most of the time is spent waiting for fills
         trading = new TradingCell(
                 new Cell(
                         directory,

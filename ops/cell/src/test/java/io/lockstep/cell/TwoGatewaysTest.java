@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Two gateways for the same accounts and a ZooKeeper: the one that trades is killed, or paused and waked; the other trades
  * on. So with two feeds of one market. And in the end the venue's ledger has no order twice and the members' logs have every one of them.
  */
+@Tag("slow")
 final class TwoGatewaysTest {
     private static final List<String> SLOW_VENUE = List.of("latency.entry=60ms", "latency.response=200ms");
     private static final int SOME_ORDERS = 40;

@@ -30,10 +30,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersManager;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the processes of a cell answer over HTTP, and what is printed of it as JSON, still has all that was released. */
+@Tag("slow")
 final class AnswersTest {
     private static final Pattern FAMILY = Pattern.compile("(?m)^# TYPE (\\w+) (\\w+)$");
     private static final Pattern SAMPLE = Pattern.compile("(?m)^(\\w+)\\{(.*)} ");

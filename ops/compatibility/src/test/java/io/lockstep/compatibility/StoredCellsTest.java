@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Cells that a release has left behind: their logs come to what was noted of them, their journals are read, and they trade on.
  */
+@Tag("slow")
 final class StoredCellsTest {
     private static final int SOME_ORDERS = 20;
 

@@ -27,10 +27,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stored cell in which a leader and a gateway were killed: why is answered for all that happened in it. */
+@Tag("slow")
 final class StoredStoriesTest {
     private static final String RELEASE = "a7f802b";
     private static final int CELL = 1;

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One log in JVMs that compile, collect and hash otherwise: every checkpoint has the same hash. */
+@Tag("slow")
 final class DeterminismTest {
     private static final int SEED = 42;
     private static final int INPUTS = 40_000;

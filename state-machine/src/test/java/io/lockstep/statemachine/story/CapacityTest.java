@@ -9,11 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What happens when a table is full: a rejection with its reason, and nothing else; what is only remembered is forgotten. */
+@Tag("slow")
 final class CapacityTest {
     private final StoryWorld world = new StoryWorld();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A pair in a bad world, {@link PairTrading}. When the venue behaves again the legs must cancel each other, but for less than
  * the second one can order; told to exit, both must come to nothing.
  */
+@Tag("slow")
 final class PairRandomTest {
     private static final int ROUNDS = 10;
     private static final int BAD_STEPS = 150;

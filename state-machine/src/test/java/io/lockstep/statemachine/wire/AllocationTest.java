@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.lockstep.statemachine.story.RandomTrading;
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class AllocationTest {
     private static final int INPUTS = 300_000;
     private static final int INPUTS_PER_AIM = 2_000;

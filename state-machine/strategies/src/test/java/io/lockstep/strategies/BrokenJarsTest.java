@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A jar that was cut or damaged is either refused with a reason, or whole where it matters. */
+@Tag("slow")
 final class BrokenJarsTest {
     private static final int DAMAGED = 400;
 

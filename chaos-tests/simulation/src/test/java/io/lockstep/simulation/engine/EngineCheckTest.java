@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A small run of {@code ./lockstep check-engine}: the engine does what the model says, and all of it occurs. */
+@Tag("slow")
 final class EngineCheckTest {
     private static final Path FOUND = Path.of("src/test/resources/check-engine/found.txt");
     private static final Path STORIES = Path.of("../../state-machine/src/test/resources");

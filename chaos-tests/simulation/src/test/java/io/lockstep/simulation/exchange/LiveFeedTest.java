@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The feed at an exchange that does what exchanges do: whatever happens, a book that was told is the exchange's. */
+@Tag("slow")
 final class LiveFeedTest {
     private static final List<String> ALL = List.of("BTCUSDT", "ETHUSDT");
     private static final Duration NEVER = Duration.ZERO;

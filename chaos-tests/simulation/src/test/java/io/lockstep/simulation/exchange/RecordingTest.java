@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A market that is recorded while connections are cut is still the exchange's when it is played. */
+@Tag("slow")
 final class RecordingTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 

@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A small run of {@code ./lockstep check-orders}: whatever goes wrong, no order is sent twice, and none is forgotten. */
+@Tag("slow")
 final class OrdersCheckTest {
     private static final Path FOUND = Path.of("src/test/resources/check-orders/found.txt");
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A backtest deals as a whole cell would have: the same market, once through the backtest's short ways and once through cluster,
  * web sockets and request handlers. Between two steps of the market there is time for everything to arrive, in both.
  */
+@Tag("slow")
 final class BacktestIsACellTest {
     private static final long STEP_NS = 200 * VirtualTime.MS;
     private static final long UNIT = 100_000_000;

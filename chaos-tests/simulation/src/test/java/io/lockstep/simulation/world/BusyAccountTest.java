@@ -19,12 +19,14 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Accounts that never pause are reconciled: engine, gateway and paper venue in virtual time. */
+@Tag("slow")
 final class BusyAccountTest implements ClusterObserver {
     /** The time that positions.md states. */
     private static final int HALTS_WITHIN_S = 35;

@@ -20,10 +20,12 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** USD-M cancels what nobody watches: engine, gateway and venue in virtual time, with one order that rests. */
+@Tag("slow")
 final class DeadManSwitchTest implements ClusterObserver {
     private static final int SHARD = 2;
     private static final int SPOT_SHARD = 0;

@@ -105,13 +105,8 @@ final class StaticFiles {
         throw new Problem(ProblemType.NOT_FOUND, "the problem type does not exist");
     }
 
-    /** Only texts of ours come here. */
     private static Response page(String title, String text) {
-        final String html = "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\">"
-                + "<meta name=\"viewport\" content=\"width=device-width\"><title>" + title + "</title>"
-                + "<link rel=\"stylesheet\" href=\"/style.css\"><main class=\"page\"><h1>" + title + "</h1><p>"
-                + text.replace("&", "&amp;").replace("<", "&lt;")
-                + "</p><p><a href=\"/\">The dashboard</a></p></main></html>";
+        final String html = new ProblemPage(title, text).html();
         return new Response(200, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8), Map.of());
     }
 }

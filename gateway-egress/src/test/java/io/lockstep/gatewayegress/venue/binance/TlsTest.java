@@ -57,10 +57,12 @@ import java.util.function.BooleanSupplier;
 import javax.net.ssl.KeyManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The session over TLS, with a certificate that the test made: it must be trusted, and its name must be the host's. */
+@Tag("slow")
 final class TlsTest implements VenueSession.Listener {
     private static final char[] PASSWORD = "changeit".toCharArray();
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);

@@ -17,6 +17,7 @@ import io.lockstep.process.ProcessClock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The gateway's OKX session against the paper venue: real code on both sides, real sockets and signatures. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class OnPaperTest {
     @TempDir
     @SuppressWarnings("NullAway.Init")

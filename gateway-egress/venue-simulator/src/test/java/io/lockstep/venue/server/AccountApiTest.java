@@ -19,12 +19,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an account holds, over HTTP, in the venue's shapes. The USD-M taker pays 0.04 %. */
+@Tag("slow")
 final class AccountApiTest {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
     private static final String NUMBER = "-?[0-9]+\\.[0-9]+";

@@ -27,11 +27,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Minutes of real markets: every chain whole, no book ever crossed, and the book's top what the quotes say. */
+@Tag("slow")
 class RealRecordingsTest {
     private final BookCheck check = new BookCheck();
 

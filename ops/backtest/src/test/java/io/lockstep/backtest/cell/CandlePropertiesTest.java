@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Properties of the candle model, on seeded random candles with gaps and random orders. */
+@Tag("slow")
 final class CandlePropertiesTest {
     private static final int CANDLES = 400;
 

@@ -17,8 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 public final class BacktestTest {
     private static final long UNIT = 100_000_000;
     private final MadeUpMarket market = new MadeUpMarket(20_000);

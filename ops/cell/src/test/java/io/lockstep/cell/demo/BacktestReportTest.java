@@ -10,11 +10,13 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The backtest report in a real browser, opened as a file. Screenshots go to target/backtest-report-*.webp. */
+@Tag("slow")
 final class BacktestReportTest {
     private static final String LEGEND = "document.getElementById('legend').textContent";
     private static final String PICTURE = "document.querySelector('#candles canvas').toDataURL()";

@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole dashboard in a real browser, with a real cell. With {@code -Drewrite=true} it makes the manual's pictures. */
+@Tag("slow")
 final class DashboardTest {
     private static final String NEWEST_FILL =
             "fetch('/v1/fills?limit=1').then((r) => r.json()).then((r) => r.data[0]?.at ?? '')";

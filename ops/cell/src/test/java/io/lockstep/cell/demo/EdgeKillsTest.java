@@ -22,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An edge that is a process of its own, as {@code ./lockstep edge} starts it, and programs that follow it. Edge, order gateway and
  * leader are killed in turns: {@code -Dkills=200} says how often in all.
  */
+@Tag("slow")
 final class EdgeKillsTest {
     private static final int KILLS = Integer.getInteger("kills", 3);
     private static final List<String> CHANNELS = List.of("orders", "fills", "positions", "decisions", "events");
@@ -50,7 +52,7 @@ final class EdgeKillsTest {
 
     @BeforeEach
     void start() throws IOException {
-        final Cell.Market market = new Cell.Market("synthetic", "1", 7);
+        final Cell.Market market = new Cell.Market("synthetic", "2", 7); // most of the time is spent waiting for fills
         trading = new TradingCell(new Cell(directory, new Cell.Plan(market, null, 1)), event -> {});
         final int port;
         try (ServerSocket any = new ServerSocket(0)) {

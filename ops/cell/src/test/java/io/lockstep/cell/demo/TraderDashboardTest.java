@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A trader's tasks in a real browser with a real cell, on a laptop and on a phone. */
+@Tag("slow")
 final class TraderDashboardTest {
     @TempDir
     private Path directory;

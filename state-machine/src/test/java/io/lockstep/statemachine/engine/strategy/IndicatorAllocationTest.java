@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Strategies may look at all of it at each quote. */
+@Tag("slow")
 final class IndicatorAllocationTest {
     private static final int UPDATES = 100_000;
 
