@@ -7,6 +7,7 @@ import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.wire.EngineHost;
+import io.lockstep.statemachine.wire.OutputSink;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -15,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Feeds an {@link Observer}'s callbacks into an {@link EventDecoder}. The first failure ends the delivery, so no event is ever skipped. */
-public final class EventFollower implements Observer.Follower {
+final class EventFollower implements Observer.Listener, OutputSink {
     private static final Logger LOG = LoggerFactory.getLogger(EventFollower.class);
 
     /** Allows for a difference between the members' clocks and this machine's. */
@@ -26,11 +27,6 @@ public final class EventFollower implements Observer.Follower {
     private final CompletableFuture<Void> end;
     private final long openedNs = ProcessClock.epochNs();
     private @Nullable EventDecoder decoder;
-
-    /** Delivers all events, and logs a failure. */
-    public EventFollower(EventListener listener) {
-        this(listener, StreamStart.BEGINNING, new CompletableFuture<>());
-    }
 
     /** @param end stops the delivery when it completes; a failure completes it exceptionally */
     EventFollower(EventListener listener, StreamStart start, CompletableFuture<Void> end) {

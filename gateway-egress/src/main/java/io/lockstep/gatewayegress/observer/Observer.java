@@ -81,9 +81,6 @@ public final class Observer implements AutoCloseable {
         }
     }
 
-    /** A listener that also receives the engine's outputs. */
-    public interface Follower extends Listener, OutputSink {}
-
     private static final long SLEEP_MS = 8;
     private static final Map<Integer, String> REFUSALS = Map.of(
             ArchiveException.AUTHENTICATION_REJECTED,

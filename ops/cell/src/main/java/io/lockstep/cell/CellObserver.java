@@ -1,20 +1,18 @@
 package io.lockstep.cell;
 
-import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.Decimals;
-import io.lockstep.codecs.outbox.AnomalyDecoder;
-import io.lockstep.codecs.outbox.DifferenceFoundDecoder;
-import io.lockstep.codecs.outbox.FeedChangedDecoder;
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import io.lockstep.codecs.outbox.LeaseChangedDecoder;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
-import io.lockstep.codecs.outbox.OrderChangedDecoder;
-import io.lockstep.codecs.outbox.PlaceOrderDecoder;
-import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
-import io.lockstep.codecs.outbox.StrategyChangedDecoder;
-import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
+import io.lockstep.events.AttemptSent;
+import io.lockstep.events.EpochNanos;
+import io.lockstep.events.Event;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.Fill;
+import io.lockstep.events.NewTerm;
+import io.lockstep.events.OrderRejected;
+import io.lockstep.events.stream.EventContext;
+import io.lockstep.events.stream.EventListener;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.gatewayegress.observer.LiveEventStream;
 import io.lockstep.gatewayegress.observer.ObservedLog;
-import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
@@ -27,82 +25,76 @@ import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.Names;
-import io.lockstep.statemachine.wire.OutputText;
 import io.lockstep.statemachine.wire.ThirdAssetFees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the cell's log and makes a view of it for people: everything here is computed from the committed log. */
-public final class CellObserver implements Observer.Listener, AutoCloseable {
-    private static final int DECISIONS = 8;
-    private static final int REMEMBERED = 100_000;
+/** Follows a cell's events, and keeps the summary that the demo's screen shows. */
+public final class CellObserver implements AutoCloseable {
+    private static final int MAX_LINES = 8;
+    private static final int MAX_CAUSES = 100_000;
     private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** What is shown as text; most of what an engine says is not. */
-    private static final Set<Integer> SHOWN = Set.of(
-            OrderChangedDecoder.TEMPLATE_ID,
-            FillAppliedDecoder.TEMPLATE_ID,
-            ProposalRejectedDecoder.TEMPLATE_ID,
-            AnomalyDecoder.TEMPLATE_ID,
-            LeaseChangedDecoder.TEMPLATE_ID,
-            StrategyChangedDecoder.TEMPLATE_ID,
-            TradingStateChangedDecoder.TEMPLATE_ID,
-            DifferenceFoundDecoder.TEMPLATE_ID,
-            FeedChangedDecoder.TEMPLATE_ID);
+    /** The engine outputs that the screen lists as text. */
+    private static final Set<EventKind> LISTED = Set.of(
+            EventKind.ORDER_UPDATED,
+            EventKind.FILL,
+            EventKind.ORDER_REJECTED,
+            EventKind.ANOMALY,
+            EventKind.LEASE_CHANGED,
+            EventKind.STRATEGY_CHANGED,
+            EventKind.TRADING_STATE_CHANGED,
+            EventKind.DIFFERENCE_FOUND,
+            EventKind.FEED_CHANGED);
 
     private static final int UNITS = -8;
     private static final int SHOWN_DECIMALS = -2;
 
-    private final Observer observer;
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final PlaceOrderDecoder place = new PlaceOrderDecoder();
-    private final ProposalRejectedDecoder rejected = new ProposalRejectedDecoder();
+    private final LiveEventStream stream;
     private final ArrayDeque<String> decisions = new ArrayDeque<>();
     private final TreeMap<String, Long> rejections = new TreeMap<>();
     private final Map<String, Long> causes = new ConcurrentHashMap<>();
+    private final AtomicInteger terms = new AtomicInteger();
     private final int cell;
-    private final Observer.@Nullable Follower also;
-    private @Nullable OutputText text;
     private long ordersPlaced;
     private long fills;
     private long viewedNs;
     private volatile CellView view = CellView.NOTHING;
-    private final AtomicInteger terms = new AtomicInteger();
 
     /**
      * Starts to follow.
      *
-     * @param cell the number of the cell in the orders' names
-     * @param also is told all that this is told; null is nobody
+     * @param cell the cell number in client order ids
+     * @param other shares the stream; may be null
      */
     CellObserver(
             ObservedLog source,
             String aeronDirectory,
             StrategyFactory strategies,
             int cell,
-            Observer.@Nullable Follower also) {
+            @Nullable EventListener other) {
         this.cell = cell;
-        this.also = also;
-        observer =
-                new Observer(source, aeronDirectory, strategies, this::onOutput, (position, timeNs, hash) -> {}, this);
+        stream = new LiveEventStream(source, aeronDirectory, strategies, StreamStart.BEGINNING, null);
+        stream.start(other == null ? new Listener() : new Listener().and(other));
     }
 
     public CellView view() {
         return view;
     }
 
-    /** Terms seen but the first. */
+    /** The number of elections after the first. */
     public int leaderChanges() {
         return Math.max(0, terms.get() - 1);
     }
@@ -113,98 +105,64 @@ public final class CellObserver implements Observer.Listener, AutoCloseable {
         return causes.get(clientOrderId);
     }
 
-    private void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        header.wrap(buffer, offset);
-        if (header.templateId() == PlaceOrderDecoder.TEMPLATE_ID) {
-            place.wrapAndApplyHeader(buffer, offset, header);
-            onPlaced();
-        } else if (header.templateId() == FillAppliedDecoder.TEMPLATE_ID) {
-            fills++;
-        } else if (header.templateId() == ProposalRejectedDecoder.TEMPLATE_ID) {
-            rejected.wrapAndApplyHeader(buffer, offset, header);
-            rejections.merge(rejected.reason().name(), 1L, Long::sum);
+    private final class Listener implements EventListener {
+        private @Nullable EventContext context;
+
+        @Override
+        public Set<EventKind> kinds() {
+            final Set<EventKind> kinds = EnumSet.of(EventKind.ATTEMPT_SENT, EventKind.NEW_TERM);
+            kinds.addAll(LISTED);
+            return kinds;
         }
-        final OutputText printer = text;
-        if (printer != null && SHOWN.contains(header.templateId())) {
-            show(printer.of(buffer, offset).text());
+
+        @Override
+        public void onStart(EventContext started) {
+            context = started;
         }
-        if (also != null) {
-            also.onOutput(sessionId, buffer, offset, length);
+
+        /** The view is computed from the engine's state, so it can continue from a snapshot. */
+        @Override
+        public void onGap(long from, long to) {}
+
+        @Override
+        public void onEvent(Event event) {
+            switch (event) {
+                case AttemptSent sent -> onSent(sent);
+                case Fill _ -> fills++;
+                case OrderRejected rejected ->
+                    rejections.merge(rejected.reason().name(), 1L, Long::sum);
+                case NewTerm term -> {
+                    terms.incrementAndGet();
+                    list(term.text());
+                }
+                default -> {}
+            }
+            if (LISTED.contains(EventKind.of(event))) {
+                list(Objects.requireNonNull(context).outputText());
+            }
+        }
+
+        @Override
+        public void onCaughtUp() {
+            if (System.nanoTime() - viewedNs > PERIOD_NS) {
+                viewedNs = System.nanoTime();
+                view = view(Objects.requireNonNull(context).host());
+            }
         }
     }
 
-    @Override
-    public void onInput(long timeNs, DirectBuffer buffer, int offset, int length) {
-        if (also != null) {
-            also.onInput(timeNs, buffer, offset, length);
-        }
-    }
-
-    @Override
-    public void onApplied(EngineHost host) {
-        if (also != null) {
-            also.onApplied(host);
-        }
-    }
-
-    @Override
-    public void onBegunFromSnapshot(EngineHost host, long position) {
-        text = null;
-        if (also != null) {
-            also.onBegunFromSnapshot(host, position);
-        }
-    }
-
-    @Override
-    public void onEntry(EngineHost host, long position, long timeNs) {
-        if (also != null) {
-            also.onEntry(host, position, timeNs);
-        }
-    }
-
-    @Override
-    public void onGap(long from, long to) {
-        if (also != null) {
-            also.onGap(from, to);
-        }
-    }
-
-    private void onPlaced() {
+    private void onSent(AttemptSent sent) {
         ordersPlaced++;
-        if (causes.size() > REMEMBERED) {
+        if (causes.size() > MAX_CAUSES) {
             causes.clear();
         }
-        final String name = new ClientOrderId(cell, place.shardId(), place.orderId(), place.attempt()).text();
-        causes.put(name, place.causeTimeNs());
+        causes.put(sent.clientOrderId(cell), EpochNanos.of(sent.causeTime()));
     }
 
-    @Override
-    public void onNewTerm(long position, long timeNs, long termId, int leaderMemberId) {
-        terms.incrementAndGet();
-        show("term " + termId + ": member " + leaderMemberId + " leads");
-        if (also != null) {
-            also.onNewTerm(position, timeNs, termId, leaderMemberId);
-        }
-    }
-
-    private void show(String decision) {
-        decisions.addLast(decision);
-        if (decisions.size() > DECISIONS) {
+    private void list(String line) {
+        decisions.addLast(line);
+        if (decisions.size() > MAX_LINES) {
             decisions.removeFirst();
-        }
-    }
-
-    @Override
-    public void onCaughtUp(EngineHost host) {
-        if (text == null) {
-            text = new OutputText(new Names(host.state()));
-        }
-        if (System.nanoTime() - viewedNs > PERIOD_NS) {
-            viewedNs = System.nanoTime();
-            view = view(host);
-        }
-        if (also != null) {
-            also.onCaughtUp(host);
         }
     }
 
@@ -275,7 +233,7 @@ public final class CellObserver implements Observer.Listener, AutoCloseable {
         return Names.price(instrument, ticks - ticks % instrument.priceStepTicks());
     }
 
-    /** To the cent: for people. */
+    /** Truncated to two decimals. */
     private static String money(long units) {
         long shown = units;
         for (int e = UNITS; e < SHOWN_DECIMALS; e++) {
@@ -285,16 +243,16 @@ public final class CellObserver implements Observer.Listener, AutoCloseable {
     }
 
     public long position() {
-        return observer.position();
+        return stream.position();
     }
 
     /** Looks at the engine between two entries of the log, on the caller's thread. */
     public <T extends @Nullable Object> T ask(Function<EngineHost, T> question) {
-        return observer.ask(question);
+        return stream.ask(question);
     }
 
     @Override
     public void close() {
-        observer.close();
+        stream.close();
     }
 }

@@ -2,8 +2,8 @@ package io.lockstep.cell;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.codecs.log.StrategyAction;
+import io.lockstep.events.stream.EventListener;
 import io.lockstep.gatewayegress.observer.ObservedLog;
-import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
@@ -97,14 +97,10 @@ public final class TradingCell implements AutoCloseable {
     /**
      * The same with somebody who watches.
      *
-     * @param follower is told all that the cell's own observer is told; null is nobody
+     * @param follower shares the event stream of the cell's observer; may be null
      */
     public TradingCell(
-            Cell cell,
-            Consumer<String> events,
-            boolean mustTrade,
-            Observer.@Nullable Follower follower,
-            Watcher watcher)
+            Cell cell, Consumer<String> events, boolean mustTrade, @Nullable EventListener follower, Watcher watcher)
             throws IOException {
         this.cell = cell;
         this.events = events;

@@ -16,7 +16,8 @@ import io.lockstep.edge.desk.ClusterDesk;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Outcomes.Outcome;
 import io.lockstep.edge.view.Replica;
-import io.lockstep.gatewayegress.observer.EventFollower;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.gatewayegress.observer.LiveEventStream;
 import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.gatewayingress.command.OperatorConfig;
@@ -272,13 +273,13 @@ final class OneMemberTest {
         final CellHistory second = new CellHistory(EDGE);
         try (RuntimeDirectory runtime = new RuntimeDirectory("edges");
                 MediaDriver driver = EmbeddedDriver.launch(runtime);
-                Observer reading = observer(cluster, driver, first);
-                Observer notReading = observer(away, driver, second);
+                LiveEventStream reading = observer(cluster, driver, first);
+                LiveEventStream notReading = observer(away, driver, second);
                 ClusterDesk desk = desk(cluster, driver, first, reading::ask)) {
             desk.submit("operator", KEY, command, false);
             first.outcomes().of(KEY).get(LIMIT_NS, TimeUnit.NANOSECONDS);
 
-            final AtomicReference<Observer> latest = new AtomicReference<>(notReading);
+            final AtomicReference<LiveEventStream> latest = new AtomicReference<>(notReading);
             final Replica replica = new Replica() {
                 @Override
                 public <T extends @Nullable Object> T ask(Function<EngineHost, T> question) {
@@ -288,7 +289,7 @@ final class OneMemberTest {
             try (ClusterDesk other = desk(cluster, driver, second, replica)) {
                 other.submit("operator", KEY, command, false);
                 LockSupport.parkNanos(PATIENCE_NS);
-                try (Observer caughtUp = observer(cluster, driver, second)) {
+                try (LiveEventStream caughtUp = observer(cluster, driver, second)) {
                     latest.set(caughtUp);
                     second.outcomes().of(KEY).get(LIMIT_NS, TimeUnit.NANOSECONDS);
                     other.submit("operator", KEY + 1, command, false);
@@ -312,8 +313,8 @@ final class OneMemberTest {
         final CellHistory second = new CellHistory(ANOTHER_EDGE);
         try (RuntimeDirectory runtime = new RuntimeDirectory("urgent");
                 MediaDriver driver = EmbeddedDriver.launch(runtime);
-                Observer reading = observer(cluster, driver, first);
-                Observer notReading = observer(away, driver, second);
+                LiveEventStream reading = observer(cluster, driver, first);
+                LiveEventStream notReading = observer(away, driver, second);
                 ClusterDesk desk = desk(cluster, driver, first, reading::ask);
                 ClusterDesk other = desk(cluster, driver, second, notReading::ask)) {
             desk.submit("operator", KEY, command, false);
@@ -334,16 +335,12 @@ final class OneMemberTest {
         return ObservedLog.of(cluster, directory.resolve("principals"));
     }
 
-    private static Observer observer(ClusterAddress cluster, MediaDriver driver, CellHistory history)
+    private static LiveEventStream observer(ClusterAddress cluster, MediaDriver driver, CellHistory history)
             throws IOException {
-        final EventFollower follower = new EventFollower(history);
-        return new Observer(
-                source(cluster),
-                driver.aeronDirectoryName(),
-                Strategies::create,
-                follower,
-                (position, timeNs, hash) -> {},
-                follower);
+        final LiveEventStream stream = new LiveEventStream(
+                source(cluster), driver.aeronDirectoryName(), Strategies::create, StreamStart.BEGINNING, null);
+        stream.start(history);
+        return stream;
     }
 
     private static final class Client implements ClusterLink.Listener, AutoCloseable {

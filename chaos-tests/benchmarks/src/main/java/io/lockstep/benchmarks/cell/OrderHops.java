@@ -5,29 +5,29 @@ import io.lockstep.archivetools.wire.WireReader;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.audit.VenueLedgerFile;
-import io.lockstep.codecs.ClientOrderId;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
-import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.wire.WireKind;
-import io.lockstep.gatewayegress.observer.Observer;
-import io.lockstep.statemachine.wire.EngineHost;
+import io.lockstep.events.AttemptSent;
+import io.lockstep.events.EpochNanos;
+import io.lockstep.events.Event;
+import io.lockstep.events.EventKind;
+import io.lockstep.events.stream.EventListener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
-import org.agrona.DirectBuffer;
 
 /**
  * Where the time of orders goes, hop by hop: from the committed log, the gateway's wire journal and the venue's ledger. Their
  * clocks are one machine's, read once by each process: good to some microseconds.
  */
-final class OrderHops implements Observer.Follower {
+final class OrderHops implements EventListener {
     private static final Pattern NAME = Pattern.compile("\"newClientOrderId\":\"([^\"]+)\"");
     private static final long MAX_MICROS = TimeUnit.MINUTES.toMicros(1);
 
@@ -46,27 +46,20 @@ final class OrderHops implements Observer.Follower {
     private record Decision(long causeNs, long committedNs) {}
 
     private final Map<String, Decision> decisions = new ConcurrentHashMap<>();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final PlaceOrderDecoder place = new PlaceOrderDecoder();
 
     @Override
-    public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        header.wrap(buffer, offset);
-        if (header.templateId() == PlaceOrderDecoder.TEMPLATE_ID) {
-            place.wrapAndApplyHeader(buffer, offset, header);
-            if (place.causeTimeNs() != 0) {
-                final ClientOrderId id =
-                        new ClientOrderId(TradingCell.CELL, place.shardId(), place.orderId(), place.attempt());
-                decisions.put(id.text(), new Decision(place.causeTimeNs(), place.committedTimeNs()));
-            }
-        }
+    public Set<EventKind> kinds() {
+        return Set.of(EventKind.ATTEMPT_SENT);
     }
 
     @Override
-    public void onCaughtUp(EngineHost host) {}
-
-    @Override
-    public void onNewTerm(long position, long timeNs, long termId, int leaderMemberId) {}
+    public void onEvent(Event event) {
+        if (event instanceof AttemptSent sent && sent.causeTime() != null) {
+            decisions.put(
+                    sent.clientOrderId(TradingCell.CELL),
+                    new Decision(EpochNanos.of(sent.causeTime()), EpochNanos.of(sent.committedTime())));
+        }
+    }
 
     /**
      * Reads what a cell that has stopped wrote down.

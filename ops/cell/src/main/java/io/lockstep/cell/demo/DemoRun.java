@@ -5,7 +5,6 @@ import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.codecs.log.RiskLimit;
-import io.lockstep.gatewayegress.observer.EventFollower;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -60,12 +59,8 @@ final class DemoRun implements AutoCloseable {
                         options.gateways(),
                         List.of(),
                         List.of()));
-        trading = new TradingCell(
-                cell,
-                this::say,
-                options.quotesAtOnce(),
-                new EventFollower(edge.history()),
-                (observer, aeronDirectory) -> {
+        trading =
+                new TradingCell(cell, this::say, options.quotesAtOnce(), edge.history(), (observer, aeronDirectory) -> {
                     edge.open(cell, observer, aeronDirectory);
                     printNewLink();
                 });

@@ -4,7 +4,6 @@ import io.lockstep.cell.Cell;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.edge.view.CellHistory;
-import io.lockstep.gatewayegress.observer.EventFollower;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -41,11 +40,7 @@ public final class TrainingMain {
                     null);
             // The shutdown hooks close everything, as in a process that is terminated.
             final TradingCell trading = new TradingCell(
-                    cell,
-                    System.out::println,
-                    true,
-                    new EventFollower(new CellHistory(SOURCE)),
-                    (observer, aeronDirectory) -> {});
+                    cell, System.out::println, true, new CellHistory(SOURCE), (observer, aeronDirectory) -> {});
             final long untilNs = System.nanoTime() + TIMEOUT_NS;
             while (trading.ledger().orders() < orders && System.nanoTime() < untilNs) {
                 trading.poll();
