@@ -58,6 +58,8 @@ final class BlockReader {
         Tag.read(tag, event);
         if (kind == Kind.QUOTE) {
             readQuote(event, ofEvent);
+        } else if (kind == Kind.CANDLE) {
+            readCandle(event, ofEvent);
         } else if (kind == Kind.DEPTH) {
             readLevels(event, ofEvent);
         } else {
@@ -75,6 +77,20 @@ final class BlockReader {
         ofEvent.price = bid + read() * pricePower;
         event.setValue(2, ofEvent.price);
         event.setValue(3, read() * quantityPower);
+    }
+
+    /** The same as {@link #readValues}, unrolled for candles. */
+    private void readCandle(MarketEvent event, Series ofEvent) {
+        final long pricePower = Series.power(ofEvent.priceZeros);
+        event.setValue(0, timeNs + read() * timePower);
+        long price = ofEvent.price;
+        for (int i = 1; i <= 4; i++) {
+            price += read() * pricePower;
+            event.setValue(i, price);
+        }
+        ofEvent.price = price;
+        event.setValue(5, read() * Series.power(ofEvent.quantityZeros));
+        event.setValue(6, read());
     }
 
     private void readValues(MarketEvent event, Series ofEvent) {

@@ -17,6 +17,7 @@ import io.lockstep.venue.exchange.listing.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -50,20 +51,21 @@ final class BacktestBench {
 
     /** @return events per second */
     double run(Figures figures, String name, Path file) throws IOException {
-        return runPacked(figures, name, pack(name, file));
+        final Path packed = pack(name, file);
+        final double perSecond = measure(figures, "backtest." + name, () -> backtest(packed));
+        measure(figures, "backtest." + name + ".onlyRead", () -> read(packed));
+        return perSecond;
     }
 
     void runBesideTa4j(Figures figures, String name, Path file) throws IOException {
         final Path packed = pack(name, file);
-        final double ours = runPacked(figures, name, packed);
-        final double peers = measure(figures, "backtest." + name + ".ta4j", () -> Ta4jMomentum.run(packed));
-        figures.add("backtest." + name + ".timesAsFastAsTa4j", ours / peers, "ratio");
-    }
-
-    private double runPacked(Figures figures, String name, Path packed) throws IOException {
-        final double perSecond = measure(figures, "backtest." + name, () -> backtest(packed));
+        final double[][] perSecond = alternate(() -> backtest(packed), () -> Ta4jMomentum.run(packed));
+        final double[] ratios = new double[rounds];
+        Arrays.setAll(ratios, round -> perSecond[0][round] / perSecond[1][round]);
+        figures.add("backtest." + name, Median.of(perSecond[0]), "events/s");
+        figures.add("backtest." + name + ".ta4j", Median.of(perSecond[1]), "events/s");
+        figures.add("backtest." + name + ".timesAsFastAsTa4j", Median.of(ratios), "ratio");
         measure(figures, "backtest." + name + ".onlyRead", () -> read(packed));
-        return perSecond;
     }
 
     private Path pack(String name, Path file) throws IOException {
@@ -75,16 +77,28 @@ final class BacktestBench {
     }
 
     private double measure(Figures figures, String name, Work work) throws IOException {
-        final double[] perSecond = new double[rounds];
+        final double perSecond = Median.of(alternate(work)[0]);
+        figures.add(name, perSecond, "events/s");
+        return perSecond;
+    }
+
+    /**
+     * Runs the jobs in turns, so that a change in the machine's speed affects all of them.
+     *
+     * @return events per second, by job and round
+     */
+    private double[][] alternate(Work... jobs) throws IOException {
+        final double[][] perSecond = new double[jobs.length][rounds];
         for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
-            final long beganNs = System.nanoTime();
-            work.run();
-            if (round >= 0) {
-                perSecond[round] = rows / ((System.nanoTime() - beganNs) / NS_PER_SECOND);
+            for (int job = 0; job < jobs.length; job++) {
+                final long beganNs = System.nanoTime();
+                jobs[job].run();
+                if (round >= 0) {
+                    perSecond[job][round] = rows / ((System.nanoTime() - beganNs) / NS_PER_SECOND);
+                }
             }
         }
-        figures.add(name, Median.of(perSecond), "events/s");
-        return Median.of(perSecond);
+        return perSecond;
     }
 
     private static void read(Path file) throws IOException {

@@ -49,13 +49,14 @@ public final class BacktestCommand implements Callable<Integer> {
         try {
             final int rows = options.quick() ? 20_000 : 2_000_000;
             final BacktestBench bench = new BacktestBench(folder, rows, options.orDefault(rounds, 5, 1));
+            // Candles come first: code that the JIT compiled for ticks would slow them down, and not ta4j.
+            bench.runBesideTa4j(figures, "candles", SyntheticFiles.candles(folder, rows));
+            SearchBench.run(figures, folder, 2 * rows, options.orDefault(rounds, 5, 1));
             final double quotes = bench.run(figures, "quotes", SyntheticFiles.quotes(folder, rows));
             final double bare = EngineBaseline.quotesPerSecond(options.quick());
             figures.add("backtest.quotes.bareEngine", bare, "events/s");
             figures.add("backtest.quotes.engineRatio", quotes / bare, "ratio");
             bench.run(figures, "trades", SyntheticFiles.trades(folder, rows));
-            bench.runBesideTa4j(figures, "candles", SyntheticFiles.candles(folder, rows));
-            SearchBench.run(figures, folder, 2 * rows, options.orDefault(rounds, 5, 1));
             PortfolioBench.run(figures, folder, rows, options.orDefault(rounds, 5, 1));
         } finally {
             IoUtil.delete(folder.toFile(), true);

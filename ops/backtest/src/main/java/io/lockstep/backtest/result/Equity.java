@@ -70,7 +70,11 @@ public final class Equity {
         line.add(timeNs, (double) profitUnits);
         drawdowns.add(timeNs, 0 - part);
         for (int i = 0; !isLost && i < returns.size(); i++) {
-            returns.get(i).on(periodNs, (double) (capitalUnits + profitUnits));
+            final Returns each = returns.get(i);
+            each.on(periodNs, (double) (capitalUnits + profitUnits));
+            if (each.count() >= MIN_RETURNS) {
+                break; // shorter periods will not be used
+            }
         }
     }
 
