@@ -27,6 +27,7 @@
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-test</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.github.binance</groupId><artifactId>binance-connector-java</artifactId><scope>test</scope></dependency>
   </dependencies>

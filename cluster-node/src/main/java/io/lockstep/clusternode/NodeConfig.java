@@ -8,6 +8,8 @@ import io.lockstep.clusternode.config.MemberAddresses;
 import io.lockstep.clusternode.config.ThreadMode;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.secrets.PrincipalsSource;
+import io.lockstep.process.secrets.Secrets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +27,7 @@ public record NodeConfig(
         MemberAddresses.@Nullable Address backup,
         long cellIdentity,
         Path dataDir,
-        Path principals,
+        PrincipalsSource principals,
         String strategies,
         Durability durability,
         long syncIntervalNs,
@@ -115,7 +117,7 @@ public record NodeConfig(
                 backup.isEmpty() ? null : MemberAddresses.Address.parse("backup", backup),
                 CellIdentity.parse(config.getString("cell-identity")),
                 Path.of(config.getString("data-dir")),
-                Path.of(config.getString("principals")),
+                PrincipalsSource.of(config, Secrets.of(config)),
                 config.getString("strategies"),
                 word(config, "durability", "replicated or forced", Durability::parse),
                 nanos(config, "sync-interval"),

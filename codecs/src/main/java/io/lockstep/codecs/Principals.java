@@ -63,12 +63,17 @@ public final class Principals {
                     + file);
         }
         SecretFiles.requirePrivate(file, "600");
+        return parse(lines(file), file.toString());
+    }
+
+    /** @param origin where the lines come from, for errors */
+    public static Principals parse(List<String> lines, String origin) throws IOException {
         final Principals principals = new Principals();
         int lineNumber = 0;
-        for (String line : lines(file)) {
+        for (String line : lines) {
             lineNumber++;
             if (!line.isBlank() && !line.startsWith("#")) {
-                principals.add(line.strip().split("\\s+"), file + " line " + lineNumber);
+                principals.add(line.strip().split("\\s+"), origin + " line " + lineNumber);
             }
         }
         return principals;

@@ -10,8 +10,11 @@ import io.lockstep.gatewayegress.venue.VenueAdapter;
 import io.lockstep.gatewayegress.venue.protocol.VenueHosts;
 import io.lockstep.process.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.secrets.PrincipalsSource;
+import io.lockstep.process.secrets.Secrets;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +25,11 @@ public record GatewayConfig(
         int cell,
         Path dataDir,
         ClusterAddress cluster,
-        Path principals,
+        PrincipalsSource principals,
         String principal,
         int sourceId,
         List<Account> accounts,
+        Duration keyRefresh,
         Environment environment,
         VenueAddresses addresses,
         URI venueUrl,
@@ -70,13 +74,13 @@ public record GatewayConfig(
      * @param hosts the name of its entry in the setting {@code hosts}
      */
     public record Account(int id, Venue venue, Credentials credentials, String hosts) {
-        static Account of(Config account) {
+        static Account of(Config account, Secrets secrets) {
             final Venue venue = account.getEnum(Venue.class, "venue");
             final VenueAdapter adapter = VenueAdapter.of(venue);
             return new Account(
                     account.getInt("id"),
                     venue,
-                    Credentials.of(account),
+                    Credentials.of(account, secrets),
                     account.hasPath("hosts") ? account.getString("hosts") : adapter.defaultHosts(venue));
         }
 
@@ -154,19 +158,23 @@ public record GatewayConfig(
     /** @throws IllegalArgumentException or a ConfigException that says what is wrong */
     public static GatewayConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("gateway", file, settings);
+        final Secrets secrets = Secrets.of(config);
         return new GatewayConfig(
                 config.getInt("id"),
                 config.getInt("cell"),
                 Path.of(config.getString("data-dir")),
                 ClusterAddress.of(config),
-                Path.of(config.getString("principals")),
+                PrincipalsSource.of(config, secrets),
                 config.getString("principal"),
                 config.getInt("source-id"),
-                config.getConfigList("accounts").stream().map(Account::of).toList(),
+                config.getConfigList("accounts").stream()
+                        .map(account -> Account.of(account, secrets))
+                        .toList(),
+                config.getDuration("key-refresh"),
                 config.getEnum(Environment.class, "venue-environment"),
                 VenueAddresses.of(config.getConfig("hosts")),
                 URI.create(config.getString("venue-url")),
-                VenueRoute.of(config),
+                VenueRoute.of(config, secrets),
                 config.getBoolean("i-understand-this-trades-real-money"),
                 config.getBoolean("live-without-flag"),
                 config.getDuration("max-clock-difference").toNanos(),

@@ -39,12 +39,14 @@ final class GatewayMetrics extends Collector {
      */
     static CollectorRegistry registry(
             GatewayStatistics statistics,
+            KeyRotation keys,
             Supplier<List<AccountStatus>> accounts,
             LongSupplier dropped,
             CountersReader counters) {
         final CollectorRegistry registry = new CollectorRegistry();
         registry.register(new AeronMetrics(counters));
         registry.register(new GatewayMetrics(statistics, accounts, dropped));
+        registry.register(keys);
         return registry;
     }
 

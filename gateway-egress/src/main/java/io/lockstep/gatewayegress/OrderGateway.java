@@ -27,6 +27,7 @@ import io.lockstep.process.log.LogWriter;
 import io.lockstep.process.log.LoopDriver;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.net.Route;
+import io.lockstep.process.secrets.SecretWatch;
 import io.lockstep.process.wake.Bell;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -75,6 +76,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private final GatewayStatistics statistics = new GatewayStatistics();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<Account> accounts = new ArrayList<>();
+    private final KeyRotation keys;
     private final SendJournal journal;
     private final GatewayDisk disk;
     private final RuntimeDirectory runtime;
@@ -93,8 +95,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private volatile List<AccountStatus> accountStatuses = List.of();
 
     public OrderGateway(GatewayConfig config) throws IOException {
-        final Principals.Principal principal =
-                Principals.read(config.principals()).require(config.principal());
+        final Principals.Principal principal = config.principals().read().require(config.principal());
         final CellPin cell = CellPin.storedIn(config.dataDir(), config.cluster().cellIdentity());
         journal = new SendJournal(config.dataDir(), config.id());
         final FreeSpace free = FreeSpace.of(config.dataDir());
@@ -108,6 +109,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         elections = new Elections(config.elections(), config.cell(), config.id());
         recording = driver.driveWhile(() ->
                 new WireRecording(runtime, driver.directory(), config.dataDir(), config.wireJournalMaxBytes(), free));
+        keys = new KeyRotation(config.keyRefresh());
         final VenueSessions sessions = new VenueSessions(config, group, mailbox);
         for (GatewayConfig.Account account : config.accounts()) {
             accounts.add(open(config, account, sessions));
@@ -116,7 +118,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         statusServer = new StatusServer(
                 config.httpHost(),
                 config.httpPort(),
-                GatewayMetrics.registry(statistics, () -> accountStatuses, recording::dropped, driver.counters()),
+                GatewayMetrics.registry(statistics, keys, () -> accountStatuses, recording::dropped, driver.counters()),
                 () -> status,
                 () -> writer.isConnected());
         statusServer.watch(free);
@@ -130,7 +132,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
 
     private Account open(GatewayConfig config, GatewayConfig.Account account, VenueSessions sessions)
             throws IOException {
-        final VenueKey key = account.credentials().load();
+        final SecretWatch<VenueKey> watch = keys.watch(account);
         final Route route = config.route().to(config.hosts(account));
         final AssetRiskGate gate =
                 new AssetRiskGate(new KillFiles(config.killFile(), account.id()), config.gateLimits(), disk);
@@ -142,7 +144,10 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                 gate,
                 writer,
                 statistics,
-                listener -> sessions.open(account, key, recording.of(account.id()), route, listener));
+                listener -> keys.open(
+                        account.id(),
+                        watch,
+                        key -> sessions.open(account, key, recording.of(account.id()), route, listener)));
         final Election election = elections.of(account.id());
         return new Account(
                 election,
@@ -171,6 +176,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             statusNs = nowNs;
             pulse.beat(nowNs);
             disk.look();
+            keys.poll(nowNs);
             accountStatuses =
                     accounts.stream().map(account -> account.status(nowNs)).toList();
             status = status();
@@ -250,7 +256,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             poll();
         }
         accounts.forEach(account -> CloseHelper.quietCloseAll(account.election(), account.gateway()));
-        CloseHelper.quietCloseAll(elections, statusServer, link);
+        CloseHelper.quietCloseAll(keys, elections, statusServer, link);
         driver.driveWhile(() -> {
             CloseHelper.quietClose(recording);
             return true;

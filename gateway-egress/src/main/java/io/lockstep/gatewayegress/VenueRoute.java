@@ -5,6 +5,7 @@ import io.lockstep.gatewayegress.venue.protocol.VenueHosts;
 import io.lockstep.process.net.Proxy;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.net.Trust;
+import io.lockstep.process.secrets.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -16,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param certificates a PEM file, or null for the certificates that Java trusts
  */
 record VenueRoute(@Nullable Proxy proxy, @Nullable Path certificates) {
-    static VenueRoute of(Config config) {
+    static VenueRoute of(Config config, Secrets secrets) {
         final String certificates = config.getString("certificates");
         return new VenueRoute(
-                Proxy.parse(config.getString("proxy")), certificates.isEmpty() ? null : Path.of(certificates));
+                Proxy.parse(Secrets.readOnce(secrets.value(config.getString("proxy")))),
+                certificates.isEmpty() ? null : Path.of(certificates));
     }
 
     /** @throws IOException if the hosts use TLS and the certificates cannot be read */

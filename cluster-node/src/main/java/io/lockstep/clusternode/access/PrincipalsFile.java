@@ -2,8 +2,9 @@ package io.lockstep.clusternode.access;
 
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.ErrorLines;
+import io.lockstep.process.secrets.PrincipalsSource;
+import io.lockstep.process.secrets.Secret;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -12,11 +13,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A member's principals, reloaded every second so that secrets can be added and revoked without a restart. */
+/** A member's principals, reloaded regularly so that secrets can be added and revoked without a restart. */
 public final class PrincipalsFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PrincipalsFile.class);
+    private static final long VAULT_RELOAD_SECONDS = 10;
 
-    private final Path file;
+    private final PrincipalsSource source;
     private final String ownName;
     private final ErrorLines errors = new ErrorLines(line -> LOG.warn("keeping the previous principals: {}", line));
     private final Set<String> namesWithRevokedSecrets = ConcurrentHashMap.newKeySet();
@@ -26,12 +28,13 @@ public final class PrincipalsFile implements AutoCloseable {
     private volatile Principals.Principal own;
 
     /** @throws IOException if the file is invalid, or lacks this member */
-    public PrincipalsFile(Path file, int memberId) throws IOException {
-        this.file = file;
+    public PrincipalsFile(PrincipalsSource source, int memberId) throws IOException {
+        this.source = source;
         ownName = "member-" + memberId;
-        current = Principals.read(file);
+        current = source.read();
         own = current.require(ownName);
-        final var _ = thread.scheduleWithFixedDelay(this::reload, 1, 1, TimeUnit.SECONDS);
+        final long seconds = source.secret() instanceof Secret.InVault ? VAULT_RELOAD_SECONDS : 1;
+        final var _ = thread.scheduleWithFixedDelay(this::reload, seconds, seconds, TimeUnit.SECONDS);
     }
 
     public Principals current() {
@@ -45,7 +48,7 @@ public final class PrincipalsFile implements AutoCloseable {
 
     private void reload() {
         try {
-            final Principals loaded = Principals.read(file);
+            final Principals loaded = source.read();
             own = loaded.require(ownName);
             for (Principals.Principal before : current.all()) {
                 if (!loaded.accepts(before.encodedWithFingerprint())) {

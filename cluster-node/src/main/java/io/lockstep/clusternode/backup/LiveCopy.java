@@ -62,7 +62,7 @@ final class LiveCopy implements AutoCloseable {
         this.own = own;
         this.data = data;
         this.watch = watch;
-        principal = Principals.read(config.principals()).require("member-" + config.id());
+        principal = config.principals().read().require("member-" + config.id());
         final CellPin cell = CellPin.storedIn(data.path(), config.cellIdentity());
         final Login login = new Login(principal, identity -> {
             if (identity

@@ -1,5 +1,7 @@
 package io.lockstep.edge;
 
+import io.lockstep.process.secrets.PrincipalsSource;
+import io.lockstep.process.secrets.Secrets;
 import com.typesafe.config.Config;
 import io.lockstep.history.download.HistorySettings;
 import io.lockstep.process.ConfigFiles;
@@ -25,7 +27,7 @@ public record EdgeConfig(
         @Nullable Path certificate,
         @Nullable Path certificateKey,
         String mode,
-        Path principals,
+        PrincipalsSource principals,
         @Nullable Path people,
         int sourceId,
         String strategies,
@@ -56,7 +58,7 @@ public record EdgeConfig(
                 null,
                 null,
                 "PAPER",
-                principals,
+                PrincipalsSource.inFile(principals),
                 null,
                 sourceId,
                 "",
@@ -82,7 +84,7 @@ public record EdgeConfig(
                 path(config, "certificate"),
                 path(config, "certificate-key"),
                 config.getString("mode"),
-                Path.of(config.getString("principals")),
+                PrincipalsSource.of(config, Secrets.of(config)),
                 Path.of(config.getString("people")),
                 config.getInt("source-id"),
                 config.getString("strategies"),

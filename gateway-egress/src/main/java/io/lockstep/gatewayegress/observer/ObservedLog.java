@@ -3,8 +3,8 @@ package io.lockstep.gatewayegress.observer;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.secrets.PrincipalsSource;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -32,10 +32,14 @@ public record ObservedLog(
 
     /** From the beginning of the log, as a reader if the file has one, or anonymously if there is no file. */
     public static ObservedLog of(ClusterAddress cluster, Path principalsFile) throws IOException {
-        if (Files.notExists(principalsFile)) {
+        return of(cluster, PrincipalsSource.inFile(principalsFile));
+    }
+
+    public static ObservedLog of(ClusterAddress cluster, PrincipalsSource source) throws IOException {
+        if (source.isMissingFile()) {
             return new ObservedLog(cluster, null, 0);
         }
-        final Principals principals = Principals.read(principalsFile);
+        final Principals principals = source.read();
         final Principals.Principal principal = principals.names().stream()
                 .map(principals::find)
                 .filter(Objects::nonNull)

@@ -10,6 +10,7 @@ import io.lockstep.gatewayingress.feed.Speed;
 import io.lockstep.gatewayingress.feed.Symbols;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.secrets.Secrets;
 import io.lockstep.venue.exchange.listing.Fees;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.request.AccountKeys;
@@ -69,7 +70,7 @@ public record VenueConfig(
                 Path.of(config.getString("data-dir")),
                 config.getString("source"),
                 symbols(config.getString("source"), config.getStringList("symbols")),
-                LiveSettings.of(config.getConfig("live")),
+                LiveSettings.of(config.getConfig("live"), Secrets.of(config)),
                 Speed.parse(config.getString("speed")),
                 config.getLong("seed"),
                 latency(config.getConfig("latency")),

@@ -100,7 +100,7 @@ final class Kill {
     private List<String> gatewayPrincipals() {
         final List<String> names = new ArrayList<>();
         try {
-            final Principals principals = Principals.read(config.principals());
+            final Principals principals = config.principals().read();
             for (String name : principals.names()) {
                 if (principals.require(name).role() == Role.GATEWAY) {
                     names.add(name);

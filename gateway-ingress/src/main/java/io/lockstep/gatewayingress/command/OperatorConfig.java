@@ -3,18 +3,25 @@ package io.lockstep.gatewayingress.command;
 import com.typesafe.config.Config;
 import io.lockstep.process.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.secrets.PrincipalsSource;
+import io.lockstep.process.secrets.Secrets;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of an operator's session; {@code ops/config/operator.conf} documents them. */
-public record OperatorConfig(ClusterAddress cluster, Path principals, String principal, int sourceId, long timeoutNs) {
+public record OperatorConfig(
+        ClusterAddress cluster, PrincipalsSource principals, String principal, int sourceId, long timeoutNs) {
+    public OperatorConfig(ClusterAddress cluster, Path principals, String principal, int sourceId, long timeoutNs) {
+        this(cluster, PrincipalsSource.inFile(principals), principal, sourceId, timeoutNs);
+    }
+
     /** @throws RuntimeException that names the invalid setting */
     public static OperatorConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("operator", file, settings);
         return new OperatorConfig(
                 ClusterAddress.of(config),
-                Path.of(config.getString("principals")),
+                PrincipalsSource.of(config, Secrets.of(config)),
                 config.getString("principal"),
                 config.getInt("source-id"),
                 config.getDuration("timeout").toNanos());

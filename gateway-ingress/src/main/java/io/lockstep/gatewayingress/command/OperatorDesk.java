@@ -52,8 +52,7 @@ public final class OperatorDesk implements Desk, AutoCloseable {
      */
     public OperatorDesk(OperatorConfig config, @Nullable String aeronDirectory) throws IOException {
         this.config = config;
-        final Principals.Principal principal =
-                Principals.read(config.principals()).require(config.principal());
+        final Principals.Principal principal = config.principals().read().require(config.principal());
         final long writerId = WriterId.draw();
         final String directory;
         if (aeronDirectory == null) {

@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.process.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.secrets.PrincipalsSource;
+import io.lockstep.process.secrets.Secrets;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** A feed's settings; {@code ops/config/feed.conf} says what each means. */
 public record FeedConfig(
         ClusterAddress cluster,
-        Path principals,
+        PrincipalsSource principals,
         String principal,
         int sourceId,
         String source,
@@ -27,9 +29,10 @@ public record FeedConfig(
     /** @throws RuntimeException that says what is wrong */
     public static FeedConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("feed", file, settings);
+        final Secrets secrets = Secrets.of(config);
         return new FeedConfig(
                 ClusterAddress.of(config),
-                Path.of(config.getString("principals")),
+                PrincipalsSource.of(config, secrets),
                 config.getString("principal"),
                 config.getInt("source-id"),
                 config.getString("source"),
@@ -38,7 +41,7 @@ public record FeedConfig(
                 config.getLong("seed"),
                 config.getDuration("silence-timeout").toNanos(),
                 ConfigFiles.length(config, "window-length"),
-                LiveSettings.of(config.getConfig("live")),
+                LiveSettings.of(config.getConfig("live"), secrets),
                 config.getString("http-host"),
                 config.getInt("http-port"));
     }

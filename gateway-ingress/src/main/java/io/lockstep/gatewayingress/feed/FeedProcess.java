@@ -70,8 +70,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
      */
     public FeedProcess(FeedConfig config, List<InstrumentKey> keys, Supplier<List<InstrumentKey>> cellFile)
             throws IOException {
-        final Principals.Principal principal =
-                Principals.read(config.principals()).require(config.principal());
+        final Principals.Principal principal = config.principals().read().require(config.principal());
         writer = new LogWriter(config.sourceId(), WriterId.draw(), config.windowLength());
         final MarketOrigin origin = FeedOrigin.of(config, keys);
         market = new MarketDataWriter(writer, origin);

@@ -10,6 +10,7 @@ import io.lockstep.gatewayingress.feed.Symbols;
 import io.lockstep.gatewayingress.feed.file.RecordingFormat;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.secrets.Secrets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public record RecordConfig(String source, List<InstrumentKey> symbols, Path to, 
                 symbols,
                 Path.of(config.getString("to")),
                 config.getDuration("for").toNanos(),
-                LiveSettings.of(config.getConfig("live")));
+                LiveSettings.of(config.getConfig("live"), Secrets.of(config)));
     }
 
     RecordingFormat.Writer format() {

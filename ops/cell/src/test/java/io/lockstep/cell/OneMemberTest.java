@@ -1,5 +1,6 @@
 package io.lockstep.cell;
 
+import io.lockstep.process.secrets.PrincipalsSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -328,7 +329,7 @@ final class OneMemberTest {
 
     private static ClusterDesk desk(ClusterAddress cluster, MediaDriver driver, CellHistory history, Replica replica)
             throws IOException {
-        return new ClusterDesk(cluster, driver.aeronDirectoryName(), history, replica, directory.resolve("principals"));
+        return new ClusterDesk(cluster, driver.aeronDirectoryName(), history, replica, PrincipalsSource.inFile(directory.resolve("principals")));
     }
 
     private static ObservedLog source(ClusterAddress cluster) throws IOException {

@@ -1,5 +1,6 @@
 package io.lockstep.edge.desk;
 
+import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.commands.input.LogInput;
@@ -34,13 +35,13 @@ public final class ClusterDesk implements Desk {
      * @throws IOException if it cannot be read, or has too many operators
      */
     public ClusterDesk(
-            ClusterAddress cluster, String aeronDirectory, CellHistory history, Replica replica, Path principals)
+            ClusterAddress cluster, String aeronDirectory, CellHistory history, Replica replica, PrincipalsSource principals)
             throws IOException {
         this.cluster = cluster;
         this.aeronDirectory = aeronDirectory;
         this.history = history;
         this.replica = replica;
-        this.principals = Principals.read(principals);
+        this.principals = principals.read();
         names = Files.readAllLines(principals).stream()
                 .map(line -> line.strip().split("\\s+"))
                 .filter(words -> words.length > 1 && words[1].equals(Role.OPERATOR.name()))

@@ -37,6 +37,8 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     protected final SecondLook secondLook;
     protected final SessionLife life;
     private final VenueProtocol protocol;
+    private final VenueKey key;
+    private final WireSecrets secrets;
     private final TimeQuestions timeQuestions;
     private final QueryFailures failures;
     private long nowNs;
@@ -50,7 +52,9 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
             WireJournal journal,
             Listener listener) {
         this.protocol = protocol;
-        wire = new JournalledWire(wires.open(this), journal, new WireSecrets(key.apiKey()));
+        this.key = key;
+        secrets = new WireSecrets(key.apiKey());
+        wire = new JournalledWire(wires.open(this), journal, secrets);
         anomalies = new Anomalies(wire::anomaly);
         fields = new FieldWatch(anomalies);
         clock = new VenueClock(settings.maxClockDifferenceNs());
@@ -149,6 +153,13 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
             LongConsumer send) {
         at(atNs);
         line.ask(atNs, life.isUp(), use, weight, limit, then, send);
+    }
+
+    /** Signs all further requests with another key, and reconnects in the next idle moment to authenticate with it. */
+    public final void rotateKey(long atNs, VenueKey next) {
+        secrets.add(next.apiKey());
+        key.replaceWith(next);
+        life.reconnectSoon(atNs, "the key was rotated");
     }
 
     @Override

@@ -63,6 +63,7 @@ public final class SessionLife {
     private long streamKeptNs;
     private long streamRenewedNs = Long.MIN_VALUE / 2;
     private long leaveByNs = Long.MAX_VALUE;
+    private String leaveReason = "";
     private boolean isLoggedOn;
     private String loggedFailure = "";
     private long ends;
@@ -137,7 +138,7 @@ public final class SessionLife {
         if (!clock.isGood(nowNs)) {
             end(nowNs, clock.isMeasured(nowNs) ? clock.describe() : clock.whyUnmeasured());
         } else if (nowNs >= leaveByNs || (leaveByNs != Long.MAX_VALUE && owner.isIdle())) {
-            leave(nowNs, "the venue announced that it will close the connection");
+            leave(nowNs, leaveReason);
         } else if (ageNs >= pace.tooOldNs() || (ageNs >= pace.oldNs() && owner.isIdle())) {
             leave(nowNs, "the connection is near the venue's maximum age");
         } else if (!isToldToWait(nowNs)) {
@@ -278,7 +279,13 @@ public final class SessionLife {
 
     /** The venue announced that it will close the connection. */
     public void onNotice(long nowNs) {
+        reconnectSoon(nowNs, "the venue announced that it will close the connection");
+    }
+
+    /** Reconnects as soon as no request is pending, and at the latest after the venue's notice period. */
+    void reconnectSoon(long nowNs, String reason) {
         leaveByNs = Math.min(leaveByNs, nowNs + pace.noticeNs());
+        leaveReason = reason;
     }
 
     // What happens

@@ -1,13 +1,21 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
 /**
- * Who an account is at the venue.
- *
- * @param apiKey its public half; it goes with every request, and is kept out of journals and logs all the same
- * @param passphrase that was chosen with the key; empty where the venue asks for none
+ * An account's credentials at the venue. All parts of a session share one instance, which the session updates when the key is
+ * rotated, so they must not cache its values.
  */
-public record VenueKey(String apiKey, RequestSigner signer, String passphrase) {
-    /** At a venue that asks for no passphrase. */
+public final class VenueKey {
+    private String apiKey;
+    private RequestSigner signer;
+    private String passphrase;
+
+    /** @param passphrase empty if the venue has none */
+    public VenueKey(String apiKey, RequestSigner signer, String passphrase) {
+        this.apiKey = apiKey;
+        this.signer = signer;
+        this.passphrase = passphrase;
+    }
+
     public VenueKey(String apiKey, RequestSigner signer) {
         this(apiKey, signer, "");
     }
@@ -15,6 +23,25 @@ public record VenueKey(String apiKey, RequestSigner signer, String passphrase) {
     /** An account of the paper venue that has no secret. */
     public static VenueKey unsigned(String apiKey) {
         return new VenueKey(apiKey, RequestSigner.unsigned());
+    }
+
+    /** Sent with every request, but kept out of journals and logs. */
+    public String apiKey() {
+        return apiKey;
+    }
+
+    public RequestSigner signer() {
+        return signer;
+    }
+
+    public String passphrase() {
+        return passphrase;
+    }
+
+    void replaceWith(VenueKey next) {
+        apiKey = next.apiKey;
+        signer = next.signer;
+        passphrase = next.passphrase;
     }
 
     @Override

@@ -48,8 +48,8 @@ final class KeyFileFuzzTest {
         Files.write(file, input);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--------"));
         try {
-            assertThat(KeyFile.signer(file).sign("symbol=BTCUSDT")).isNotEmpty();
-            assertThat(KeyFile.line(file)).isNotBlank();
+            assertThat(KeyFileTest.signer(file).sign("symbol=BTCUSDT")).isNotEmpty();
+            assertThat(KeyFileTest.line(file)).isNotBlank();
         } catch (IOException e) {
             assertThat(e).hasMessageContaining(file.toString());
         }

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.venue.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lockstep.process.secrets.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ final class KeyFileTest {
 
     @Test
     void plainTextIsAnHmacSecret() throws IOException {
-        final RequestSigner signer = KeyFile.signer(file("s\n", "r--------"));
+        final RequestSigner signer = signer(file("s\n", "r--------"));
         assertThat(signer.scheme()).isEqualTo(RequestSigner.Scheme.HMAC_SHA256);
         assertThat(signer.sign("timestamp=1795228576780"))
                 .isEqualTo("b140c31cfb0c143ebb05f770d4bd00f0d41861d215cbbf90faced92bd5a37ec6");
@@ -45,7 +46,7 @@ final class KeyFileTest {
     void aPrivateKeySaysItselfOfWhichKindItIs(String algorithm) throws IOException, GeneralSecurityException {
         final PrivateKey key =
                 KeyPairGenerator.getInstance(algorithm).generateKeyPair().getPrivate();
-        final RequestSigner signer = KeyFile.signer(file(pem(key), "r--------"));
+        final RequestSigner signer = signer(file(pem(key), "r--------"));
         assertThat(signer.scheme().name()).isEqualToIgnoringCase(algorithm);
         assertThat(signer.sign("a=1")).isEqualTo(RequestSigner.of(key).sign("a=1"));
     }
@@ -54,7 +55,7 @@ final class KeyFileTest {
     @ValueSource(strings = {"r--------", "rw-------", "r--r-----", "rw-rw----"})
     void aFileIsAcceptedAsKubernetesMountsIt(String permissions) throws IOException {
         final Path file = file("topsecret", permissions);
-        assertThat(KeyFile.line(Files.createSymbolicLink(file.resolveSibling("link"), file)))
+        assertThat(line(Files.createSymbolicLink(file.resolveSibling("link"), file)))
                 .isEqualTo("topsecret");
     }
 
@@ -62,9 +63,9 @@ final class KeyFileTest {
     @ValueSource(strings = {"rw-r--r--", "r-----r--", "r------w-", "rwxrwxrwx"})
     void aFileThatEveryUserCanAccessIsRefused(String permissions) throws IOException {
         final Path file = file("topsecret", permissions);
-        assertThatThrownBy(() -> KeyFile.signer(file))
+        assertThatThrownBy(() -> signer(file))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("chmod 400")
+                .hasMessageContaining("chmod 600")
                 .hasMessageNotContaining("topsecret");
     }
 
@@ -80,7 +81,7 @@ final class KeyFileTest {
             })
     void whatIsNoKeyIsRefused(String text) throws IOException {
         final Path file = file(text, "r--------");
-        assertThatThrownBy(() -> KeyFile.signer(file)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> signer(file)).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -88,16 +89,26 @@ final class KeyFileTest {
         final KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(1_024);
         final Path small = file(pem(generator.generateKeyPair().getPrivate()), "r--------");
-        assertThatThrownBy(() -> KeyFile.signer(small)).hasMessageContaining("bits");
+        assertThatThrownBy(() -> signer(small)).hasMessageContaining("bits");
         Files.delete(small);
         final Path elliptic =
                 file(pem(KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate()), "r--------");
-        assertThatThrownBy(() -> KeyFile.signer(elliptic)).hasMessageContaining("neither");
-        assertThatThrownBy(() -> KeyFile.signer(directory.resolve("absent"))).hasMessageContaining("cannot read");
+        assertThatThrownBy(() -> signer(elliptic)).hasMessageContaining("neither");
+        assertThatThrownBy(() -> signer(directory.resolve("absent"))).hasMessageContaining("cannot read");
     }
 
     @Test
     void anApiKeyIsOneWord() throws IOException {
-        assertThat(KeyFile.line(file("k-1\n", "r--------"))).isEqualTo("k-1");
+        assertThat(line(file("k-1\n", "r--------"))).isEqualTo("k-1");
+    }
+
+    static RequestSigner signer(Path file) throws IOException {
+        final Secret secret = new Secret.InFile(file);
+        return KeyParser.signer(secret, secret.read());
+    }
+
+    static String line(Path file) throws IOException {
+        final Secret secret = new Secret.InFile(file);
+        return KeyParser.word(secret, secret.read());
     }
 }

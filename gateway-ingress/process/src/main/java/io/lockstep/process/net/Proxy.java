@@ -45,17 +45,17 @@ public record Proxy(Kind kind, String host, int port, String user, String passwo
         final URI uri;
         try {
             uri = new URI(text.contains("://") ? text.strip() : "http://" + text.strip());
-        } catch (URISyntaxException e) {
-            throw failure(e);
+        } catch (URISyntaxException _) {
+            throw failure();
         }
         final String host = uri.getHost();
         if (host == null) {
-            throw failure(null);
+            throw failure();
         }
         final Kind kind = switch (String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT)) {
             case "http", "https" -> Kind.HTTP;
             case "socks", "socks5", "socks5h" -> Kind.SOCKS5;
-            default -> throw failure(null);
+            default -> throw failure();
         };
         final String[] login = String.valueOf(uri.getRawUserInfo() == null ? "" : uri.getRawUserInfo())
                 .split(":", 2);
@@ -68,10 +68,9 @@ public record Proxy(Kind kind, String host, int port, String user, String passwo
     }
 
     /** Names no part of the text: there may be a password in it. */
-    private static IllegalArgumentException failure(@Nullable Exception cause) {
+    private static IllegalArgumentException failure() {
         return new IllegalArgumentException(
-                "proxy must be http://HOST:PORT or socks5://HOST:PORT, optionally with USER:PASSWORD@" + " before HOST",
-                cause);
+                "proxy must be http://HOST:PORT or socks5://HOST:PORT, optionally with USER:PASSWORD@ before HOST");
     }
 
     private static String decoded(String text) {

@@ -1,13 +1,14 @@
 package io.lockstep.process.secrets;
 
 import com.typesafe.config.Config;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the text of a secret setting into a {@link Secret}: {@code file:PATH}, {@code env:NAME} or {@code vault:MOUNT/PATH#FIELD}.
- * Nothing is read yet. Malformed references throw an {@link IllegalArgumentException}.
+ * Malformed references throw an {@link IllegalArgumentException}.
  */
 public final class Secrets {
     private static final String FILE = "file:";
@@ -41,6 +42,19 @@ public final class Secrets {
     /** For a setting that holds a file name, unless it is a reference. */
     public Secret file(String text) {
         return parse(text, name -> new Secret.InFile(Path.of(name)));
+    }
+
+    /**
+     * Reads a setting that is needed only at start-up.
+     *
+     * @throws IllegalArgumentException if the secret cannot be read
+     */
+    public static String readOnce(Secret secret) {
+        try {
+            return secret.read();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     private Secret parse(String text, Function<String, Secret> plain) {

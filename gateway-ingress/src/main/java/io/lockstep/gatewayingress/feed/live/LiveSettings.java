@@ -10,6 +10,7 @@ import io.lockstep.process.net.Proxy;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.net.Trust;
 import io.lockstep.process.net.VenueBodies;
+import io.lockstep.process.secrets.Secrets;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.URI;
@@ -58,7 +59,7 @@ public record LiveSettings(
     }
 
     /** @throws RuntimeException if a setting is invalid */
-    public static LiveSettings of(Config config) {
+    public static LiveSettings of(Config config, Secrets secrets) {
         final Map<Venue, Hosts> hosts = new EnumMap<>(Venue.class);
         for (final Exchange exchange : VenueRegistry.EXCHANGES) {
             final FeedAdapter adapter = FeedAdapter.of(exchange);
@@ -67,7 +68,7 @@ public record LiveSettings(
         final String certificates = config.getString("certificates");
         return new LiveSettings(
                 hosts,
-                Proxy.parse(config.getString("proxy")),
+                Proxy.parse(Secrets.readOnce(secrets.value(config.getString("proxy")))),
                 certificates.isEmpty() ? null : Path.of(certificates),
                 config.getDuration("rules-refresh").toNanos(),
                 Path.of(config.getString("bans")));

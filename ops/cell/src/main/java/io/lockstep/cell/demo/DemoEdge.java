@@ -56,7 +56,7 @@ final class DemoEdge implements AutoCloseable {
         final People people =
                 new People(List.of(new Person(YOU, ROLES, YOU, null), new Person(SECOND, ROLES, SECOND, null)));
         final ClusterDesk desk =
-                new ClusterDesk(cell.address(), aeronDirectory, history, observer::ask, cell.principals());
+                new ClusterDesk(cell.address(), aeronDirectory, history, observer::ask, config.principals());
         edge = new Edge(config, observer::ask, history, people, desk, new Wishes());
     }
 
