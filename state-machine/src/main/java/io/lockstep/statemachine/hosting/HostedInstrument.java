@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.hosting;
 
+import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.OrderType;
@@ -35,12 +37,8 @@ final class HostedInstrument implements Instrument {
         this.leg = leg;
         shard = leg.shard();
         scale = new Scale(shard.instrument().priceExponent(), shard.instrument().unitsPerLot());
-        final String market = switch (shard.instrument().venue()) {
-            case BINANCE_SPOT -> ".spot";
-            case BINANCE_USDM -> ".usdm";
-            default -> ".okx";
-        };
-        nameWithMarket = symbol() + market;
+        nameWithMarket = VenueRegistry.instrumentName(
+                Venue.valueOf(shard.instrument().venue().name()), symbol());
         name = nameWithMarket + "#" + shard.account().accountId();
     }
 
