@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What never ends in a strategy of a jar ends with the strategy alone. */
 @Tag("slow")
 final class EndlessStrategyTest {
-    private static final String LOOP = "does a loop never end?";
-    private static final String DEEP = "does a method call itself?";
+    private static final String LOOP = "check for an endless loop";
+    private static final String DEEP = "check for endless recursion";
 
     @TempDir
     private Path folder;

@@ -86,7 +86,7 @@ final class PaperMarketTest {
         assertThat(market.events()).containsExactly("BUY 1 at 100.01", "SELL 1 at 97");
     }
 
-    /** The recipe in strategy.md. */
+    /** The recipe in tick-strategies.md. */
     @Test
     void shouldLeaveABracketOnASignal() {
         final PaperMarket market = new PaperMarket(LeavesBracket::new);
@@ -146,7 +146,7 @@ final class PaperMarketTest {
         }
     }
 
-    /** The recipe in strategy.md. */
+    /** The recipe in tick-strategies.md. */
     @Test
     void shouldTrailAStop() {
         final PaperMarket market = new PaperMarket(context -> watch(context, "1 h", _ -> {

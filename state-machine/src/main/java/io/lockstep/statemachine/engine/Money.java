@@ -1,11 +1,11 @@
 package io.lockstep.statemachine.engine;
 
-/** Arithmetic on amounts: whole numbers, products in 128 bits, overflow told and never wrapped. */
+/** Integer arithmetic on amounts, with 128-bit products. An overflow is reported and never wraps. */
 public final class Money {
-    /** What a function returns where the result does not fit. No amount has this value. */
+    /** The result of a calculation that overflows. No amount has this value. */
     public static final long OVERFLOW = Long.MIN_VALUE;
 
-    /** Parts per million in one: what a rate in ppm is divided by. */
+    /** One million: the divisor of a rate in ppm. */
     public static final long PPM = 1_000_000;
 
     private static final long DIGIT = (1L << Integer.SIZE) - 1;

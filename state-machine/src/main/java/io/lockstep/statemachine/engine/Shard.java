@@ -18,7 +18,7 @@ import io.lockstep.statemachine.engine.risk.RiskScope;
 
 /** One account on one instrument: its position, its exposure and its risk state. */
 public final class Shard {
-    /** In place of a shard's number: none. */
+    /** The id that stands for no shard. */
     public static final int NONE = 65_535;
 
     private static final int MAX_LEVERAGE = 1_000;
@@ -64,12 +64,12 @@ public final class Shard {
         return book.instrument();
     }
 
-    /** Which positions it may have. */
+    /** NET, or in hedge mode LONG or SHORT. */
     public PositionSide positionSide() {
         return side;
     }
 
-    /** Where its fills are posted. */
+    /** Its ledger accounts and wallet balances. */
     public ShardAccounts accounts() {
         return accounts;
     }
@@ -92,7 +92,7 @@ public final class Shard {
         return exposure;
     }
 
-    /** Its limits, its trading state, and what it has counted. */
+    /** Its risk limits, trading state and rate counters. */
     public RiskScope scope() {
         return scope;
     }
@@ -109,7 +109,7 @@ public final class Shard {
         return marginMode;
     }
 
-    /** 0 where nobody has told it: then nothing is known of margin. */
+    /** 0 until an operator or a gateway has reported it. */
     public int leverage() {
         return leverage;
     }
@@ -141,7 +141,7 @@ public final class Shard {
         return tradeIds;
     }
 
-    /** Number of its open orders that may only reduce. */
+    /** The number of its open reduce-only orders. */
     public int reduceOnlyOrders() {
         return reduceOnlyOrders;
     }

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.lockstep.statemachine.story.RandomPortfolios;
 import io.lockstep.statemachine.story.RandomTrading;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Tag;
@@ -50,5 +51,21 @@ final class AllocationTest {
         }
         assertThat(allocated).isZero();
         assertThat(trading.pairOrders()).isGreaterThan(1_000);
+    }
+
+    /** Includes the strategy's own calls: bars, an indicator, a schedule, a ranking, targets, exits and limit orders. */
+    @Test
+    void shouldAllocateNothingForPortfolios() {
+        final RandomPortfolios trading = new RandomPortfolios(3);
+        long allocated = Long.MAX_VALUE;
+        for (int round = 0; round < 20 && allocated > 0; round++) {
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            for (int i = 0; i < INPUTS / 4; i++) {
+                trading.step(false);
+            }
+            allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        }
+        assertThat(allocated).isZero();
+        assertThat(trading.fills()).isGreaterThan(5_000);
     }
 }

@@ -54,7 +54,7 @@ public final class KeptStrategies implements StrategyFactory {
             return StrategyJar.kept(file).kinds().stream()
                     .filter(known -> known.id().equals(kind))
                     .findFirst()
-                    .orElseThrow(() -> damaged(file, "it holds something else"));
+                    .orElseThrow(() -> damaged(file, "it contains another strategy or version"));
         } catch (StrategyJarException e) {
             throw damaged(file, String.valueOf(e.getMessage()));
         }
@@ -74,7 +74,7 @@ public final class KeptStrategies implements StrategyFactory {
             kind.write(half);
             Files.move(half, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new MissingStrategyError("the strategy " + kind.id() + " cannot be kept as " + file + ": " + e);
+            throw new MissingStrategyError("the strategy " + kind.id() + " cannot be saved as " + file + ": " + e);
         }
     }
 

@@ -73,10 +73,10 @@ public final class StrategyFolder implements StrategyFactory {
             found = kinds().stream()
                     .filter(known -> known.id().equals(kind))
                     .findFirst()
-                    .orElseThrow(() -> new MissingStrategyError("the log has the strategy " + kind
-                            + ", and no jar in " + where
-                            + " has it. Copy its jar there from a machine that has it, and start this"
-                            + " member again; ./lockstep strategy check FILE.jar tells a jar's version"));
+                    .orElseThrow(
+                            () -> new MissingStrategyError(
+                                    "the log has the strategy " + kind + ", but no jar in " + where
+                                            + " contains it. Copy its jar there and restart this member; ./lockstep strategy check FILE.jar prints a jar's version"));
             kept.keep(found);
         }
         return found.create(context);

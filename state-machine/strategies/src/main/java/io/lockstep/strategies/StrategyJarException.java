@@ -15,7 +15,7 @@ public final class StrategyJarException extends IllegalArgumentException {
     private final transient List<Finding> findings;
 
     StrategyJarException(Path jar, List<Finding> findings) {
-        super(jar + " cannot be used, since members could decide differently:"
+        super(jar + " cannot be used, because it is not deterministic:"
                 + findings.stream().map(finding -> "\n  " + finding).collect(Collectors.joining()));
         this.findings = findings;
     }

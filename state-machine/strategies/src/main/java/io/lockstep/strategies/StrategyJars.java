@@ -86,8 +86,8 @@ public final class StrategyJars implements StrategyFactory {
         }
         final StrategyKind known = byId.get(kind);
         if (known == null) {
-            throw new MissingStrategyError(
-                    "the log has the strategy " + kind + ", and none of " + byId.keySet() + " is it");
+            throw new MissingStrategyError("the log has the strategy " + kind + ", but the jars contain only "
+                    + byId.keySet() + ": supply the jar of that version");
         }
         return known.create(context);
     }

@@ -85,9 +85,9 @@ public record StrategyKind(String name, String version, Path jar, Constructor<?>
             if (e.getCause() instanceof RuntimeException thrown) {
                 throw thrown;
             }
-            throw new IllegalStateException(id() + " cannot be made", e.getCause());
+            throw new IllegalStateException(id() + " cannot be constructed", e.getCause());
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(id() + " cannot be made", e);
+            throw new IllegalStateException(id() + " cannot be constructed", e);
         }
     }
 }

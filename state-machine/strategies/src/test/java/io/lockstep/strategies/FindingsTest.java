@@ -40,23 +40,23 @@ final class FindingsTest {
         count.set(System.currentTimeMillis());                          | System.currentTimeMillis()| context.nowNs()
         count.set(java.time.Instant.now().getNano());                   | Instant.now()             | context.nowNs()
         count.set(java.time.Instant.now().getNano());                   | Instant.getNano()         | context.nowNs()
-        count.set((long) (Math.random() * 5));                          | Math.random()             | no randomness
-        count.set(new java.util.Random(7).nextLong());                  | new Random                | no randomness
-        count.set(java.util.concurrent.ThreadLocalRandom.current().nextInt()); | ThreadLocalRandom.current() | no randomness
+        count.set((long) (Math.random() * 5));                          | Math.random()             | randomness
+        count.set(new java.util.Random(7).nextLong());                  | new Random                | randomness
+        count.set(java.util.concurrent.ThreadLocalRandom.current().nextInt()); | ThreadLocalRandom.current() | randomness
         System.out.println(shard.shardId());                            | System.out                | archive log --why
-        count.set(shard.hashCode());                                    | Object.hashCode()         | differs from member to member
-        count.set(System.identityHashCode(shard));                      | System.identityHashCode() | differs from member to member
+        count.set(shard.hashCode());                                    | Object.hashCode()         | differs between members
+        count.set(System.identityHashCode(shard));                      | System.identityHashCode() | differs between members
         count.set(("" + shard).length());                               | the text of a Shard       | identity
         new Thread(() -> count.set(1)).start();                         | new Thread                | context.schedule
-        synchronized (this) { count.set(1); }                           | synchronized              | no threads
+        synchronized (this) { count.set(1); }                           | synchronized              | threads
         for (Object o : new java.util.HashMap<Integer, Integer>().keySet()) count.set(1); | new HashMap | context.variable
         count.set(java.util.Set.of(1, 2, 3).iterator().next());         | Set.of()                  | context.variable
-        count.set("I".toLowerCase().length());                          | String.toLowerCase()      | language
+        count.set("I".toLowerCase().length());                          | String.toLowerCase()      | locale
         count.set("I".getBytes().length);                               | String.getBytes()         | character set
         count.set((long) (quantityLots.get() * 1.5));                   | floating point            | @FloatingPoint
         assert count.get() > 0;                                         | Class.desiredAssertionStatus() | Use if
         try { count.set(1); } catch (Throwable t) { count.set(2); }     | catches Throwable         | RuntimeException
-        try { Class.forName("x"); } catch (Exception e) { count.set(2); } | Class.forName()         | no reflection
+        try { Class.forName("x"); } catch (Exception e) { count.set(2); } | Class.forName()         | reflection
         shard.setMargin(null, 5);                                       | Shard.setMargin()         | not for strategies
         count.set(Long.getLong("x", 5));                                | Long.getLong()            | context.parameter
         java.util.function.LongSupplier s = System::nanoTime; count.set(s.getAsLong()); | System.nanoTime() | context.nowNs()
@@ -188,7 +188,7 @@ final class FindingsTest {
             """;
         assertThat(findings(TestJars.strategy("Dip", "count.set(Helper.now());"), helper))
                 .singleElement()
-                .hasToString("demo.Helper.now, line 4: System.nanoTime(): it is the clock of one machine. Use"
+                .hasToString("demo.Helper.now, line 4: System.nanoTime(): it reads the system clock. Use"
                         + " context.nowNs()");
     }
 }

@@ -54,6 +54,7 @@ public final class PaperCell implements Cell {
     private final VirtualLog log;
     private final PaperVenue venue;
     private final VirtualFeed feed;
+    private final VirtualDesk desk;
     private final Commands commands;
     private final List<PaperGateway> gateways = new ArrayList<>();
     private final Slots<SimulatedInstrument> instruments = new Slots<>();
@@ -77,7 +78,7 @@ public final class PaperCell implements Cell {
         venue.listings().all().forEach(this::define);
         deferred = new DeferredOrders(log.state(), instruments, venueDesk);
         candles = new CandleFeed(log, venueDesk, settings.latency, instruments, deferred, () -> runUntil(log.nowNs()));
-        final VirtualDesk desk = new VirtualDesk(log);
+        desk = new VirtualDesk(log);
         try {
             new CellApply(desk, settings.cell, ANSWERED_NS).apply();
         } catch (IOException e) {
@@ -226,6 +227,11 @@ public final class PaperCell implements Cell {
     @Override
     public MarketData market() {
         return feed;
+    }
+
+    /** The operator's session. */
+    VirtualDesk desk() {
+        return desk;
     }
 
     public PaperVenue venue() {

@@ -4,8 +4,8 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.market.Instrument;
 
 /**
- * What a shard holds and what it made: a view of its accounts in the ledger. The average price is not kept: it is
- * {@code costUnits / units}, and keeping the cost instead loses nothing to rounding.
+ * A shard's position and PnL, read from its ledger accounts. The average price is {@code costUnits / units}; storing the cost avoids
+ * rounding errors.
  */
 public final class Position {
     private final LedgerAccount quantity;
@@ -37,12 +37,12 @@ public final class Position {
         lots = units() / unitsPerLot;
     }
 
-    /** Whole lots, signed: negative is short. What a fee in the base asset leaves of a lot is not counted. */
+    /** Whole lots; negative if short. A fraction that a fee in the base asset leaves is not counted. */
     public long lots() {
         return lots;
     }
 
-    /** The same exactly: of the base asset, or of the quote asset where inverse. */
+    /** The exact position in 10^-8 of the base asset, or for inverse contracts of the quote asset. */
     public long units() {
         return -quantity.balanceUnits;
     }
@@ -52,22 +52,22 @@ public final class Position {
         return cost.balanceUnits;
     }
 
-    /** Profit of what was closed, before fees and funding, in the settlement asset. */
+    /** Realised PnL before fees and funding, in the settlement asset. */
     public long realisedUnits() {
         return -realised.balanceUnits;
     }
 
-    /** Paid in the settlement asset, or valued in it; negative is earned. */
+    /** Fees paid, valued in the settlement asset; negative for a rebate. */
     public long feesUnits() {
         return fees.balanceUnits;
     }
 
-    /** Received; negative was paid. */
+    /** Funding received; negative if paid. */
     public long fundingUnits() {
         return -funding.balanceUnits;
     }
 
-    /** Profit of closing now at a price, before fees; {@link Money#OVERFLOW} if it does not fit. */
+    /** Unrealised PnL at a price, before fees; {@link Money#OVERFLOW} if it overflows. */
     public long unrealisedUnits(Instrument instrument, long priceTicks) {
         final long value = instrument.valueUnits(priceTicks, units());
         return value == Money.OVERFLOW ? Money.OVERFLOW : Money.add(value, -costUnits());

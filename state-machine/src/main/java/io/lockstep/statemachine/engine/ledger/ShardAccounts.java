@@ -58,22 +58,22 @@ public final class ShardAccounts {
         return account;
     }
 
-    /** What the venue holds of the settlement asset. */
+    /** The wallet balance in the settlement asset. */
     public long walletUnits() {
         return wallet.balanceUnits();
     }
 
-    /** Whether the venue has told what it holds of the settlement asset, so that it can be relied on. */
+    /** Whether the venue has reported the balance of the settlement asset. */
     public boolean isWalletKnown() {
         return wallet.isOpened();
     }
 
-    /** Of spot: what the venue holds of the asset that quantities count in. */
+    /** On spot, the wallet balance in the base asset. */
     public long heldUnits() {
         return heldQuantity.balanceUnits();
     }
 
-    /** Of spot: whether the venue has told it. */
+    /** On spot, whether the venue has reported the balance of the base asset. */
     public boolean isHeldKnown() {
         return heldQuantity.isOpened();
     }

@@ -3,14 +3,13 @@ package io.lockstep.statemachine.engine.market;
 import io.lockstep.statemachine.engine.Money;
 
 /**
- * What is traded at one venue, in whole numbers: prices in ticks, quantities in lots, money in units of 10^-8.
+ * A product at one venue. Prices are in ticks, quantities in lots, and money in units of 10^-8.
  *
- * <p>A quantity counts in the base asset and is worth its price in the quote asset; where inverse, it counts in the quote
- * asset and is worth one over the price in the base asset, and a rising price makes it cost less: its value is negative.
- * So profit is always the value now less the value then, in the settlement asset.
+ * <p>A quantity is in the base asset and is valued in the quote asset. For an inverse contract it is in the quote asset, and its value in
+ * the base asset is negative, so that PnL is always the current value less the entry value.
  */
 public final class Instrument {
-    /** Money of every asset is counted in 10^this of it. */
+    /** Amounts of every asset are in 10 to the power of this. */
     public static final int UNIT_EXPONENT = -8;
 
     private static final int MAX_EXPONENT = 18;
@@ -153,7 +152,7 @@ public final class Instrument {
                 : Money.multiplyDivide(worthUnits, priceDivisor, units);
     }
 
-    /** A quantity's worth at a price for limits, in the quote asset; {@link Money#OVERFLOW} if it does not fit. */
+    /** The notional value in the quote asset; {@link Money#OVERFLOW} if it overflows. */
     public long notionalUnits(long priceTicks, long quantityLots) {
         final long units = Money.multiply(quantityLots, unitsPerLot);
         return units == Money.OVERFLOW || terms.kind().isInverse() ? units : valueUnits(priceTicks, units);
@@ -177,7 +176,7 @@ public final class Instrument {
         return quantityAssetId;
     }
 
-    /** Of profit and loss, margin and funding. */
+    /** The asset of PnL, margin and funding. */
     public int settleAssetId() {
         return settleAssetId;
     }

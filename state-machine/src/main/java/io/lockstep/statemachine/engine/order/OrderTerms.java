@@ -1,6 +1,6 @@
 package io.lockstep.statemachine.engine.order;
 
-/** What is wanted of an order, whoever wants it; by default a limit order, good till cancelled, with one attempt. */
+/** The terms of an order. The default is a good-till-cancelled limit order with one attempt. */
 public final class OrderTerms {
     private static final long MAX_RETRY_WINDOW_NS = 3_600_000_000_000L;
 
@@ -22,7 +22,7 @@ public final class OrderTerms {
     int retries;
     long retryWindowNs;
 
-    /** Forgets all that was said but for these. */
+    /** Resets all other terms to their defaults. */
     public OrderTerms begin(Side newSide, long newQuantityLots) {
         side = newSide;
         type = OrderType.LIMIT;
@@ -81,7 +81,7 @@ public final class OrderTerms {
         return this;
     }
 
-    /** Of a triggered type. */
+    /** Sets the trigger of a stop, take-profit or trailing stop. */
     public OrderTerms trigger(TriggerBy newTriggerBy, long newTriggerTicks, long newTrailingPpm) {
         triggerBy = newTriggerBy;
         triggerTicks = newTriggerTicks;
@@ -110,7 +110,7 @@ public final class OrderTerms {
         return this;
     }
 
-    /** Further attempts for what an attempt leaves unfilled. */
+    /** Sets the number of further attempts for an unfilled quantity. */
     public OrderTerms retries(int newRetries) {
         retries = newRetries;
         return this;
@@ -159,7 +159,7 @@ public final class OrderTerms {
         return type.isAtMarket() || timeInForce == TimeInForce.IOC || timeInForce == TimeInForce.FOK;
     }
 
-    /** 0 where it is at market. */
+    /** 0 for a market order. */
     public long priceTicks() {
         return priceTicks;
     }
@@ -168,32 +168,32 @@ public final class OrderTerms {
         return quantityLots;
     }
 
-    /** 0 where nothing triggers it; of a trailing stop it follows the price. */
+    /** 0 without a trigger. For a trailing stop it follows the price. */
     public long triggerTicks() {
         return triggerTicks;
     }
 
-    /** Of a trailing stop: how far the price may come back from its best. */
+    /** The distance of a trailing stop from the best price. */
     public long trailingPpm() {
         return trailingPpm;
     }
 
-    /** Of an iceberg: what is shown. */
+    /** The visible quantity of an iceberg. */
     public long displayLots() {
         return displayLots;
     }
 
-    /** Of a TWAP: over how long. */
+    /** The duration of a TWAP. */
     public long durationNs() {
         return durationNs;
     }
 
-    /** Of GTD. */
+    /** The expiry of a GTD order. */
     public long expiresNs() {
         return expiresNs;
     }
 
-    /** Of a TWAP: in how many parts. */
+    /** The number of slices of a TWAP. */
     public int slices() {
         return slices;
     }

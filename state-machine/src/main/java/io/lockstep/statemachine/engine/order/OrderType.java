@@ -1,23 +1,23 @@
 package io.lockstep.statemachine.engine.order;
 
-/** How the price binds, and what must happen first. */
+/** The type of an order. The engine holds triggered types, so the venue need not support them. */
 public enum OrderType {
-    /** Any price. */
+    /** Fills at any price. */
     MARKET,
-    /** This price or better. */
+    /** Fills at its price or better. */
     LIMIT,
-    /** At market, once the price has come to the trigger, against us: up for a purchase, down for a sale. */
+    /** A market order, sent when the price rises to the trigger for a buy, or falls to it for a sell. */
     STOP_MARKET,
-    /** At its price, once triggered like a stop. */
+    /** A limit order, triggered like a stop. */
     STOP_LIMIT,
-    /** At market, once the price has come to the trigger, in our favour: down for a purchase, up for a sale. */
+    /** A market order, sent when the price falls to the trigger for a buy, or rises to it for a sell. */
     TAKE_PROFIT_MARKET,
-    /** At its price, once triggered like a take-profit. */
+    /** A limit order, triggered like a take-profit. */
     TAKE_PROFIT_LIMIT,
-    /** At market, once the price has come back so far from the best it has been. */
+    /** A market order, sent when the price has retraced by a distance from its best. */
     TRAILING_STOP;
 
-    /** Whether it waits for a trigger; the engine watches for it, so no venue need know such orders. */
+    /** Whether it waits in the engine for a trigger price. */
     public boolean isTriggered() {
         return this != MARKET && this != LIMIT;
     }
@@ -27,7 +27,7 @@ public enum OrderType {
         return this != LIMIT && this != STOP_LIMIT && this != TAKE_PROFIT_LIMIT;
     }
 
-    /** What is sent to the venue. */
+    /** The type that the venue receives. */
     public OrderType sent() {
         return isAtMarket() ? MARKET : LIMIT;
     }

@@ -1,6 +1,6 @@
 package io.lockstep.statemachine.engine.order;
 
-/** What an order does. */
+/** The side of an order. */
 public enum Side {
     BUY(1),
     SELL(-1);
@@ -11,7 +11,7 @@ public enum Side {
         this.sign = sign;
     }
 
-    /** +1 for BUY, -1 for SELL: what one lot does to a position. */
+    /** +1 for BUY and -1 for SELL. */
     public int sign() {
         return sign;
     }

@@ -6,18 +6,17 @@ import io.lockstep.statemachine.engine.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a strategy or an operator wants, worked by attempts EA-1, EA-2, … until it is filled, cancelled or hopeless. A
- * row of {@link SyntheticOrders}, used again after it was forgotten: nobody keeps one beyond a call; an order is
- * remembered by its id.
+ * An order of a strategy or an operator, executed through attempts EA-1, EA-2, … at the venue. The engine reuses the object, so keep
+ * the order id and not the object beyond a callback.
  */
 public final class SyntheticOrder {
-    /** Whose order it is when no strategy's. */
+    /** The strategy id of an operator's order. */
     public static final int NO_STRATEGY = 65_535;
 
-    /** In place of an order's number: none. */
+    /** The id that stands for no order. */
     public static final long NONE = 0;
 
-    /** What an order is on its way to. */
+    /** The pending intention for an order. */
     public enum Goal {
         /** To be filled as it is. */
         FILL,
@@ -120,7 +119,7 @@ public final class SyntheticOrder {
         return strategyId;
     }
 
-    /** What is wanted, as it was amended. */
+    /** The terms, including amendments. */
     public OrderTerms terms() {
         return terms;
     }
@@ -141,7 +140,7 @@ public final class SyntheticOrder {
         return filledLots;
     }
 
-    /** What is still wanted; negative after an overfill. */
+    /** The unfilled quantity; negative after an overfill. */
     public long leavesLots() {
         return terms.quantityLots - filledLots;
     }
@@ -177,7 +176,7 @@ public final class SyntheticOrder {
         return slicesLeft <= 1 ? leaves : Math.min(leaves, Math.ceilDiv(leaves, slicesLeft * step) * step);
     }
 
-    /** Whether all that its attempt can do, and at once, is to make a derivative's position smaller. */
+    /** Whether its attempt is immediate, and can only reduce a derivative position. */
     public boolean onlyCloses() {
         final Shard on = shard();
         final long closableLots = -terms.side.sign() * on.position().lots();
@@ -193,12 +192,12 @@ public final class SyntheticOrder {
         return state.isFinal();
     }
 
-    /** Why it ended unfilled, where the engine decided it, or why it still waits; NONE otherwise. */
+    /** Why the engine ended it unfilled, or why it is waiting; otherwise NONE. */
     public RejectReason reason() {
         return reason;
     }
 
-    /** Further attempts it may make on its own for what an attempt leaves. */
+    /** The remaining retries for an unfilled quantity. */
     public int retriesLeft() {
         return retriesLeft;
     }
@@ -224,7 +223,7 @@ public final class SyntheticOrder {
         return newQuantityLots;
     }
 
-    /** What the shard's exposure holds for it. */
+    /** The quantity that is reserved for it in the shard's exposure. */
     public long reservedLots() {
         return reservedLots;
     }
@@ -238,32 +237,32 @@ public final class SyntheticOrder {
         return listKind;
     }
 
-    /** The other one of its pair; {@link #NONE} where it has none. */
+    /** The other order of its OCO or the other exit of its bracket; {@link #NONE} if there is none. */
     public long partnerId() {
         return partnerId;
     }
 
-    /** The order whose fills it waits for, or follows. */
+    /** The entry order whose fills release it. */
     public long parentId() {
         return parentId;
     }
 
-    /** The first order that waits for its fills, or follows them. */
+    /** The first order that its fills release. */
     public long childId() {
         return childId;
     }
 
-    /** Whether it waits for its turn in a list. */
+    /** Whether it waits for another order. */
     public boolean isHeld() {
         return held;
     }
 
-    /** Whether what it waited for has come; always so where it waits for no price. */
+    /** Whether its trigger price was reached; true for an order without a trigger. */
     public boolean isTriggered() {
         return triggered;
     }
 
-    /** Whether it is being cancelled because its time is over. */
+    /** Whether it is being cancelled because it has expired. */
     public boolean hasExpired() {
         return expired;
     }
@@ -295,7 +294,7 @@ public final class SyntheticOrder {
         return state == OrderState.WAITING && reservedLots > 0 && terms.algorithm != Algorithm.TWAP;
     }
 
-    /** Whether it waits for a price. */
+    /** Whether it waits for its trigger price. */
     public boolean isArmed() {
         return state == OrderState.WAITING && !held && !triggered;
     }

@@ -1,6 +1,6 @@
 package io.lockstep.statemachine.engine.order;
 
-/** How long an order is worked. */
+/** How long an order stays valid. */
 public enum TimeInForce {
     /** Good till cancelled. */
     GTC,
@@ -8,10 +8,10 @@ public enum TimeInForce {
     IOC,
     /** Fill or kill: all at once, or nothing. */
     FOK,
-    /** Good till a time of the log's: the engine cancels it then, and the venue sees a GTC order. */
+    /** Good till date: the engine cancels it at that log time, and the venue sees a GTC order. */
     GTD;
 
-    /** What is sent to the venue. */
+    /** The time in force that the venue receives. */
     public TimeInForce sent() {
         return this == GTD ? GTC : this;
     }

@@ -24,7 +24,7 @@ public final class Bars {
     private static final int COUNT = 5;
     private static final int VALUES = 6;
 
-    /** The complete one, then the one that is being made. */
+    /** The closed bar comes first, then the open one. */
     private static final int NEXT = VALUES;
 
     private static final int START_NS = 2 * VALUES;
@@ -45,7 +45,7 @@ public final class Bars {
         at = memory.declare(NUMBERS, 0);
     }
 
-    /** From the next whole multiple of its length on. */
+    /** Starts with the next multiple of the bar length. */
     void begin(long nowNs) {
         final long[] values = memory.values;
         final long length = lengthNs.get();
@@ -109,16 +109,12 @@ public final class Bars {
         values[next + COUNT]++;
     }
 
-    /** When the one that is being made will be complete. */
+    /** The closing time of the open bar. */
     long dueNs() {
         return memory.values[at + START_NS] + memory.values[at + LENGTH_NS];
     }
 
-    /**
-     * Completes the one that is being made, whose time is over.
-     *
-     * @return false where there is nothing to tell: nobody has traded yet
-     */
+    /** Closes the open bar, and returns false if there has been no trade yet. */
     boolean complete(long nowNs) {
         final long[] values = memory.values;
         final long length = values[at + LENGTH_NS];

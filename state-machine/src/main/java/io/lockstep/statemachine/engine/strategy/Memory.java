@@ -4,21 +4,17 @@ import io.lockstep.statemachine.engine.Slots;
 
 /** All persistent state of a strategy, in the order of declaration, as it is stored in a snapshot. */
 public final class Memory {
-    /** Of one strategy: a snapshot must not take long. */
+    /** The most numbers of one strategy, which keeps snapshots fast. */
     public static final int MOST = 1 << 20;
 
-    /** Longer once something is declared, so nothing keeps it; in use up to {@link #size}. */
+    /** Replaced when it grows, so it must not be cached. In use up to {@link #size}. */
     long[] values = new long[16];
 
     private long[] initial = new long[16];
     private int size;
     private final Slots<Indicator> indicators = new Slots<>();
 
-    /**
-     * Makes room behind what there is.
-     *
-     * @return where
-     */
+    /** Appends numbers, and returns the index of the first. */
     int declare(int count, long initialValue) {
         if (count < 1 || count > MOST - size) {
             throw new IllegalArgumentException(
@@ -43,7 +39,7 @@ public final class Memory {
         return longer;
     }
 
-    /** Everything is as it was declared. */
+    /** Resets all numbers to their initial values. */
     void forget() {
         System.arraycopy(initial, 0, values, 0, size);
     }

@@ -22,7 +22,7 @@ public final class Proposal {
         SUBMIT,
         REPLACE,
         CANCEL,
-        /** The strategy is done, and is to be stopped. */
+        /** The strategy has closed its positions and asks to be stopped. */
         EXIT
     }
 
@@ -41,7 +41,7 @@ public final class Proposal {
     private ListKind listKind = ListKind.SINGLE;
     private RejectReason rejection = RejectReason.NONE;
 
-    /** What closes it again: made when first wanted, then used again. */
+    /** The attached exits, created on first use and then reused. */
     private @Nullable Proposal stop;
 
     private @Nullable Proposal take;

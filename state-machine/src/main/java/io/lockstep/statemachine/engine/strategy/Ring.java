@@ -12,7 +12,7 @@ public final class Ring {
 
     Ring(Memory memory, int capacity) {
         if (capacity < 1) {
-            throw new IllegalArgumentException("a ring of " + capacity + " numbers");
+            throw new IllegalArgumentException("the capacity of a ring must be positive, but is " + capacity);
         }
         this.memory = memory;
         this.capacity = capacity;
@@ -31,7 +31,8 @@ public final class Ring {
     /** @param age 0 is the newest value, 1 the one before it */
     public long get(int age) {
         if (age < 0 || age >= size()) {
-            throw new IndexOutOfBoundsException("number " + age + " of " + size());
+            throw new IndexOutOfBoundsException(
+                    "the age must be below the ring's size " + size() + " and not negative, but is " + age);
         }
         final int place = (int) memory.values[at + NEXT] - 1 - age;
         return memory.values[at + NUMBERS + (place < 0 ? place + capacity : place)];

@@ -1,15 +1,15 @@
 package io.lockstep.statemachine.engine.strategy;
 
-/** A supervisor's command. */
+/** An operator's command to a strategy. */
 public enum StrategyAction {
     START,
-    /** Cancel its orders and forget its variables. */
+    /** Cancels its orders, and resets its variables unless it is a portfolio strategy. */
     STOP,
-    /** Cancel its orders, keep its variables. */
+    /** Cancels its orders, and keeps its variables. */
     PAUSE,
     RESUME,
-    /** Bring its positions back to nothing, in its own way, then stop. */
+    /** Lets it close its positions in its own way, and then stops it. */
     GRACEFUL_EXIT,
-    /** The same at once, at market. */
+    /** Like {@link #GRACEFUL_EXIT}, but at once and at market. */
     FORCE_EXIT
 }

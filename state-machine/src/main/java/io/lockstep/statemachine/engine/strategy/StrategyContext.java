@@ -184,7 +184,7 @@ public final class StrategyContext {
 
     private static Parameter constant(String name, long value) {
         if (value < 1) {
-            throw new IllegalArgumentException(name + " is " + value);
+            throw new IllegalArgumentException(name + " must be positive, but is " + value);
         }
         return new Parameter(name, value, value, value);
     }
@@ -231,7 +231,7 @@ public final class StrategyContext {
         return holding;
     }
 
-    /** What it holds and has made with its other leg; null where it has one leg only. */
+    /** Position and PnL of its second leg; null if it has only one. */
     public @Nullable Holding otherHolding() {
         return otherHolding;
     }
@@ -313,7 +313,7 @@ public final class StrategyContext {
     public void schedule(long delayNs, int tag) {
         final long subject = StrategyTimer.subject(strategyId, generation, tag);
         if (timers.schedule(clock.nowNs() + Math.max(1, delayNs), TimerKind.STRATEGY, subject) == Timers.NONE) {
-            throw new IllegalStateException("no room for a timer");
+            throw new IllegalStateException("the cell's capacity TIMERS is used up: set fewer timers, or raise it");
         }
     }
 
@@ -336,7 +336,7 @@ public final class StrategyContext {
         memory.forget();
     }
 
-    /** Takes over from another version of the strategy: parameters that were set, and that its timers are void. */
+    /** Takes over the parameters that were set in the previous version, and invalidates its timers. */
     void inherit(StrategyContext before) {
         for (int i = 0; i < parameters.end(); i++) {
             for (int j = 0; j < before.parameters.end(); j++) {

@@ -1,12 +1,12 @@
 package io.lockstep.statemachine.engine.strategy;
 
-/** The life of a strategy. */
+/** The lifecycle of a strategy. */
 public enum StrategyState {
     STOPPED,
     RUNNING,
     PAUSED,
-    /** It threw; its orders were cancelled. A START forgives it. */
+    /** It threw an exception, and its orders were cancelled. START runs it again. */
     FAULTED,
-    /** It brings its positions back to nothing, is told of everything as before, and stops then. */
+    /** It is closing its positions. It still receives events, and stops afterwards. */
     EXITING
 }

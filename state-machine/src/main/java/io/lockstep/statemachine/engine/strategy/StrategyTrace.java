@@ -3,20 +3,17 @@ package io.lockstep.statemachine.engine.strategy;
 import io.lockstep.statemachine.engine.RejectReason;
 
 /**
- * Shown why strategies trade, and why they do not: in each moment what they were told, what they say they looked at, what
- * they wanted and what became of it. There is none in production: a replay or a backtest attaches one, and what it is shown
- * is part of no state and no hash. It only looks: what it is passed is good during the call, and must not be changed.
+ * Observes why strategies trade or do not trade. Only replays and backtests attach a trace, and it is part of no state or hash. Its
+ * arguments are valid during the call only, and must not be changed.
  *
- * <p>In one input {@link #onMarket} comes first, then the strategy's reasons, then its proposals. So a minute in which nothing
- * was traded is explained by the last of these that came: no market data, a strategy that was not running, a gate that was
- * closed, a reason whose value did not reach its threshold, or a check that refused.
+ * <p>Within one input, {@link #onMarket} comes first, then the strategy's reasons, then its proposals.
  */
 public interface StrategyTrace {
     /**
-     * There is news of a market that a strategy listens to.
+     * Market data has arrived for a strategy.
      *
-     * @param state only one that is RUNNING or EXITING is told
-     * @param closed why the engine would refuse any order of this strategy there now, whatever it is; NONE if it would not
+     * @param state the strategy is called only if it is RUNNING or EXITING
+     * @param closed why the engine would reject any order of this strategy on the shard; NONE if it would not
      */
     void onMarket(int strategyId, int shardId, StrategyState state, RejectReason closed);
 
@@ -24,14 +21,13 @@ public interface StrategyTrace {
     void onReason(int strategyId, String name, long value, long threshold);
 
     /**
-     * A strategy wanted something, or an operator where {@link Proposal#strategyId} is no strategy's, and the engine has decided.
+     * The engine has decided on the proposal of a strategy or an operator.
      *
-     * @param reason NONE where it was carried out; otherwise what refused it, and a {@link
-     *     io.lockstep.statemachine.engine.risk.RiskTrace} was shown the numbers
+     * @param reason NONE if it was accepted; the numbers behind a rejection go to the {@code RiskTrace}
      */
     void onDecided(Proposal proposal, RejectReason reason);
 
-    /** A strategy threw, and was stopped for it; or its constructor did, and there is none. */
+    /** A callback threw an exception, which stopped the strategy, or the constructor did. */
     void onThrown(int strategyId, RuntimeException thrown);
 
     /**

@@ -9,7 +9,8 @@ public final class Table {
 
     Table(Memory memory, int rows, int columns) {
         if (rows < 1 || columns < 1) {
-            throw new IllegalArgumentException("a table of " + rows + " rows and " + columns + " columns");
+            throw new IllegalArgumentException(
+                    "a table needs at least one row and column, but has " + rows + " rows and " + columns + " columns");
         }
         this.memory = memory;
         this.rows = rows;

@@ -71,7 +71,7 @@ public final class Window {
      */
     public void add(long value, long weight) {
         if (weight <= 0) {
-            throw new IllegalArgumentException("a sample of weight " + weight);
+            throw new IllegalArgumentException("the weight of a sample must be positive, but is " + weight);
         }
         final long[] values = memory.values;
         goOn(isTime ? 0 : 1);

@@ -30,14 +30,16 @@ final class EngineCalls {
             return "this build of Lockstep does not have it. Build the jar against this one";
         }
         if (name.equals("toString")) {
-            return type.isEnum() ? Rules.ALLOWED : "it may hold an identity, which differs from member to member";
+            return type.isEnum()
+                    ? Rules.ALLOWED
+                    : "it may contain an identity hash code, which differs between members";
         }
         final boolean isForHosts =
                 owner.startsWith(ENGINE + "portfolio.") || name.equals("host") || name.equals("owners");
         final boolean isPromised = owner.startsWith(STRATEGIES)
                 ? !name.startsWith("restore")
                 : !isVoid && !ENGINES_OWN.matcher(name).matches();
-        return isPromised && !isForHosts ? Rules.ALLOWED : "it is the engine's own, and not for strategies";
+        return isPromised && !isForHosts ? Rules.ALLOWED : "it is internal to the engine, and not for strategies";
     }
 
     private static boolean has(Class<?> type, String name, String parameters) {

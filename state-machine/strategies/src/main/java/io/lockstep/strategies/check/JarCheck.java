@@ -74,10 +74,10 @@ public final class JarCheck {
         for (final MethodModel method : type.methods()) {
             final String name = method.methodName().stringValue();
             if (method.flags().has(AccessFlag.NATIVE)) {
-                add(new Finding(className, name, 0, "native code", "nobody can tell what it does"));
+                add(new Finding(className, name, 0, "native code", "its behaviour cannot be checked"));
             }
             if (name.equals("finalize")) {
-                add(new Finding(className, name, 0, "a finalizer", "each JVM runs it when it likes"));
+                add(new Finding(className, name, 0, "a finalizer", "each JVM runs it at a different time"));
             }
             method.code()
                     .ifPresent(code -> new MethodCheck(
@@ -89,7 +89,7 @@ public final class JarCheck {
     /** What is wrong in a line is told once. */
     void add(Finding finding) {
         if (known.add(finding)) {
-            findings.add(finding);
+            findings.add(usesPortfolioApi ? PortfolioJars.reworded(finding) : finding);
         }
     }
 

@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Goes through the instructions of a method. */
 final class MethodCheck {
-    private static final String KEPT = "what a field holds is lost at a restart. Use context.variable";
-    private static final String FLOATING = "money is counted in whole numbers: see Money.multiplyDivide."
-            + " Where it is meant, put @FloatingPoint in front of the method or class";
-    /** What differs from member to member, memory and stack say; catching it would hide that. */
+    private static final String KEPT = "fields are not part of the snapshot. Use context.variable";
+    private static final String FLOATING = "amounts are integers: see Money.multiplyDivide."
+            + " To use floating point, annotate the method or class with @FloatingPoint";
+    /** What differs between members, memory and stack say; catching it would hide that. */
     private static final Set<String> NOT_TO_CATCH = Set.of(
             "java.lang.Throwable",
             "java.lang.Error",
@@ -93,7 +93,8 @@ final class MethodCheck {
                 caught.catchType().ifPresent(type -> handlers.put(caught.handler(), name(type.asSymbol())));
             case LabelTarget target -> caught = handlers.get(target.label());
             case StoreInstruction _ -> caught();
-            case MonitorInstruction _ -> add("synchronized", "no threads: the engine calls a strategy from one");
+            case MonitorInstruction _ ->
+                add("synchronized", "threads and locks are not allowed: a strategy is single-threaded");
             case NewPrimitiveArrayInstruction _, NewReferenceArrayInstruction _, NewMultiArrayInstruction _ ->
                 makesArray = true;
             case ArrayStoreInstruction _ -> lineOfArrayStore = lineOfArrayStore < 0 ? line : lineOfArrayStore;
@@ -163,7 +164,7 @@ final class MethodCheck {
                         .filter(type -> type.isClassOrInterface())
                         .forEach(type -> text(name(type)));
             case "java.lang.runtime.ObjectMethods", "java.lang.runtime.SwitchBootstraps" -> {}
-            default -> add(factory, "no reflection");
+            default -> add(factory, "reflection is not allowed");
         }
     }
 
@@ -187,12 +188,12 @@ final class MethodCheck {
         switch (field.opcode()) {
             case PUTSTATIC -> {
                 if (!isStaticInitializer) {
-                    add("changes the static field " + name, "it is lost at a restart. Use context.variable");
+                    add("changes the static field " + name, KEPT);
                 }
             }
             case PUTFIELD -> {
                 if (!isConstructor) {
-                    add("changes the field " + name, "it is lost at a restart. Use context.variable");
+                    add("changes the field " + name, KEPT);
                 }
             }
             default -> readsArrayField |= field.typeSymbol().isArray();

@@ -94,9 +94,9 @@ final class Moments {
             if (jar.has(owner)) {
                 follow(new Place(owner, call.name, call.parameters), isEarly, visited);
             } else if (isEarly && isOfItsTime(owner, call)) {
-                add(place, call, "the constructor also runs when a member starts again. Do it in onStart or later");
+                add(place, call, "the constructor runs again whenever a member restarts. Do it in onStart or later");
             } else if (!isEarly && owner.equals(CONTEXT) && DECLARE.contains(call.name)) {
-                add(place, call, "a member that starts again would not know it. Declare it in the constructor");
+                add(place, call, "a member that restarts from a snapshot would lack it. Declare it in the constructor");
             }
         }
     }

@@ -33,4 +33,13 @@ public final class PortfolioJars {
                 .replace(MATH, STRICT_MATH)
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
+
+    /** Makes the advice name the methods of the portfolio API. */
+    static Finding reworded(Finding finding) {
+        final String advice = finding.advice()
+                .replace("context.nowNs()", "portfolio.now()")
+                .replace("context.parameter", "portfolio.param")
+                .replace("context.", "portfolio.");
+        return new Finding(finding.className(), finding.method(), finding.line(), finding.what(), advice);
+    }
 }

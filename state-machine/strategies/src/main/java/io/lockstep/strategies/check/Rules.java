@@ -12,6 +12,9 @@ import java.util.Objects;
 final class Rules {
     static final String ALLOWED = "";
 
+    /** The types of the portfolio API that have a meaningful text. */
+    private static final String PRINTABLE = ".*\\.(Instrument|Timeframe|Fill\\$Cause)";
+
     private final Map<String, String> advice = new HashMap<>();
 
     /** @param files a line of a later one replaces that of an earlier one */
@@ -48,7 +51,8 @@ final class Rules {
         if (EngineCalls.isOfEngine(owner) && !name.equals("hashCode")) {
             return EngineCalls.advice(owner, name, parameters, isVoid);
         }
-        if (owner.startsWith("io.lockstep.strategyapi.") && name.equals("hashCode")) {
+        if (owner.startsWith("io.lockstep.strategyapi.")
+                && (name.equals("hashCode") || (name.equals("toString") && !owner.matches(PRINTABLE)))) {
             return advice("java.lang.Object", name, parameters, isVoid);
         }
         final String member = owner + "." + name;

@@ -42,7 +42,7 @@ public final class Steps {
     /** A method begins. @return how deep in others it is */
     public int enter() {
         if (++depth > DEEPEST && isLimited) {
-            throw ended("more than " + DEEPEST + " calls within each other: does a method call itself?");
+            throw ended("more than " + DEEPEST + " nested calls in one callback: check for endless recursion");
         }
         spend(1);
         return depth;
@@ -73,7 +73,7 @@ public final class Steps {
     private void stop() {
         if (isLimited) {
             left = 0; // whoever catches this does not get far
-            throw ended("more than " + MOST / 1_000_000 + " million steps for one event: does a loop never end?");
+            throw ended("more than " + MOST / 1_000_000 + " million steps in one callback: check for an endless loop");
         }
         left = MOST;
     }
