@@ -249,7 +249,7 @@ public final class Cell implements AutoCloseable {
         return IntStream.rangeClosed(1, gateways.size())
                 .mapToObj(id -> {
                     final boolean isAlive = gateways.get(id - 1).isAlive();
-                    return id + " " + (!isAlive ? "DEAD" : hasLease(id) ? "has leases" : "has none");
+                    return id + " " + (!isAlive ? "DEAD" : hasLease(id) ? "active" : "standby");
                 })
                 .toList();
     }

@@ -185,7 +185,7 @@ public final class CellReport {
         text.append(
                 isGood()
                         ? "nothing lost, nothing sent twice, all members equal"
-                        : "NOT GOOD: see above; keep the data directory");
+                        : "FAILED: see above, and keep the data directory for analysis");
         return text.toString();
     }
 

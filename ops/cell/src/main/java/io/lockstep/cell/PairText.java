@@ -36,7 +36,7 @@ final class PairText {
                 pair.isGood()
                         ? "never by a step"
                         : String.format(
-                                "NOT GOOD, %,d positions, the first %,d", pair.findings(), pair.firstFinding()));
+                                "FAILED at %,d log positions, first at %,d", pair.findings(), pair.firstFinding()));
     }
 
     /** For scripts; amounts are decimal text in the base asset. */

@@ -102,7 +102,7 @@ final class TwoGatewaysTest {
     private void awaitStandby() throws IOException {
         trading.await(
                 "a gateway that stands by",
-                () -> trading.cell().gatewayRoles().stream().anyMatch(role -> role.endsWith("has none")));
+                () -> trading.cell().gatewayRoles().stream().anyMatch(role -> role.endsWith("standby")));
     }
 
     private void awaitOrders() throws IOException {

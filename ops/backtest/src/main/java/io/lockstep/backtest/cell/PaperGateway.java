@@ -117,7 +117,7 @@ final class PaperGateway {
                 writer.begin(new LeaseRequestEncoder()).accountId(accountId).gatewayId(GATEWAY));
         work();
         if (!gateway.isTrading()) {
-            throw new IllegalStateException("the gateway of account " + accountId + " does not begin to trade");
+            throw new IllegalStateException("the gateway of account " + accountId + " did not become ready");
         }
         final var account = log.state().accounts().get(accountId);
         log.state().timers().cancel(account.expiryTimerId());

@@ -255,7 +255,7 @@ final class PaperSession implements VenueSession {
                 parameters.put(word.getKey(), word.getValue());
             }
         } catch (Refusal refusal) {
-            throw new IllegalStateException("a request that the venue would not read: " + words, refusal);
+            throw new IllegalStateException("the paper venue rejected a request as malformed: " + words, refusal);
         }
         return parameters;
     }
@@ -269,7 +269,7 @@ final class PaperSession implements VenueSession {
                 case Outcome.Refused refused ->
                     new VenueAnswer.Refused<>(
                             refused.error().code(), refused.error().message());
-                default -> throw new IllegalStateException("no answer about an order: " + outcome);
+                default -> throw new IllegalStateException("unexpected response to an order request: " + outcome);
             };
             return () -> inbox.add(() -> then.accept(answer));
         };

@@ -45,7 +45,7 @@ record DemoStatus(
                 clock,
                 members.stream()
                         .filter(member -> member.role().equals("LEADER"))
-                        .map(member -> "member " + member.id() + " leads")
+                        .map(member -> "leader " + member.id())
                         .findFirst()
                         .orElse("no leader"),
                 inputsPerSecond,
