@@ -1,4 +1,5 @@
 // @ts-check
+import { cachedBars } from './cached-bars.js';
 import { Component, html } from './lib.js';
 import { call } from './live.js';
 
@@ -30,7 +31,7 @@ const READ_AGAIN_MS = 2000;
 
 /**
  * Candles with volume, arrows for the cell's own fills, and lines for its open orders.
- * Props: instrument, length, count (candles in view, if a time range is chosen), last (price), now (log time), digits, orders, theme.
+ * Props: instrument, name, length, count (candles in view, if a time range is chosen), last (price), now (log time), digits, orders, theme.
  */
 export class Candles extends Component {
   /** @type {HTMLElement | null} */
@@ -104,7 +105,9 @@ export class Candles extends Component {
     const { series } = this;
     this.readAt = Date.now();
     const { data } = await call('GET', `/v1/bars/${instrument}?length=${length}&limit=400`);
-    const bars = (data?.data ?? []).map(([start, open, high, low, close]) => ({
+    const live = data?.data ?? [];
+    const earlier = live.length > 0 ? await cachedBars(this.props.name, SECONDS[length], live[0][0], Number(live[0][1]), 400 - live.length) : [];
+    const bars = [...earlier, ...live].map(([start, open, high, low, close]) => ({
       time: barStart(start, 1), open: Number(open), high: Number(high), low: Number(low), close: Number(close),
     }));
     if (!series || series !== this.series || !this.box || bars.length === 0) {

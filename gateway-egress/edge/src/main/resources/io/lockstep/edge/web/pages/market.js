@@ -72,7 +72,8 @@ export function Page() {
     <div class="grid">
       <${Panel} title=${quote?.name ?? 'Market'} value=${quote} class="w8 chart" actions=${html`<${Choice} label="candle length" choices=${['1s', '5s', '1m', '5m', '15m', '1h']}
           chosen=${view.length} onChoose=${(/** @type {string} */ to) => Object.assign(view, { length: to, range: '' })} />`}>
-        <${Candles} key=${instrument} instrument=${instrument} length=${view.length} count=${RANGES[view.range]?.count} last=${book?.last} now=${told && Date.parse(told.time)}
+        <${Candles} key=${instrument} instrument=${instrument} name=${quote?.name}
+          length=${view.length} count=${RANGES[view.range]?.count} last=${book?.last} now=${told && Date.parse(told.time)}
           digits=${Math.min(8, decimals(book?.last ?? quote?.bid))} orders=${orders.filter((order) => order.price ?? order.trigger)} theme=${document.documentElement.dataset.theme ?? ''} />
         <div class="row range"><small>Range</small><${Choice} label="time range" choices=${Object.keys(RANGES)} chosen=${view.range}
           onChoose=${(/** @type {string} */ to) => Object.assign(view, { length: RANGES[to].length, range: to })} /></div>
