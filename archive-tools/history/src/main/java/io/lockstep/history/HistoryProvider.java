@@ -3,8 +3,8 @@ package io.lockstep.history;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.history.cache.Interval;
 import io.lockstep.history.cache.Series;
+import io.lockstep.history.download.DownloadSource;
 import io.lockstep.history.download.HistorySettings;
-import io.lockstep.history.download.HistorySource;
 import io.lockstep.history.download.Http;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ public interface HistoryProvider {
     @FunctionalInterface
     interface Session {
         /** The sources of a series, in order of preference. Each is asked for the gaps that the earlier ones left. */
-        List<HistorySource> sources(Series series);
+        List<DownloadSource> sources(Series series);
     }
 
     static List<HistoryProvider> all() {

@@ -3,6 +3,7 @@ package io.lockstep.backtest;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.data.Sources;
 import io.lockstep.backtest.run.Backtest;
+import io.lockstep.backtest.run.TrialCell;
 import io.lockstep.history.cache.DataKind;
 import io.lockstep.history.cache.Selection;
 import io.lockstep.history.cache.Symbol;
@@ -53,10 +54,20 @@ final class CacheArguments {
                 .toList();
         final TimeRange period = TimeRange.ALL.intersection(new TimeRange(
                 TimeUnit.NANOSECONDS.toMillis(span.dataFromNs()), TimeUnit.NANOSECONDS.toMillis(span.toNs())));
-        final List<String> files = selection(reading).files(symbols, period, warnings).stream()
-                .map(Path::toString)
-                .toList();
-        return Sources.open(files, List.of(), span.dataFromNs(), span.toNs());
+        final Selection selection = selection(reading);
+        final PastMarket market = open(selection.files(symbols, period, 0, warnings));
+        // Portfolio strategies warm up from the data before --from, and only their constructors know how much they
+        // need.
+        final long lookbackNs = arguments.from == null
+                ? 0
+                : TrialCell.lookbackNs(market.instruments(), Setup.plan(arguments, Map.of(), market, _ -> {}));
+        return lookbackNs == 0
+                ? market
+                : open(selection.files(symbols, period, TimeUnit.NANOSECONDS.toMillis(lookbackNs), _ -> {}));
+    }
+
+    private static PastMarket open(List<Path> files) throws IOException {
+        return Sources.open(files.stream().map(Path::toString).toList(), List.of());
     }
 
     private Selection selection(TextOptions reading) {

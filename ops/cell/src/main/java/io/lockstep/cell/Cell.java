@@ -190,10 +190,10 @@ public final class Cell implements AutoCloseable {
 
     /** All strategies that its members can run: without a jar of its own, they use the default folder of node.conf. */
     public StrategyFactory strategies() {
-        return own != null
+        return own != null && !own.isFolder()
                 ? own.kinds()
                 : new StrategyFolder(
-                        "strategies",
+                        own == null ? "strategies" : own.jar().toString(),
                         KeptStrategies.besideArchive(
                                 directory.resolve("observer").resolve("archive")),
                         _ -> {}); // the members log jars that they cannot use

@@ -90,15 +90,15 @@ record CellInstruments(CellConfig cell, List<CellConfig.Instrument> instruments)
                 .filter(shard -> has(shard.instrumentId()))
                 .toList();
         final String instrumentLines = instruments.stream()
-                .map(i -> "    { id = " + i.id() + ", venue = " + i.venue() + ", symbol = " + i.symbol() + " }")
+                .map(i -> "    { id = " + i.id() + ", venue = " + i.venue() + ", symbol = " + i.symbol()
+                        + (i.quote().isEmpty() ? "" : ", quote = " + i.quote()) + " }")
                 .collect(Collectors.joining("\n"));
         final String shardLines = shards.stream()
                 .map(s -> "    { id = " + s.id() + ", account = " + s.accountId() + ", instrument = " + s.instrumentId()
                         + ", limits = " + limits(s.limits()) + " }")
                 .collect(Collectors.joining("\n"));
         final String strategyLines = cell.strategies().stream()
-                .filter(strategy -> has(shards, strategy.shardId()))
-                .filter(strategy -> !strategy.isPair() || has(shards, strategy.otherShardId()))
+                .filter(strategy -> strategy.shardIds().stream().allMatch(id -> has(shards, id)))
                 .map(CellInstruments::strategy)
                 .collect(Collectors.joining("\n"));
         return "cell {\n  instruments = [\n" + instrumentLines + "\n  ]\n  shards = [\n" + shardLines
@@ -116,13 +116,21 @@ record CellInstruments(CellConfig cell, List<CellConfig.Instrument> instruments)
                 + limits.staleAfterNs() + "ns, place-within = " + limits.placeWithinNs() + "ns }";
     }
 
+    /** Older releases, whose operators can also read this file, know only the first two forms. */
+    private static String shards(CellConfig.Strategy strategy) {
+        return switch (strategy.shardIds().size()) {
+            case 1 -> ", shard = " + strategy.shardId();
+            case 2 -> ", shard = " + strategy.shardId() + ", other-shard = " + strategy.otherShardId();
+            default -> ", shards = " + strategy.shardIds();
+        };
+    }
+
     private static String strategy(CellConfig.Strategy strategy) {
         final String parameters = strategy.parameters().entrySet().stream()
                 .map(parameter -> parameter.getKey() + " = \"" + parameter.getValue() + "\"")
                 .collect(Collectors.joining(", "));
         return "    { id = " + strategy.id() + ", name = " + strategy.name() + ", kind = \"" + strategy.kind() + "\""
-                + ", shard = " + strategy.shardId()
-                + (strategy.isPair() ? ", other-shard = " + strategy.otherShardId() : "") + ", parameters = { "
+                + shards(strategy) + ", parameters = { "
                 + parameters + " }, start = "
                 + strategy.start() + " }";
     }

@@ -7,6 +7,7 @@ import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
+import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
 import io.lockstep.process.ProcessClock;
@@ -92,6 +93,11 @@ public final class TradingCell implements AutoCloseable {
         default boolean configures() throws IOException {
             return false;
         }
+
+        /** Supplies the warm-up of portfolio strategies. */
+        default HistorySource history(CellObserver observer) {
+            return HistorySource.NONE;
+        }
     }
 
     /**
@@ -125,7 +131,7 @@ public final class TradingCell implements AutoCloseable {
                     driver.aeronDirectoryName());
             ledger = new LedgerTail(cell.ledger(), observer::cause);
             if (!watcher.configures()) {
-                new CellApply(desk, config, PATIENCE_NS).apply();
+                new CellApply(desk, config, PATIENCE_NS, watcher.history(observer)).apply();
             }
             final long untilNs = System.nanoTime() + FIRST_ORDER_NS;
             await(

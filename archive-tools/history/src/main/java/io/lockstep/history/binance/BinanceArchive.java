@@ -5,7 +5,7 @@ import io.lockstep.history.cache.Series;
 import io.lockstep.history.cache.SeriesWriter;
 import io.lockstep.history.cache.TimeRange;
 import io.lockstep.history.download.DownloadListener;
-import io.lockstep.history.download.HistorySource;
+import io.lockstep.history.download.DownloadSource;
 import io.lockstep.history.download.Http;
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.events.EventSource;
@@ -30,7 +30,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The zip files of data.binance.vision. Each has a {@code .CHECKSUM} file in the format of {@code sha256sum}. */
-final class BinanceArchive implements HistorySource {
+final class BinanceArchive implements DownloadSource {
     private static final Pattern CHECKSUM = Pattern.compile("([0-9a-fA-F]{64})(\\s.*)?", Pattern.DOTALL);
     private static final long FIRST_MS = Instant.parse("2017-07-01T00:00:00Z").toEpochMilli();
 

@@ -3,8 +3,8 @@ package io.lockstep.history.binance;
 import io.lockstep.history.HistoryProvider;
 import io.lockstep.history.cache.Interval;
 import io.lockstep.history.cache.TimeRange;
+import io.lockstep.history.download.DownloadSource;
 import io.lockstep.history.download.HistorySettings;
-import io.lockstep.history.download.HistorySource;
 import io.lockstep.history.download.Http;
 import io.lockstep.history.download.RestSource;
 import java.util.List;
@@ -30,18 +30,18 @@ public final class BinanceHistoryProvider implements HistoryProvider {
     @Override
     public Session open(HistorySettings settings, Http http) {
         final String archive = settings.url("binance-archive");
-        final HistorySource monthly = new BinanceArchive(http, archive, BinanceArchive.Period.MONTHLY);
-        final HistorySource daily = new BinanceArchive(http, archive, BinanceArchive.Period.DAILY);
-        final HistorySource spot = new RestSource(BinanceApi.spot(http, settings.url("live.binance.spot-rest")));
-        final HistorySource usdm = new RestSource(BinanceApi.usdm(http, settings.url("live.binance.usdm-rest")));
+        final DownloadSource monthly = new BinanceArchive(http, archive, BinanceArchive.Period.MONTHLY);
+        final DownloadSource daily = new BinanceArchive(http, archive, BinanceArchive.Period.DAILY);
+        final DownloadSource spot = new RestSource(BinanceApi.spot(http, settings.url("live.binance.spot-rest")));
+        final DownloadSource usdm = new RestSource(BinanceApi.usdm(http, settings.url("live.binance.usdm-rest")));
         // For regions that the REST API refuses.
-        final HistorySource recentDays = (writer, gap, listener) -> daily.fill(
+        final DownloadSource recentDays = (writer, gap, listener) -> daily.fill(
                 writer,
                 gap.intersection(new TimeRange(
                         TimeRange.day(http.clock().nowMs() - UNPUBLISHED_MS).fromMs(), Long.MAX_VALUE)),
                 listener);
         return series -> {
-            final HistorySource api = series.isSpot() ? spot : usdm;
+            final DownloadSource api = series.isSpot() ? spot : usdm;
             return switch (series.kind()) {
                 case CANDLES -> List.of(monthly, api, recentDays);
                 case TRADES -> List.of(daily, api); // a month of trades can be several gigabytes

@@ -26,7 +26,7 @@ public sealed interface Row {
             return new Candle(openMs, open, high, low, close, volume, quoteVolume);
         }
 
-        Candle followedBy(Candle next) {
+        public Candle followedBy(Candle next) {
             return new Candle(
                     timeMs,
                     open,

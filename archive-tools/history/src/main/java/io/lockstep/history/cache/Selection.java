@@ -25,9 +25,11 @@ public record Selection(
 
     /**
      * @param period an end equal to that of {@link TimeRange#ALL} is open
+     * @param lookbackMs how much data before the period to include, if the cache has it
      * @throws IOException if a symbol has no data in the period, or is ambiguous
      */
-    public List<Path> files(List<Symbol> symbols, TimeRange period, Consumer<String> warnings) throws IOException {
+    public List<Path> files(List<Symbol> symbols, TimeRange period, long lookbackMs, Consumer<String> warnings)
+            throws IOException {
         final Set<Path> files = new LinkedHashSet<>();
         for (final Symbol symbol : symbols) {
             final Series prices = prices(symbol, period);
@@ -36,7 +38,8 @@ public record Selection(
                     period.fromMs() > TimeRange.ALL.fromMs() ? period.fromMs() : span.fromMs(),
                     period.toMs() < TimeRange.ALL.toMs() ? period.toMs() : span.toMs());
             // The candle that closes at the start of the period gives the first price.
-            files.addAll(cache.files(prices, new TimeRange(wanted.fromMs() - prices.stepMs(), wanted.toMs())));
+            files.addAll(
+                    cache.files(prices, new TimeRange(wanted.fromMs() - lookbackMs - prices.stepMs(), wanted.toMs())));
             warnOfGaps(prices, wanted, warnings);
             if (!prices.isSpot()) {
                 final Series funding = new Series(prices.venue(), prices.symbol(), DataKind.FUNDING, null);

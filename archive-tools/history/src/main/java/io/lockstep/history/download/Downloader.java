@@ -74,7 +74,7 @@ public final class Downloader {
 
     private List<String> fill(SeriesWriter writer, TimeRange period) {
         final Set<String> errors = new LinkedHashSet<>();
-        for (final HistorySource source : session.sources(writer.series())) {
+        for (final DownloadSource source : session.sources(writer.series())) {
             try {
                 for (final TimeRange gap : writer.coverage().gaps(period)) {
                     source.fill(writer, gap, listener);

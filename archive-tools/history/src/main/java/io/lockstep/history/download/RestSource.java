@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Fills a gap from a REST API, and stores it chunk by chunk, so that an interrupted download resumes at the chunk. The API is
  * authoritative: a period without rows is recorded as complete, unless it is so recent that rows may still appear.
  */
-public final class RestSource implements HistorySource {
+public final class RestSource implements DownloadSource {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
 
     /** The requests of one venue. */

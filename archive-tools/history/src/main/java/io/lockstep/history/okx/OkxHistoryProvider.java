@@ -2,8 +2,8 @@ package io.lockstep.history.okx;
 
 import io.lockstep.history.HistoryProvider;
 import io.lockstep.history.cache.Interval;
+import io.lockstep.history.download.DownloadSource;
 import io.lockstep.history.download.HistorySettings;
-import io.lockstep.history.download.HistorySource;
 import io.lockstep.history.download.Http;
 import io.lockstep.history.download.RestSource;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class OkxHistoryProvider implements HistoryProvider {
 
     @Override
     public Session open(HistorySettings settings, Http http) {
-        final HistorySource api = new RestSource(new OkxApi(http, settings.url("live.okx.rest")));
+        final DownloadSource api = new RestSource(new OkxApi(http, settings.url("live.okx.rest")));
         return _ -> List.of(api);
     }
 }

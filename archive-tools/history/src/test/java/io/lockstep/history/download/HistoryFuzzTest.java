@@ -22,14 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Any response of a venue gives rows or a reported error, and any option value a result or a message. */
 final class HistoryFuzzTest {
-    private static final DownloadListener SILENT = new DownloadListener() {
-        @Override
-        public void onStep(String step) {}
-
-        @Override
-        public void onWarning(String warning) {}
-    };
-
     @TempDir
     private static Path root;
 
@@ -62,7 +54,7 @@ final class HistoryFuzzTest {
             try (VenueStandIn venue = new VenueStandIn("2025-02-10T12:30")) {
                 venue.faults.add(new VenueStandIn.Fault("limit=", 200, "", text + " "));
                 final Downloader.Result result = new Downloader(
-                                HistorySettings.load(null, venue.settings(folder)), provider, venue, SILENT)
+                                HistorySettings.load(null, venue.settings(folder)), provider, venue, _ -> {})
                         .download(
                                 Series.candles(provider.venue(), Symbol.parse("BTCUSDT.spot"), Interval.parse("1h")),
                                 new TimeRange(ms("2025-02-10"), ms("2025-02-10T01:00")));

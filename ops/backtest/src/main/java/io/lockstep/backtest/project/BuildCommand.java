@@ -2,6 +2,7 @@ package io.lockstep.backtest.project;
 
 import io.lockstep.codecs.Release;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.DirectoryStream;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Spec;
         version = Release.NAME,
         description = {
             "Compiles and tests a project with Maven, checks the jar and its constructors, and prints its path.",
-            "To build manually, run ./lockstep package --install once, then mvn package in the project."
+            "It first installs Lockstep into the local Maven repository; after that, mvn package and IDEs work too. Needs Maven and JDK 25."
         })
 final class BuildCommand implements Callable<Integer> {
     /** Maven prints colour codes even in batch mode. */
@@ -50,15 +52,8 @@ final class BuildCommand implements Callable<Integer> {
             throw new IOException(folder + " has no pom.xml: give the folder of your project, or create one with"
                     + " ./lockstep strategy new NAME");
         }
-        final Path home = Path.of(System.getProperty("lockstep.home", "."));
-        if (!Files.isRegularFile(home.resolve("pom.xml"))) {
-            throw new IOException(
-                    "this command needs Lockstep's source tree: run it in a clone, not in an installed package");
-        }
         final PrintWriter out = spec.commandLine().getOut();
-        if (run(home, home.resolve("lockstep").toString(), "package", "--install") != 0) {
-            throw new IOException("Lockstep could not be installed into the local Maven repository: see above");
-        }
+        installLockstep();
         out.println("building " + folder + " …");
         out.flush();
         if (run(folder, "mvn", "-B", "-ntp", "-q", "package") != 0) {
@@ -70,21 +65,46 @@ final class BuildCommand implements Callable<Integer> {
         final Path jar = newestJar();
         review.run(jar, out);
         out.printf("""
-            Backtest it:    ./lockstep backtest --strategy %s --source DATA
+            Backtest it:    ./lockstep backtest --strategy %s --symbol SYMBOLS   (or --source FILES)
             Paper-trade it: ./lockstep demo --strategy-jar %s
             """, jar, jar);
         return 0;
+    }
+
+    private void installLockstep() throws IOException {
+        final Path home = Path.of(System.getProperty("lockstep.home", "."));
+        if (!Files.isRegularFile(home.resolve("pom.xml"))) {
+            LocalRepository.ofUser(
+                            Path.of(System.getProperty("user.home")),
+                            System.getenv().getOrDefault("MAVEN_OPTS", "") + " "
+                                    + System.getenv().getOrDefault("MAVEN_ARGS", ""))
+                    .install(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                            .filter(entry -> entry.endsWith(".jar"))
+                            .map(Path::of)
+                            .toList());
+        } else if (run(home, home.resolve("lockstep").toString(), "package", "--install") != 0) {
+            throw new IOException("Lockstep could not be installed into the local Maven repository: see above");
+        }
     }
 
     /** Runs a program in a folder, and prints its output. */
     private int run(Path directory, String... words) throws IOException {
         final ProcessBuilder builder =
                 new ProcessBuilder(words).directory(directory.toFile()).redirectErrorStream(true);
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        final Path javaHome = Path.of(System.getProperty("java.home"));
+        if (Files.exists(javaHome.resolve("bin").resolve("javac"))) { // the runtime of a package has no compiler
+            builder.environment().put("JAVA_HOME", javaHome.toString());
+        }
         builder.environment() // Maven's own libraries warn otherwise
                 .merge("MAVEN_OPTS", "--sun-misc-unsafe-memory-access=allow", (theirs, ours) -> ours + " " + theirs);
         final PrintWriter out = spec.commandLine().getOut();
-        final Process process = builder.start();
+        final Process process;
+        try {
+            process = builder.start();
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot run " + words[0] + ": install Maven and JDK 25 or newer (" + e.getMessage() + ")", e);
+        }
         process.getOutputStream().close();
         try (BufferedReader lines = process.inputReader()) {
             lines.lines().map(line -> COLOURS.matcher(line).replaceAll("")).forEach(line -> {

@@ -23,7 +23,7 @@ final class JarReview {
     void run(Path jar, PrintWriter out) {
         final StrategyJars jars = StrategyJars.of(jar);
         ConstructorCheck.run(jars, symbols);
-        out.println(jar + " may trade. Its strategies, with the version that the log records:");
+        out.println(jar + " passed all checks. Its strategies, with the version that the log records:");
         for (final StrategyKind kind : jars.jars().getFirst().kinds()) {
             out.println("  " + kind.id()
                     + (kind.usesSecondLeg() ? " (two legs)" : kind.isPortfolio() ? " (portfolio)" : ""));

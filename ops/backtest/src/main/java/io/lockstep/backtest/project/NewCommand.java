@@ -28,19 +28,36 @@ final class NewCommand implements Callable<Integer> {
                     "The project folder, which must be new or empty (default: a folder with the strategy's name).")
     private @Nullable Path folder;
 
+    @Option(
+            names = "--template",
+            paramLabel = "TEMPLATE",
+            converter = Template.Converter.class,
+            description =
+                    "The example to start from: the portfolio strategies ema-rsi, pairs, rotation or grid; or dip-buyer, which"
+                            + " uses the single-instrument API (default: dip-buyer).")
+    private Template template = Template.DIP_BUYER;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException {
-        final Project project = Project.named(name);
+        final Project project = Project.named(name, template);
         final Path directory = folder == null ? Path.of(project.kind()) : folder;
         project.write(directory);
-        spec.commandLine().getOut().printf("""
-            %s: your strategy, with a test beside it.
-            Build and test it: ./lockstep strategy build %s
-            """, project.source(directory), directory);
+        final String jar =
+                directory.resolve("target").resolve(project.kind() + ".jar").toString();
+        spec.commandLine()
+                .getOut()
+                .printf(
+                        """
+            Created %s and its test. Next steps:
+              ./lockstep strategy build %s
+            %s""",
+                        project.source(directory),
+                        directory,
+                        template.nextSteps(jar).indent(2));
         return 0;
     }
 }

@@ -17,21 +17,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A new project: what {@code ./lockstep strategy new} writes.
+ * The files of a new strategy project.
  *
- * @param className of the strategy
- * @param kind what the strategy is called in a cell
+ * @param kind the strategy's name in a cell file
  */
-record Project(String className, String kind) {
+record Project(String className, String kind, Template template) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9]*(-[A-Za-z0-9]+)*");
 
-    /** In the templates it stands for the strategy's own name. */
-    private static final String EXAMPLE = "DipBuyer";
-
-    private static final String EXAMPLE_KIND = "dip-buyer";
-
     /** @param name as {@code dip-buyer} or {@code DipBuyer} */
-    static Project named(String name) throws IOException {
+    static Project named(String name, Template template) throws IOException {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("'" + name
                     + "' is not a valid strategy name: use letters from A to Z, digits and dashes, such as dip-buyer");
@@ -42,18 +36,18 @@ record Project(String className, String kind) {
         final String kind = StrategyKind.nameOf(className);
         final String problem = StrategyKind.problemOf(kind);
         if (problem != null) {
-            throw new IllegalArgumentException("a strategy " + name + " " + problem);
+            throw new IllegalArgumentException("the strategy " + name + " " + problem);
         }
-        final String others = template("Strategy.java") + template("StrategyTest.java");
-        if (Pattern.compile("\\b" + className + "\\b")
-                .matcher(others.replace(EXAMPLE, ""))
-                .find()) {
-            throw new IllegalArgumentException("a strategy uses a class " + className + ": take another name");
+        final String code = (resource(template + "/Strategy.java") + resource(template + "/StrategyTest.java"))
+                .replaceAll("(?s)/[*].*?[*]/|//[^\n]*|\"[^\"]*\"", "");
+        if (Pattern.compile("\\b" + className + "\\b").matcher(code).find()) {
+            throw new IllegalArgumentException(
+                    "the template uses a class named " + className + ": choose another name");
         }
-        return new Project(className, kind);
+        return new Project(className, kind, template);
     }
 
-    /** @param folder that is new or empty */
+    /** @param folder must be new or empty */
     void write(Path folder) throws IOException {
         if (Files.exists(folder)) {
             if (!Files.isDirectory(folder)) {
@@ -66,28 +60,35 @@ record Project(String className, String kind) {
             }
         }
         final Map<Path, String> files = new LinkedHashMap<>();
-        files.put(folder.resolve("pom.xml"), template("pom.xml"));
-        files.put(folder.resolve("README.md"), template("README.md"));
+        files.put(folder.resolve("pom.xml"), resource("pom.xml"));
+        files.put(folder.resolve("README.md"), resource("README.md"));
         files.put(folder.resolve(".gitignore"), "target/\n");
-        files.put(source(folder), template("Strategy.java"));
-        files.put(folder.resolve("src/test/java/strategies/" + className + "Test.java"), template("StrategyTest.java"));
+        files.put(source(folder), resource(template + "/Strategy.java"));
+        files.put(
+                folder.resolve("src/test/java/strategies/" + className + "Test.java"),
+                resource(template + "/StrategyTest.java"));
         for (final Map.Entry<Path, String> file : files.entrySet()) {
             Files.createDirectories(Objects.requireNonNull(file.getKey().getParent()));
             Files.writeString(
                     file.getKey(),
                     file.getValue()
-                            .replace(EXAMPLE, className)
-                            .replace(EXAMPLE_KIND, kind)
+                            .replace("CLASS_NAME", className)
+                            .replace("KIND_NAME", kind)
+                            .replace("API_ARTIFACT", template.api())
+                            .replace(
+                                    "NEXT_STEPS\n",
+                                    template.nextSteps("DIR/target/" + kind + ".jar")
+                                            .indent(4))
                             .replace("LOCKSTEP_VERSION", Release.VERSION));
         }
     }
 
-    /** Of the strategy. */
+    /** The strategy's source file. */
     Path source(Path folder) {
         return folder.resolve("src/main/java/strategies/" + className + ".java");
     }
 
-    private static String template(String name) throws IOException {
+    private static String resource(String name) throws IOException {
         try (InputStream in = Objects.requireNonNull(Project.class.getResourceAsStream(name + ".txt"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

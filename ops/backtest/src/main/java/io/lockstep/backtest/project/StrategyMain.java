@@ -13,8 +13,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "lockstep strategy",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "Creates, builds and checks your own strategies.",
-        subcommands = {NewCommand.class, BuildCommand.class, CheckCommand.class, VerifyCommand.class},
+        description = "Creates, builds, checks and deploys your own strategies.",
+        subcommands = {
+            NewCommand.class,
+            BuildCommand.class,
+            CheckCommand.class,
+            VerifyCommand.class,
+            DeployCommand.class
+        },
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -27,7 +33,7 @@ public final class StrategyMain {
         System.exit(commandLine().execute(args));
     }
 
-    static CommandLine commandLine() {
+    public static CommandLine commandLine() {
         return new CommandLine(new StrategyMain())
                 .setParameterExceptionHandler(StrategyMain::onWrongOption)
                 .setExecutionExceptionHandler((thrown, command, _) -> {

@@ -46,11 +46,21 @@ final class VerifyCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE.jar", description = "A jar with a strategy; if it has several, FILE.jar:NAME.")
     private String jar = "";
 
-    @Option(names = "--source", required = true, arity = "1..*", paramLabel = "PATH", description = "Market data.")
+    @Option(
+            names = "--source",
+            arity = "1..*",
+            paramLabel = "PATH",
+            description = "Market data (default: the history cache).")
     private List<String> sources = new ArrayList<>();
 
     @Option(names = "--symbol", paramLabel = "SYMBOL", description = "The instruments to trade.")
     private @Nullable String symbol;
+
+    @Option(names = "--venue", paramLabel = "NAME", description = "The venue of the cached data.")
+    private @Nullable String venue;
+
+    @Option(names = "--cache", paramLabel = "DIR", description = "The history cache.")
+    private @Nullable String cache;
 
     @Option(names = "--from", paramLabel = "TIME", description = "Start of trading.")
     private @Nullable String from;
@@ -108,8 +118,10 @@ final class VerifyCommand implements Callable<Integer> {
         words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         words.addAll(jvmOptions);
         words.addAll(List.of("-cp", System.getProperty("java.class.path"), BacktestMain.class.getName()));
-        words.addAll(List.of("--strategy", jar, "--report", report.toString(), "--source"));
-        words.addAll(sources);
+        words.addAll(List.of("--strategy", jar, "--report", report.toString()));
+        sources.forEach(source -> add(words, "--source", source));
+        add(words, "--venue", venue);
+        add(words, "--cache", cache);
         add(words, "--symbol", symbol);
         add(words, "--from", from);
         add(words, "--to", to);

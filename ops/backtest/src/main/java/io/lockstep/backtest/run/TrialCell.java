@@ -7,15 +7,18 @@ import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.venue.exchange.listing.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A cell without market data or fees, for unit tests of strategies and for trying their constructors. */
 public final class TrialCell {
@@ -83,6 +86,20 @@ public final class TrialCell {
             throws IOException {
         final CellConfig cell = PlainCell.of(instruments, STRATEGY, STRATEGY, legs, QUOTE_INTERVAL_NS);
         return open(instruments, Run.stopped(cell), strategies);
+    }
+
+    /** How far back the bars reach that the portfolio strategies of a plan keep; 0 if it has none. */
+    public static long lookbackNs(List<FeedInstrument> instruments, Plan plan) throws IOException {
+        final PaperCell cell = open(instruments, Run.stopped(plan.cell()), plan.strategies());
+        return plan.cell().strategies().stream()
+                .map(strategy -> cell.engine().strategies().find(strategy.id()))
+                .filter(Objects::nonNull)
+                .map(StrategySlot::portfolio)
+                .filter(Objects::nonNull)
+                .flatMap(portfolio -> Stream.of(portfolio.periods()))
+                .mapToLong(period -> (long) ((period.capacity() + 1.0) * period.lengthNs()))
+                .max()
+                .orElse(0);
     }
 
     private static PaperCell open(List<FeedInstrument> instruments, CellConfig cell, StrategyFactory strategies)

@@ -46,7 +46,7 @@ final class StrategyMainTest {
     @Test
     void shouldSayThatAJarMayTrade() throws IOException {
         assertThat(run("check", jar("", ""))).isZero();
-        assertThat(said.toString()).contains("strategy build", "may trade", "dip-buyer@");
+        assertThat(said.toString()).contains("strategy build", "passed all checks", "dip-buyer@");
     }
 
     @Test
@@ -75,7 +75,7 @@ final class StrategyMainTest {
         assertThat(said.toString())
                 .contains(
                         "the constructor of dip-buyer threw", "parameter(name, default, min, max)", "DipBuyer.java:23")
-                .doesNotContain("may trade");
+                .doesNotContain("passed all checks");
     }
 
     @Test
@@ -94,9 +94,9 @@ final class StrategyMainTest {
     void shouldSayWhatIsMissing() {
         assertThat(run("check", folder.resolve("no.jar"))).isNotZero();
         assertThat(run("build", folder)).isEqualTo(2);
-        assertThat(run("verify", "x.jar")).isEqualTo(2);
+        assertThat(run("verify", "--source", "x")).isEqualTo(2);
         assertThat(said.toString())
-                .contains("there is no file", "strategy new NAME", "--source", "./lockstep strategy verify --help");
+                .contains("there is no file", "strategy new NAME", "FILE.jar", "./lockstep strategy verify --help");
     }
 
     @Test

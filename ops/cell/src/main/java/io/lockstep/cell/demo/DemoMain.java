@@ -1,11 +1,13 @@
 package io.lockstep.cell.demo;
 
+import io.lockstep.cell.CellFiles;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.OwnStrategies;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
+import io.lockstep.history.command.CacheOption;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -22,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ./lockstep demo}. */
@@ -136,11 +139,20 @@ public final class DemoMain implements Callable<Integer> {
     @Option(names = "--report", paramLabel = "FILE", description = "Also write the report to this file as JSON.")
     private @Nullable Path report;
 
+    @Mixin
+    private final DemoCellOptions cellOptions = new DemoCellOptions();
+
+    @Mixin
+    private final CacheOption cache = new CacheOption();
+
     public static void main(String[] args) {
-        System.exit(new CommandLine(new DemoMain())
+        System.exit(commandLine().execute(args));
+    }
+
+    static CommandLine commandLine() {
+        return new CommandLine(new DemoMain())
                 .registerConverter(Duration.class, new Durations())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(args));
+                .setCaseInsensitiveEnumValuesAllowed(true);
     }
 
     @Override
@@ -153,9 +165,9 @@ public final class DemoMain implements Callable<Integer> {
         }
     }
 
-    private DemoOptions options() throws IOException {
+    DemoOptions options() throws IOException {
         if (gateways < 1 || gateways > 2) {
-            throw new IOException("--gateways must be 1 or 2");
+            throw new IOException("--gateways must be 1 or 2, but is " + gateways);
         }
         final boolean isHeadless = headless || !Screen.isPossible();
         if (isHeadless && duration == null) {
@@ -167,6 +179,9 @@ public final class DemoMain implements Callable<Integer> {
                             ? "--set needs --strategy-jar"
                             : "--strategy and --strategy-jar cannot be combined");
         }
+        if (strategy != null && cellOptions.hasFile()) {
+            throw new IOException("--strategy and --cell cannot be combined");
+        }
         final OwnStrategies own = strategyJar == null ? null : OwnStrategies.of(strategyJar, parameters);
         final Path directory = dataDir == null ? Files.createTempDirectory("lockstep-demo-") : dataDir;
         if (Files.exists(directory)) {
@@ -176,8 +191,10 @@ public final class DemoMain implements Callable<Integer> {
                 }
             }
         }
+        final DemoCellOptions.Choice choice =
+                cellOptions.choose(CellFiles.load(cellName(own), Files.createDirectories(directory)), own);
         return new DemoOptions(
-                source,
+                DemoCellOptions.source(source, choice.cell()),
                 cellName(own),
                 own,
                 speed,
@@ -188,7 +205,9 @@ public final class DemoMain implements Callable<Integer> {
                 isHeadless,
                 directory,
                 seed,
-                report);
+                report,
+                choice,
+                cache.folder());
     }
 
     /** The NAME of the cell-NAME.conf to run. */
@@ -197,7 +216,7 @@ public final class DemoMain implements Callable<Integer> {
         if (!exchange.equals(VenueRegistry.DEFAULT)) {
             return exchange.name();
         }
-        return strategy == null && own == null ? DemoOptions.DEMO_CELL : strategy;
+        return strategy == null && own == null && !cellOptions.hasFile() ? DemoOptions.DEMO_CELL : strategy;
     }
 
     /** The exchange whose protocol the paper venue uses. Any but the default has its own cell-NAME.conf. */
@@ -233,7 +252,7 @@ public final class DemoMain implements Callable<Integer> {
                 System.out.println("report: " + options.report());
             }
             System.out.println("data: " + options.dataDir());
-            System.out.println("look again: ./lockstep archive verify --data-dir " + options.dataDir());
+            System.out.println("verify the logs: ./lockstep archive verify --data-dir " + options.dataDir());
             return result.isGood() ? 0 : 1;
         }
     }

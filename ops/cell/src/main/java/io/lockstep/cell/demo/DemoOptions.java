@@ -8,17 +8,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a demo is to do.
+ * The demo's options.
  *
  * @param source synthetic, binance, or file:PATH[,PATH…]
  * @param strategy that trades alone; null is those of cell.conf
  * @param own strategies that trade alone; null is as strategy says
  * @param gateways 1, or 2 of which one stands by
- * @param duration null is until somebody says stop
+ * @param duration null runs until the user quits
  * @param killLeaderAt from the start of trading
  * @param killGatewayAt from the start of trading
+ * @param historyCache null is the configured one
  */
-public record DemoOptions(
+record DemoOptions(
         String source,
         @Nullable String strategy,
         @Nullable OwnStrategies own,
@@ -30,13 +31,15 @@ public record DemoOptions(
         boolean headless,
         Path dataDir,
         long seed,
-        @Nullable Path report) {
+        @Nullable Path report,
+        DemoCellOptions.Choice choice,
+        @Nullable Path historyCache) {
     /** The default: ops/config/cell-demo.conf. */
     static final String DEMO_CELL = "demo";
 
     /** Whether its strategies place orders without waiting for a signal. */
     boolean quotesAtOnce() {
-        return own == null && (strategy == null || strategy.equals(DEMO_CELL));
+        return own == null && choice.cell() == null && (strategy == null || strategy.equals(DEMO_CELL));
     }
 
     /** Where the prices come from, as a label. */

@@ -1,22 +1,40 @@
 package io.lockstep.cell.demo;
 
+import com.typesafe.config.ConfigUtil;
+import io.lockstep.backtest.project.CachedWarmUp;
 import io.lockstep.cell.Cell;
+import io.lockstep.cell.CellFiles;
+import io.lockstep.cell.CellObserver;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
+import io.lockstep.cell.CellView;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.codecs.log.RiskLimit;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.HistorySource;
+import io.lockstep.history.RecentCandles;
+import io.lockstep.history.download.Clock;
+import io.lockstep.history.download.HistorySettings;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** One run of the demo: a cell that trades, what is killed when, and what the screen shows of it. */
 final class DemoRun implements AutoCloseable {
     private static final long MEMBER_RESTART_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long STATUS_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final Duration WARM_UP = Duration.ofSeconds(8);
+    private static final long FIRST_QUOTE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int EVENTS = 5;
     private static final String DAILY_LOSS = "500";
     private static final String DRAWDOWN = "750";
@@ -32,6 +50,7 @@ final class DemoRun implements AutoCloseable {
     private final ArrayDeque<Duration> gatewayKills;
     private final List<Restart> restarts = new ArrayList<>();
     private final ArrayDeque<String> events = new ArrayDeque<>();
+    private final RejectionReporter rejections = new RejectionReporter(this::say);
     private final RateMeter inputRate = new RateMeter();
     private final RateMeter orderRate = new RateMeter();
     private final long startNs;
@@ -49,35 +68,92 @@ final class DemoRun implements AutoCloseable {
         leaderKills = sorted(options.killLeaderAt());
         gatewayKills = sorted(options.killGatewayAt());
         say("paper trading: " + options.market());
+        final CellConfig custom = options.choice().cell();
         cell = new Cell(
                 options.dataDir(),
                 new Cell.Plan(
                         new Cell.Market(options.source(), options.speed(), options.seed()),
-                        options.strategy(),
-                        options.own(),
+                        custom == null ? options.strategy() : CellFiles.save(custom, options.dataDir()),
+                        options.own() == null
+                                ? null
+                                : options.own().copiedTo(options.dataDir().resolve("jars")),
                         1,
                         options.gateways(),
-                        List.of(),
+                        options.choice().venueSettings(),
                         List.of()));
-        trading =
-                new TradingCell(cell, this::say, options.quotesAtOnce(), edge.history(), (observer, aeronDirectory) -> {
-                    edge.open(cell, observer, aeronDirectory);
-                    printNewLink();
-                });
-        if (DemoOptions.DEMO_CELL.equals(options.strategy())) {
-            limitLosses();
-        }
+        writeOperatorSettings();
+        trading = new TradingCell(cell, this::say, options.quotesAtOnce(), edge.history(), new Startup());
+        limitLosses();
         startNs = System.nanoTime();
         say(
                 trading.ledger().orders() > 0
                         ? "trading"
-                        : "no order yet: the strategies are running and wait for a signal");
+                        : "no order yet: the strategies are running and waiting for a signal");
+    }
+
+    private final class Startup implements TradingCell.Watcher {
+        @Override
+        public void onObserver(CellObserver observer, String aeronDirectory) throws IOException {
+            edge.open(cell, observer, aeronDirectory);
+            printNewLink();
+        }
+
+        @Override
+        public HistorySource history(CellObserver observer) {
+            final Path cache = options.historyCache();
+            final HistorySettings settings =
+                    HistorySettings.load(null, cache == null ? List.of() : List.of("cache=" + cache));
+            return VenueRegistry.find(options.source()) != null
+                    ? new CachedWarmUp(
+                            new RecentCandles(settings, false, Clock.SYSTEM, DemoRun.this::say), DemoRun.this::say)
+                    : new DemoWarmUp(
+                            settings.cache(),
+                            options.seed(),
+                            (venue, symbol) -> awaitBid(observer, venue, symbol),
+                            DemoRun.this::say);
+        }
+    }
+
+    /** NaN if the instrument gets no quote in time. */
+    private static double awaitBid(CellObserver observer, Venue venue, String symbol) {
+        final String prefix = VenueRegistry.instrumentName(venue, symbol) + "#";
+        for (final long endNs = System.nanoTime() + FIRST_QUOTE_NS; endNs - System.nanoTime() > 0; ) {
+            for (final CellView.ShardView shard : observer.view().shards()) {
+                if (shard.name().startsWith(prefix) && shard.bid().matches("[0-9.]*[1-9][0-9.]*")) {
+                    return Double.parseDouble(shard.bid());
+                }
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+        return Double.NaN;
+    }
+
+    /** For {@code --config} of {@code command} and {@code strategy deploy}. */
+    private void writeOperatorSettings() throws IOException {
+        Files.writeString(
+                cell.directory().resolve("operator.conf"),
+                "operator {\n  members = "
+                        + cell.address().members().stream()
+                                .map(ConfigUtil::quoteString)
+                                .toList() + "\n  principals = "
+                        + ConfigUtil.quoteString(cell.principals().toString()) + "\n}\n");
     }
 
     private void limitLosses() throws IOException {
+        final Map<String, String> limits = new TreeMap<>(
+                DemoOptions.DEMO_CELL.equals(options.strategy())
+                        ? Map.of("daily-loss", DAILY_LOSS, "drawdown", DRAWDOWN)
+                        : Map.of());
+        limits.putAll(options.choice().cellLimits());
         try {
-            trading.commands().limit(RiskLimit.DAILY_LOSS_UNITS, DAILY_LOSS);
-            trading.commands().limit(RiskLimit.DRAWDOWN_UNITS, DRAWDOWN);
+            for (final Map.Entry<String, String> limit : limits.entrySet()) {
+                trading.commands()
+                        .limit(
+                                limit.getKey().equals("drawdown")
+                                        ? RiskLimit.DRAWDOWN_UNITS
+                                        : RiskLimit.DAILY_LOSS_UNITS,
+                                limit.getValue());
+            }
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
@@ -130,6 +206,7 @@ final class DemoRun implements AutoCloseable {
             members = cell.status();
             gateways = cell.gatewayRoles();
         }
+        rejections.update(trading.observer().view().rejections(), nowNs);
         inputRate.sample(nowNs, trading.observer().view().inputs());
         orderRate.sample(nowNs, trading.ledger().orders());
     }
@@ -164,7 +241,7 @@ final class DemoRun implements AutoCloseable {
             if (nowNs >= restart.atNs()) {
                 restarts.remove(restart);
                 restart.process().start();
-                say(restart.process().name() + " started again");
+                say(restart.process().name() + " restarted");
             }
         }
     }
@@ -184,6 +261,10 @@ final class DemoRun implements AutoCloseable {
 
     private Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - startNs);
+    }
+
+    TradingCell trading() {
+        return trading;
     }
 
     DemoStatus status() {

@@ -14,7 +14,8 @@ public final class Durations implements ITypeConverter<Duration> {
     public Duration convert(String text) {
         final Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new TypeConversionException("'" + text + "' is not a valid duration: use a number and a unit, such as 500ms, 60s, 5m or 1h");
+            throw new TypeConversionException(
+                    "'" + text + "' is not a valid duration: use a number and a unit, such as 500ms, 60s, 5m or 1h");
         }
         final long number = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {

@@ -24,8 +24,21 @@ final class TraderDashboardTest {
         final String program = Chromium.find();
         assumeTrue(program != null, "there is no chromium on the PATH");
 
-        final DemoOptions options =
-                new DemoOptions("synthetic", null, null, "1", 1, null, List.of(), List.of(), true, directory, 1, null);
+        final DemoOptions options = new DemoOptions(
+                "synthetic",
+                null,
+                null,
+                "1",
+                1,
+                null,
+                List.of(),
+                List.of(),
+                true,
+                directory,
+                1,
+                null,
+                DemoCellOptions.Choice.DEFAULT,
+                null);
         try (DemoRun run = new DemoRun(options);
                 Chromium browser = new Chromium(String.valueOf(program))) {
             final Dashboard you = new Dashboard(browser.open(run.status().dashboard()), run::poll);

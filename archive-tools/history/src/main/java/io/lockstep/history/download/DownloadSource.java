@@ -6,7 +6,7 @@ import java.io.IOException;
 
 /** One place that publishes a series: an archive of files or a REST endpoint. */
 @FunctionalInterface
-public interface HistorySource {
+public interface DownloadSource {
     /**
      * Stores as much of a gap as this source has.
      *

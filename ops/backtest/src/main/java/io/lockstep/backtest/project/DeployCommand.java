@@ -1,0 +1,139 @@
+package io.lockstep.backtest.project;
+
+import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.Release;
+import io.lockstep.gatewayingress.command.CellApply;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.OperatorConfig;
+import io.lockstep.gatewayingress.command.OperatorDesk;
+import io.lockstep.history.RecentCandles;
+import io.lockstep.history.command.CacheOption;
+import io.lockstep.history.download.Clock;
+import io.lockstep.history.download.HistorySettings;
+import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.log.JarUpload;
+import io.lockstep.strategies.StrategyJar;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ./lockstep strategy deploy}. */
+@Command(
+        name = "deploy",
+        mixinStandardHelpOptions = true,
+        version = Release.NAME,
+        description = {
+            "Checks a jar and uploads it to every member of a running cell. Needs the role OPERATOR.",
+            "With --cell it then applies the cell file: new strategies are warmed up from history and started, and running"
+                    + " portfolio strategies are upgraded."
+        },
+        footer = {
+            "",
+            "Exit codes: 0 done, 1 the jar or a member failed, 2 invalid options, or the cell file was not applied."
+        })
+final class DeployCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "FILE.jar", description = "A jar with strategies.")
+    private Path jar = Path.of("");
+
+    @Option(
+            names = "--cell",
+            paramLabel = "FILE",
+            description = "The cell file to apply once all members have the jar.")
+    private @Nullable Path cell;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "The settings that differ from ops/config/operator.conf.")
+    private @Nullable Path config;
+
+    @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Changes one of those settings; may be repeated.")
+    private List<String> settings = new ArrayList<>();
+
+    @Option(
+            names = "--offline",
+            description = "Warm up from the history cache as it is, without downloading what it lacks.")
+    private boolean isOffline;
+
+    @Mixin
+    private final CacheOption cache = new CacheOption();
+
+    @Option(
+            names = "--history-config",
+            paramLabel = "FILE",
+            description = "The settings that differ from ops/config/history.conf.")
+    private @Nullable Path historyConfig;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        final OperatorConfig operator;
+        final CellConfig cellConfig;
+        try {
+            operator = OperatorConfig.load(config, settings);
+            cellConfig = cell == null ? null : CellConfig.load(cell, List.of());
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        final HistorySettings history = HistorySettings.load(
+                historyConfig, cache.folder() == null ? List.of() : List.of("cache=" + cache.folder()));
+        StrategyJar.read(jar);
+        if (Files.size(jar) > JarUpload.MAX_BYTES) {
+            throw new IOException(jar + " is larger than " + (JarUpload.MAX_BYTES >> 20)
+                    + " MiB: leave libraries and data out of it");
+        }
+        final PrintWriter out = spec.commandLine().getOut();
+        if (!upload(operator, out)) {
+            warn("not every member has the jar, so no strategy was changed: correct the errors, and deploy again");
+            return 1;
+        }
+        if (cellConfig == null) {
+            out.println("All members have the jar. To start or upgrade its strategies, repeat this with --cell FILE.");
+        } else {
+            final RecentCandles candles = new RecentCandles(history, isOffline, Clock.SYSTEM, this::warn);
+            try (OperatorDesk desk = new OperatorDesk(operator)) {
+                out.println(new CellApply(desk, cellConfig, operator.timeoutNs(), new CachedWarmUp(candles, this::warn))
+                        .apply());
+            }
+        }
+        out.flush();
+        return 0;
+    }
+
+    private boolean upload(OperatorConfig operator, PrintWriter out) throws IOException {
+        final Principals.Principal principal =
+                Principals.read(operator.principals()).require(operator.principal());
+        final ClusterAddress cluster = operator.cluster();
+        final byte[] content = Files.readAllBytes(jar);
+        boolean isEverywhere = true;
+        for (int id = 0; id < cluster.members().size(); id++) {
+            try {
+                out.println("member " + id + ": stored "
+                        + JarUpload.send(cluster.status(id), cluster.cellIdentity(), principal, content));
+                out.flush();
+            } catch (IOException e) {
+                warn("member " + id + ": " + e.getMessage());
+                isEverywhere = false;
+            }
+        }
+        return isEverywhere;
+    }
+
+    private void warn(String text) {
+        spec.commandLine().getErr().println(spec.qualifiedName() + ": " + text);
+    }
+}
