@@ -24,8 +24,6 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /** The enabled connectors, each on its own thread, and the status server. */
 public final class ConnectProcess implements WorkLoop.Worker {
-    private static final ObjectMapper JSON = EventJson.newMapper();
-
     /** The body of {@code /status}. */
     public record Status(boolean healthy, List<ConnectorStatus> connectors) {}
 
@@ -46,7 +44,7 @@ public final class ConnectProcess implements WorkLoop.Worker {
                     config.httpHost(),
                     config.httpPort(),
                     metrics,
-                    () -> JSON.valueToTree(status()).toString(),
+                    this::status,
                     () -> status().healthy());
             connectors.forEach(connector -> threads.add(new ConnectorThread(connector)));
         } catch (IOException | RuntimeException e) {
