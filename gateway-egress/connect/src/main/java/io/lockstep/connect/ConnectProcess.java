@@ -1,6 +1,5 @@
 package io.lockstep.connect;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.connect.kafka.KafkaSink;
 import io.lockstep.connect.orders.OrderConnector;
 import io.lockstep.connect.postgres.PostgresSink;
@@ -9,7 +8,6 @@ import io.lockstep.connect.runtime.CellLog;
 import io.lockstep.connect.runtime.Connector;
 import io.lockstep.connect.runtime.ConnectorStatus;
 import io.lockstep.connect.runtime.ConnectorThread;
-import io.lockstep.events.EventJson;
 import io.lockstep.process.StatusServer;
 import io.lockstep.process.WorkLoop;
 import io.prometheus.client.CollectorRegistry;
@@ -41,11 +39,7 @@ public final class ConnectProcess implements WorkLoop.Worker {
             final CollectorRegistry metrics = new CollectorRegistry();
             metrics.register(new ConnectMetrics(() -> status().connectors()));
             statusServer = new StatusServer(
-                    config.httpHost(),
-                    config.httpPort(),
-                    metrics,
-                    this::status,
-                    () -> status().healthy());
+                    config.httpHost(), config.httpPort(), metrics, this::status, () -> status().healthy());
             connectors.forEach(connector -> threads.add(new ConnectorThread(connector)));
         } catch (IOException | RuntimeException e) {
             log.close();

@@ -1,11 +1,11 @@
 package io.lockstep.edge;
 
-import io.lockstep.process.secrets.PrincipalsSource;
-import io.lockstep.process.secrets.Secrets;
 import com.typesafe.config.Config;
 import io.lockstep.history.download.HistorySettings;
 import io.lockstep.process.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.secrets.PrincipalsSource;
+import io.lockstep.process.secrets.Secrets;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.lockstep.edge;
 
+import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.edge.api.DemoRoutes;
 import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Person;
@@ -32,7 +33,7 @@ public final class PlayMain {
                 null,
                 null,
                 "PAPER",
-                Path.of("none"),
+                PrincipalsSource.inFile(Path.of("none")),
                 null,
                 PlayCell.SOURCE,
                 "",

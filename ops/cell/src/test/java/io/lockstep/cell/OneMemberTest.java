@@ -1,6 +1,5 @@
 package io.lockstep.cell;
 
-import io.lockstep.process.secrets.PrincipalsSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +30,7 @@ import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -329,7 +329,12 @@ final class OneMemberTest {
 
     private static ClusterDesk desk(ClusterAddress cluster, MediaDriver driver, CellHistory history, Replica replica)
             throws IOException {
-        return new ClusterDesk(cluster, driver.aeronDirectoryName(), history, replica, PrincipalsSource.inFile(directory.resolve("principals")));
+        return new ClusterDesk(
+                cluster,
+                driver.aeronDirectoryName(),
+                history,
+                replica,
+                PrincipalsSource.inFile(directory.resolve("principals")));
     }
 
     private static ObservedLog source(ClusterAddress cluster) throws IOException {

@@ -3,7 +3,6 @@ package io.lockstep.connect.runtime;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.archivetools.history.FileEventStream;
 import io.lockstep.archivetools.history.History;
-import io.lockstep.codecs.Principals;
 import io.lockstep.commands.session.CommandSender;
 import io.lockstep.events.stream.EventStream;
 import io.lockstep.events.stream.StreamStart;
@@ -63,7 +62,7 @@ public final class CellLog implements EventSource, AutoCloseable {
     public CommandSender sender(String principal, int sourceId) throws IOException {
         return new CommandSender(
                 settings.cluster(),
-                Principals.read(settings.principals()).require(principal),
+                settings.principals().read().require(principal),
                 driver.aeronDirectoryName(),
                 sourceId);
     }

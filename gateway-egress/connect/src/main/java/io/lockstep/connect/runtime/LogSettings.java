@@ -2,6 +2,8 @@ package io.lockstep.connect.runtime;
 
 import com.typesafe.config.Config;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.secrets.PrincipalsSource;
+import io.lockstep.process.secrets.Secrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LogSettings(
         ClusterAddress cluster,
-        Path principals,
+        PrincipalsSource principals,
         String strategies,
         Path dataDir,
         @Nullable Path archiveDir) {
@@ -25,7 +27,7 @@ public record LogSettings(
         }
         return new LogSettings(
                 ClusterAddress.of(config),
-                Path.of(config.getString("principals")),
+                PrincipalsSource.of(config, Secrets.of(config)),
                 config.getString("strategies"),
                 Path.of(config.getString("data-dir")),
                 archiveDir.isEmpty() ? null : Path.of(archiveDir));

@@ -1,6 +1,5 @@
 package io.lockstep.edge.desk;
 
-import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.commands.input.LogInput;
@@ -8,9 +7,8 @@ import io.lockstep.commands.session.CommandSender;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.secrets.PrincipalsSource;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,17 +33,21 @@ public final class ClusterDesk implements Desk {
      * @throws IOException if it cannot be read, or has too many operators
      */
     public ClusterDesk(
-            ClusterAddress cluster, String aeronDirectory, CellHistory history, Replica replica, PrincipalsSource principals)
+            ClusterAddress cluster,
+            String aeronDirectory,
+            CellHistory history,
+            Replica replica,
+            PrincipalsSource principals)
             throws IOException {
         this.cluster = cluster;
         this.aeronDirectory = aeronDirectory;
         this.history = history;
         this.replica = replica;
         this.principals = principals.read();
-        names = Files.readAllLines(principals).stream()
-                .map(line -> line.strip().split("\\s+"))
-                .filter(words -> words.length > 1 && words[1].equals(Role.OPERATOR.name()))
-                .map(words -> words[0])
+        names = this.principals.all().stream()
+                .filter(principal -> principal.role() == Role.OPERATOR)
+                .map(Principals.Principal::name)
+                .distinct()
                 .sorted()
                 .toList();
         if (names.size() > CellHistory.SOURCES) {

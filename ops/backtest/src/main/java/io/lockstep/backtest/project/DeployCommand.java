@@ -115,8 +115,7 @@ final class DeployCommand implements Callable<Integer> {
     }
 
     private boolean upload(OperatorConfig operator, PrintWriter out) throws IOException {
-        final Principals.Principal principal =
-                Principals.read(operator.principals()).require(operator.principal());
+        final Principals.Principal principal = operator.principals().read().require(operator.principal());
         final ClusterAddress cluster = operator.cluster();
         final byte[] content = Files.readAllBytes(jar);
         boolean isEverywhere = true;
