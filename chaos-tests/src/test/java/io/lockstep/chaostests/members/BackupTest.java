@@ -141,7 +141,7 @@ final class BackupTest {
         final byte[] before = Files.readAllBytes(log);
         try (MemberCluster cluster = new MemberCluster(directory, 3)) {
             cluster.client().load(true);
-            refuses(cluster, "backup", "is of another cell");
+            refuses(cluster, "backup", "belongs to another cell");
             assertThat(log).hasBinaryContent(before);
 
             refuses(cluster, "other", "is neither empty nor a backup");

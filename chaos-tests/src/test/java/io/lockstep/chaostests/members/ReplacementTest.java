@@ -83,7 +83,7 @@ final class ReplacementTest {
             followers.getLast().start();
             cluster.awaitOrders(SOME_ORDERS);
 
-            refuses(member, "is of another cell", "--from=" + otherCell.resolve("node-0"));
+            refuses(member, "belongs to another cell", "--from=" + otherCell.resolve("node-0"));
             refuses(member, "no member's data", "--from=" + elsewhere);
             refusesDamaged(member, ofStopped);
             try (FileChannel lock = FileChannel.open(member.directory().resolve("lock"), StandardOpenOption.WRITE);

@@ -1,12 +1,12 @@
 package io.lockstep.edge;
 
-import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.edge.api.DemoRoutes;
 import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.secrets.PrincipalsSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -234,7 +234,7 @@ final class WireRecordingTest {
                 CloseHelper.quietClose(writer::join);
             }
         });
-        assertThat(print("--account", "9").err()).contains("nothing of account 9, only of [1]");
+        assertThat(print("--account", "9").err()).contains("no records of account 9: the journal has accounts [1]");
     }
 
     private long bytes() throws IOException {

@@ -22,7 +22,7 @@ final class HostPortTest {
     void shouldNameTheSetting(String text) {
         assertThatThrownBy(() -> HostPort.parse("members", text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("members: ");
+                .hasMessageStartingWith("members must be host:port");
     }
 
     @Test

@@ -163,7 +163,7 @@ final class OneMemberTest {
             feed.await(() -> feed.link.isConnected());
             left = 1;
             feed.await(() -> !feed.link.isConnected());
-            assertThatThrownBy(desk::takeSnapshot).hasMessageContaining("make room first");
+            assertThatThrownBy(desk::takeSnapshot).hasMessageContaining("Free disk space first");
             left = Long.MAX_VALUE;
             feed.await(() -> feed.link.isConnected());
             desk.takeSnapshot();

@@ -20,7 +20,7 @@ import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The Kafka side of order intents. {@code ConnectCellTest} in chaos-tests executes them in a real cell. */
+/** The Kafka side of order intents. The executor is a stand-in. */
 @Tag("slow")
 final class OrderConnectorTest {
     private final List<String> executed = new CopyOnWriteArrayList<>();

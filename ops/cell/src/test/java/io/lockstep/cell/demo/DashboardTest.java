@@ -123,7 +123,7 @@ final class DashboardTest {
         you.click("Sell");
         you.page().write("quantity", "1,000.5");
         you.page().write("price", "50000");
-        you.awaitText("must not contain a comma");
+        you.awaitText("no thousands separator");
         you.page().write("quantity", QUANTITY);
         you.page()
                 .write(
