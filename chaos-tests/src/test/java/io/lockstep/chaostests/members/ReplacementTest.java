@@ -78,7 +78,7 @@ final class ReplacementTest {
             final MemberUnderTest member = followers.getFirst();
             assertThat(member.replace().text()).contains("another process uses");
             followers.forEach(MemberUnderTest::stop);
-            refuses(member, "member " + followers.getLast().id() + " does not answer", "--wait=1");
+            refuses(member, "member " + followers.getLast().id() + " does not respond", "--wait=1");
             final Path ofStopped = backup(followers.getLast().directory(), "good");
             followers.getLast().start();
             cluster.awaitOrders(SOME_ORDERS);

@@ -67,7 +67,7 @@ final class MemberCopyTest {
     void shouldNotBeginWhereThereIsTooLittleRoom() throws IOException {
         final Path from = member();
         assertThatThrownBy(() -> MemberCopy.make(from, directory.resolve("node-1"), _ -> 2 * SEGMENT - 1))
-                .hasMessageContaining("room");
+                .hasMessageContaining("MB free");
         MemberCopy.make(from, directory.resolve("node-1"), _ -> 2 * SEGMENT);
     }
 

@@ -30,8 +30,8 @@ final class LogLengthsTest {
     void shouldSayWhichSettingsHaveNoEffect() throws IOException {
         final LogLengths lengths = of(new MadeRecording(20_000, TERM));
         assertThat(lengths.warning(config("1M", "4M"))).isEmpty();
-        assertThat(lengths.warning(config("2M", "4M"))).startsWith("log-term-length stays 1048576. This");
-        assertThat(lengths.warning(config("1M", "8M"))).startsWith("segment-length stays 4194304. This");
+        assertThat(lengths.warning(config("2M", "4M"))).startsWith("log-term-length stays 1048576. The log");
+        assertThat(lengths.warning(config("1M", "8M"))).startsWith("segment-length stays 4194304. The log");
         assertThat(of(new MadeRecording(100, TERM)).warning(config("2M", "4M"))).isEmpty();
         assertThat(of(new MadeRecording(MadeRecording.SEGMENT / MadeRecording.FRAME))
                         .warning(config("4M", "4M")))
