@@ -169,7 +169,10 @@ final class TraderTasks {
                 .lines()
                 .toList();
         assertThat(csv).hasSize(Integer.parseInt(you.ask(rows + ".length")) + 1);
-        assertThat(csv.getLast()).contains(",BTCUSDT.usdm#1,by hand,", ",BUY,");
+        // The oldest row can be the sale with which stopStrategies closed a market maker's position.
+        assertThat(csv.subList(1, csv.size()))
+                .allMatch(row -> row.contains(",BTCUSDT.usdm#1,by hand,"))
+                .anyMatch(row -> row.contains(",BUY,"));
         you.click("All orders");
         you.awaitText("Stop market");
     }
