@@ -129,7 +129,8 @@ final class KafkaSinkTest {
                 assertThatThrownBy(crashed::commitTransaction).isInstanceOf(KafkaException.class);
                 try (ConnectorThread second = start(settings)) {
                     Await.until("the standby", () -> second.status().state() == ConnectorStatus.Phase.STANDBY);
-                    first.stop();
+                    first.stop(); // it can still write one batch
+                    Await.until("the takeover", () -> second.status().state() != ConnectorStatus.Phase.STANDBY);
                     trade.run();
                     log.awaitCopy(second);
                 }

@@ -163,7 +163,8 @@ final class PostgresSinkTest {
             log.awaitCopy(first);
             try (ConnectorThread second = start(log, false)) {
                 Await.until("the standby", () -> second.status().state() == ConnectorStatus.Phase.STANDBY);
-                first.stop();
+                first.stop(); // it can still write one batch
+                Await.until("the takeover", () -> second.status().state() != ConnectorStatus.Phase.STANDBY);
                 log.append(sample.fill(-1, "0", "0"));
                 log.awaitCopy(second);
             }

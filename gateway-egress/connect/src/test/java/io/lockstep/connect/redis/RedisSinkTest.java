@@ -93,7 +93,8 @@ final class RedisSinkTest {
             log.awaitCopy(first);
             try (ConnectorThread second = start(log)) {
                 Await.until("the standby", () -> second.status().state() == ConnectorStatus.Phase.STANDBY);
-                first.stop();
+                first.stop(); // it can still write one batch
+                Await.until("the takeover", () -> second.status().state() != ConnectorStatus.Phase.STANDBY);
                 log.append(sample.quote("102"));
                 log.awaitCopy(second);
                 awaitCache("102");
