@@ -173,7 +173,10 @@ enum Mutant {
     SENT_AS_COMMITTED_LATER(
             "an order carries too late a commit time, so that the venue accepts it longer",
             Checker.INVENTED,
-            gateway("venue.binance.OrderWords", "place", new Change.CallsInstead("committedTimeNs", "deadlineNs"))),
+            gateway(
+                    "venue.binance.BinanceOrderParameters",
+                    "place",
+                    new Change.CallsInstead("committedTimeNs", "deadlineNs"))),
     TRADES_NOT_READ(
             "trades without an event are not read from the venue",
             Checker.SETTLED,
