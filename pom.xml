@@ -19,6 +19,7 @@
     <module>state-machine/events</module>
     <module>gateway-ingress/process</module>
     <module>gateway-ingress/commands</module>
+    <module>gateway-ingress/python</module>
     <module>cluster-node</module>
     <module>gateway-ingress</module>
     <module>archive-tools</module>
@@ -121,6 +122,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>process</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>commands</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>python</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>gateway-ingress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>archive-tools</artifactId><version>${project.version}</version></dependency>

@@ -5,7 +5,8 @@
 test_usage() {
     cat <<EOF
 Usage: lockstep test [--quick] [MAVEN_OPTIONS...]
-Builds everything, and runs all linters and tests. See ops/docs/hacking.md.
+Builds everything, and runs all linters and tests. Python is checked last, unless the options select modules or tests.
+See ops/docs/hacking.md.
 
   --quick   Leaves out the tests that are tagged slow, and runs Error Prone and the format check only on the Java files that
             differ from the upstream branch.
@@ -29,6 +30,8 @@ test_command() {
     export LOCKSTEP_CORE_CLASSPATH="$home/ops/cli/target/cli-$version.jar:$home/ops/cli/target/lib/*"
     # Two modules at a time, because many tests wait. The modules that run whole cells depend on each other, and so take turns.
     maven verify ${options[@]+"${options[@]}"} -T 2 2>&1 | summarise
+    [[ " $* " =~ \ (-pl|--projects|-Dtest=|-DskipTests) ]] ||
+        JAVA_HOME=$jdk "$home/gateway-ingress/python/check" ${is_quick:+--quick}
 }
 
 # recompile MODULE…   Maven compiles, and so lints, only modules whose classes are missing or stale.

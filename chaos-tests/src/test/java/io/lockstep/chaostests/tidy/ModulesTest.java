@@ -34,6 +34,7 @@ final class ModulesTest {
         state-machine/events: codecs state-machine
         gateway-ingress/process: codecs
         gateway-ingress/commands: codecs process state-machine
+        gateway-ingress/python: codecs state-machine
         cluster-node: codecs process state-machine strategies
         gateway-ingress: codecs commands process state-machine
         archive-tools: codecs events state-machine strategies
@@ -43,8 +44,8 @@ final class ModulesTest {
         gateway-egress: archive-tools codecs events gateway-ingress process state-machine
         gateway-egress/edge: archive-tools codecs commands events gateway-egress history process state-machine strategies
         gateway-egress/connect: archive-tools codecs commands events gateway-egress process state-machine strategies
-        ops/backtest: archive-tools codecs events gateway-egress gateway-ingress history market-files process state-machine\
-         strategies venue-simulator
+        ops/backtest: archive-tools codecs events gateway-egress gateway-ingress history market-files process python\
+         state-machine strategies venue-simulator
         ops/cli: cluster-node codecs gateway-egress gateway-ingress
         ops/cell: archive-tools backtest cli cluster-node codecs edge events gateway-egress gateway-ingress history market-files\
          process state-machine strategies venue-simulator

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code ./lockstep backtest}. */
@@ -17,6 +18,9 @@ final class Arguments {
                     "An included strategy (market-maker, momentum, spot-perp, perp-perp) or a jar; FILE.jar:NAME selects one of several. With --cell, the jar or a folder of jars supplies the cell's strategies. Optional if --source is a cell's data directory.")
     @Nullable
     String strategy;
+
+    @Mixin
+    final BotArguments bot = new BotArguments();
 
     @Option(
             names = "--source",

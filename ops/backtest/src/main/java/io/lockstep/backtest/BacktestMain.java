@@ -42,6 +42,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  ./lockstep backtest --strategy my.jar --symbol BTCUSDT,ETHUSDT --from 2024-01-01",
+            "  ./lockstep backtest --bot cross.py --source candles --set fast=20",
             "  ./lockstep backtest --strategy market-maker --source usdm_btcusdt_20240808.gz",
             "  ./lockstep backtest --strategy momentum --source recordings \\",
             "      --symbol BTCUSDT.usdm --set thresholdPpm=20",
@@ -50,7 +51,7 @@ import picocli.CommandLine.Spec;
             "  ./lockstep backtest --cell my-cell.conf --strategy my.jar --source candles",
             "  ./lockstep backtest --source data --from 2026-12-23 --set my-dips.buyBelowBp=10..50..10",
             "",
-            "Exit codes: 0 at least one fill, 1 no fill, 2 invalid options or unreadable data."
+            "Exit codes: 0 at least one fill, 1 no fill, 2 invalid options, unreadable data, or an error in the bot."
         })
 public final class BacktestMain implements Callable<Integer> {
     @Mixin
@@ -108,7 +109,8 @@ public final class BacktestMain implements Callable<Integer> {
         final Grid grid = Grid.ofAnySize(arguments.parameters);
         final Search.Options searchOptions = searching.options(grid);
         final Backtest.Span span = Setup.span(arguments);
-        final PastMarket market = cached.open(arguments, span, reading.options(), this::warn);
+        final PastMarket market =
+                arguments.bot.open(arguments, () -> cached.open(arguments, span, reading.options(), this::warn));
         final Plan plan = Setup.plan(arguments, grid.fixed(), market, this::warn);
         if (searchOptions != null) {
             return search(market, plan, searchOptions, span);

@@ -1,5 +1,6 @@
 package io.lockstep.backtest;
 
+import io.lockstep.backtest.bot.BotBacktest;
 import io.lockstep.backtest.data.LoggedCell;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.data.Sources;
@@ -47,17 +48,27 @@ final class Setup {
     /** @param parameters those that have a single value */
     static Plan plan(Arguments options, Map<String, String> parameters, PastMarket market, Consumer<String> warnings)
             throws IOException {
+        final BotBacktest bot = options.bot.backtest();
+        if (bot != null) {
+            final List<FeedInstrument> legs = inLegOrder(market.instruments(), options.symbols);
+            return new Plan(
+                    BotArguments.cell(bot.spec(), options.cell, legs, market),
+                    parameters,
+                    bot,
+                    fees(options),
+                    latency(options),
+                    capital(options, null, market));
+        }
         final boolean hasChoice = options.strategy != null || options.cell != null;
         final LoggedCell logged = hasChoice ? null : market.cell();
         if (!hasChoice && logged == null) {
-            throw new IllegalArgumentException("no strategy is selected: use --strategy KIND, --strategy FILE.jar or"
-                    + " --cell FILE. Only a cell's data directory brings its own strategies");
+            throw new IllegalArgumentException("no strategy is selected: use --strategy KIND, --strategy FILE.jar,"
+                    + " --bot FILE.py or --cell FILE. Only a cell's data directory brings its own strategies");
         }
         if (options.legs != null && (options.cell != null || logged != null)) {
             throw new IllegalArgumentException("--legs does not apply to a cell, whose strategies name their shards");
         }
         final StrategyChoice choice = StrategyChoice.parse(options.strategy);
-        final List<Long> latency = OptionText.durations(options.latency);
         return new Plan(
                 logged == null
                         ? cell(options, choice, market, warnings)
@@ -65,7 +76,7 @@ final class Setup {
                 parameters,
                 logged == null ? choice.jars() : logged.strategies(),
                 fees(options),
-                new Latency.Bounds(latency.get(0), 0, latency.get(1), 0),
+                latency(options),
                 capital(options, logged, market));
     }
 
@@ -76,6 +87,11 @@ final class Setup {
         return OptionText.amounts(
                 options.capital == null ? DEFAULT_CAPITAL : options.capital,
                 market.instruments().getFirst().terms().settleAsset());
+    }
+
+    private static Latency.Bounds latency(Arguments options) {
+        final List<Long> durationsNs = OptionText.durations(options.latency);
+        return new Latency.Bounds(durationsNs.get(0), 0, durationsNs.get(1), 0);
     }
 
     private static Fees fees(Arguments options) {

@@ -63,6 +63,7 @@ final class LauncherTest {
         launcher = write("lockstep", Files.readString(ROOT.resolve("lockstep")));
         write("pom.xml", Files.readString(ROOT.resolve("pom.xml")));
         write(TABLE, Files.readString(ROOT.resolve(TABLE)));
+        script("gateway-ingress/python/check", "echo checked Python \"$@\"");
         touch(
                 ".mvn/jvm.config",
                 "ops/config/node.conf",
@@ -147,16 +148,17 @@ final class LauncherTest {
                         "bash",
                         "-c",
                         "git init -q && git add codecs ops && git -c user.name=a -c user.email=a@a.test commit -qm a"));
-        assertThat(lockstep(0, "test", "--quick")).contains("-DexcludedGroups=slow", "-XDunchecked");
+        assertThat(lockstep(0, "test", "--quick"))
+                .contains("-DexcludedGroups=slow", "-XDunchecked", "checked Python --quick");
 
         touch("codecs/src/main/New.java", "codecs/target/classes/io/New.class", "ops/cli/target/classes/io/Cli.class");
         assertThat(lockstep(0, "test", "-pl", "codecs", "--quick"))
                 .contains("-pl codecs", "-Xplugin:ErrorProne", "-XepExcludedPaths:(?!.*/(codecs/src/main/New.java)).*")
-                .doesNotContain("-XDunchecked");
+                .doesNotContain("-XDunchecked", "checked Python");
         assertThat(home.resolve("codecs/target/classes/io")).doesNotExist();
         assertThat(home.resolve("ops/cli/target/classes/io")).exists();
 
-        assertThat(lockstep(0, "test")).doesNotContain("-D");
+        assertThat(lockstep(0, "test")).doesNotContain("-D").contains("checked Python");
         assertThat(home.resolve("ops/cli/target/classes/io")).doesNotExist();
     }
 }

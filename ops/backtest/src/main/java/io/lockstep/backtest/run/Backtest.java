@@ -48,6 +48,9 @@ public final class Backtest {
     public static List<Result> play(
             PastMarket market, List<Plan> plans, Span span, Consumer<Trade> trades, Progress progress)
             throws IOException {
+        if (plans.size() == 1 && plans.getFirst().strategies() instanceof ExternalStrategy external) {
+            return List.of(external.play(market, plans.getFirst(), span, trades, progress));
+        }
         return play(market, PaperCell::new, plans, span, trades, progress);
     }
 

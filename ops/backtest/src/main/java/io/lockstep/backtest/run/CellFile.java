@@ -19,13 +19,15 @@ public final class CellFile {
 
     /** @throws IOException if the file is invalid, or no strategy of it can run on the data */
     public static CellConfig load(Path file, List<FeedInstrument> instruments) throws IOException {
-        final CellConfig cell;
+        return fit(read(file), instruments);
+    }
+
+    public static CellConfig read(Path file) throws IOException {
         try {
-            cell = CellConfig.load(file, List.of());
+            return CellConfig.load(file, List.of());
         } catch (RuntimeException e) {
             throw new IOException("--cell " + file + ": " + e.getMessage(), e);
         }
-        return fit(cell, instruments);
     }
 
     /**

@@ -234,6 +234,11 @@ public final class StrategyPortfolio {
         }
     }
 
+    /** Announces a time of {@link PortfolioListener#nextScheduleNs} that was set outside {@link #advance}. */
+    public void expect(long dueNs) {
+        agenda.expect(dueNs);
+    }
+
     /** When {@link #advance} is needed next. */
     public long nextDueNs(boolean isActive) {
         long nextNs = isActive ? listener.nextScheduleNs() : Long.MAX_VALUE;

@@ -27,7 +27,7 @@ def bars() -> dict[str, Column]:
         high = round(max(first, close) + rng.random(), 2)
         low = round(min(first, close) - rng.random(), 2)
         rows.append([high, low, close, round(rng.uniform(1, 900), 3), other])
-    return dict(zip(["high", "low", "close", "volume", "other"], np.array(rows).T.copy()))
+    return dict(zip(["high", "low", "close", "volume", "other"], np.array(rows).T.copy(), strict=False))
 
 
 def expected(data: dict[str, Column]) -> dict[str, Column]:

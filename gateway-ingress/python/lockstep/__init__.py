@@ -1,0 +1,69 @@
+"""Trading bots, model signals and research for the Lockstep trading engine."""
+
+import importlib
+from typing import TYPE_CHECKING
+
+from lockstep.amounts import Amount
+from lockstep.bars import History
+from lockstep.bot import Bot
+from lockstep.errors import LockstepError
+from lockstep.events import Bar, Fill, Order, Position, Quote, Rejection, Timer, Trade
+from lockstep.instrument import Instrument
+from lockstep.params import Param
+from lockstep.version import __version__
+
+if TYPE_CHECKING:
+    from lockstep.research.backtests import BacktestResult, backtest, search
+    from lockstep.research.data import history, read
+
+__all__ = [
+    "Amount",
+    "BacktestResult",
+    "Bar",
+    "Bot",
+    "Fill",
+    "History",
+    "Instrument",
+    "LockstepError",
+    "Order",
+    "Param",
+    "Position",
+    "Quote",
+    "Rejection",
+    "Timer",
+    "Trade",
+    "__version__",
+    "backtest",
+    "history",
+    "read",
+    "search",
+]
+
+# Imported on first use, so that a bot starts quickly and does not need pandas.
+_LAZY = {
+    "BacktestResult": "lockstep.research.backtests",
+    "backtest": "lockstep.research.backtests",
+    "history": "lockstep.research.data",
+    "read": "lockstep.research.data",
+    "search": "lockstep.research.backtests",
+}
+
+if not TYPE_CHECKING:
+
+    def __getattr__(name: str) -> object:
+        if name not in _LAZY:
+            raise AttributeError(f"module 'lockstep' has no attribute {name!r}")
+        try:
+            return getattr(importlib.import_module(_LAZY[name]), name)
+        except ModuleNotFoundError as error:
+            if error.name != "pandas":
+                raise
+            return _needs_pandas(name)
+
+    def _needs_pandas(name: str) -> object:
+        """Fails only when it is called, so that `from lockstep import *` works without pandas."""
+
+        def fail(*arguments: object, **options: object) -> None:
+            raise ImportError(f"lockstep.{name} returns DataFrames and needs pandas: run 'pip install pandas'")
+
+        return fail

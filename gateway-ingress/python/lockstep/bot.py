@@ -1,0 +1,180 @@
+"""The base class of bots."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from lockstep.amounts import Amount, Number
+from lockstep.bars import History
+from lockstep.events import Bar, Fill, Order, Position, Quote, Rejection, Timer, Trade, time_of
+from lockstep.instrument import Instrument
+from lockstep.timers import duration_ns, next_scheduled_ns
+
+if TYPE_CHECKING:
+    from lockstep.runtime.session import Session
+
+Reasons: TypeAlias = Mapping[str, object] | str | None
+
+
+class Bot:
+    """A trading strategy. The same class runs in backtests, on paper and live.
+
+    Override the callbacks that you need. Orders are sent when the callback returns, and pass the engine's risk checks.
+    Quantities are rounded toward zero to the lot size. `because` records named values or a text with an order, for the
+    backtest's report and `archive why`.
+    """
+
+    symbols: Sequence[str] = ()
+    """Such as "BTCUSDT" or "BTCUSDT.usdm". If it is empty, the bot trades all instruments, and finds them here."""
+    timeframe: str | Sequence[str] = ()
+    """The length of the bars, such as "1h", or several lengths."""
+    warmup: int | Mapping[str, int] = 0
+    """The number of closed bars that an instrument needs before it is traded, or one number for each time frame."""
+    max_history: int = 500
+    """The number of bars that `history` can return, if that is more than `warmup`."""
+    timeout: float = 10
+    """The seconds after which a callback counts as an endless loop."""
+    requires: str | None = None
+    """The oldest version of Lockstep that can run the bot."""
+    state: dict[str, Any]
+    """Saved with each decision, and restored after a restart. Other attributes are lost."""
+
+    _lockstep: Session
+
+    def on_start(self) -> None:
+        """Called when the bot is started and at least one instrument is warm, but not again after a crash."""
+
+    def on_bar(self, bar: Bar) -> None:
+        """Called for each warm instrument when its bar closes. Longer time frames come first."""
+
+    def on_bars(self, timeframe: str) -> None:
+        """Called once for each period, after `on_bar` for all instruments."""
+
+    def on_quote(self, quote: Quote) -> None:
+        """Called when the best bid or ask changes. A backtest on candles calls it at each close."""
+
+    def on_trade(self, trade: Trade) -> None:
+        """Called for each public trade. A backtest on candles calls it at each close, with the candle's volume."""
+
+    def on_order(self, order: Order) -> None:
+        """Called when one of the bot's orders changes."""
+
+    def on_fill(self, fill: Fill) -> None:
+        """Called for each full or partial fill. The position already includes it."""
+
+    def on_rejected(self, rejection: Rejection) -> None:
+        """Called when the engine rejects an order."""
+
+    def on_timer(self, timer: Timer) -> None:
+        """Called when a timer of `set_timer` or `schedule` expires."""
+
+    @property
+    def now(self) -> datetime:
+        """The time of the current event, in UTC. Use it instead of the system clock."""
+        return time_of(self._lockstep.now_ns)
+
+    def history(self, symbol: str, bars: int | None = None, timeframe: str | None = None) -> History:
+        """Returns the latest closed bars, or fewer if not that many exist. The default time frame is the shortest."""
+        return self._lockstep.market.history(symbol, bars, timeframe)
+
+    def is_warm(self, symbol: str) -> bool:
+        """Returns whether the instrument has its warm-up bars. Until then it is not bought or shorted."""
+        return self._lockstep.market.is_warm(symbol)
+
+    def instrument(self, symbol: str) -> Instrument:
+        """Returns the tick size, lot size and minimums."""
+        return self._lockstep.market.instrument(symbol)
+
+    def price(self, symbol: str) -> Amount | None:
+        """Returns the last trade price, kept between the best bid and ask; None without market data."""
+        return self._lockstep.portfolio().price(self.instrument(symbol))
+
+    def quote(self, symbol: str) -> Quote:
+        """Returns the best bid and ask."""
+        return self._lockstep.portfolio().quote(self.instrument(symbol), self.now)
+
+    def funding_rate(self, symbol: str) -> Amount:
+        """Returns the fraction of its value that a long position pays at the next funding time; 0 on spot."""
+        return self._lockstep.portfolio().funding_rate(self.instrument(symbol))
+
+    def position(self, symbol: str) -> Position:
+        """Returns the bot's own position. Orders of the current callback are not part of it."""
+        return self._lockstep.portfolio().position(self.instrument(symbol))
+
+    @property
+    def equity(self) -> Amount | None:
+        """Cash plus the value of the bot's positions; None until the venue has reported the balances."""
+        return self._lockstep.portfolio().equity()
+
+    @property
+    def cash(self) -> Amount | None:
+        """The money that is free for new positions; None until the venue has reported the balances."""
+        return self._lockstep.portfolio().cash()
+
+    def target_position(self, symbol: str, quantity: Number, *, because: Reasons = None) -> None:
+        """Trades at market until the position has this size; negative is short. Cancels earlier limit orders."""
+        self._lockstep.intents.target_position(symbol, quantity, because)
+
+    def target_weight(self, symbol: str, weight: Number, *, because: Reasons = None) -> None:
+        """Like `target_position`, for a fraction of equity. Each call rebalances."""
+        self._lockstep.intents.target_weight(symbol, weight, because)
+
+    def close(self, symbol: str, *, because: Reasons = None) -> None:
+        """Cancels the exits and limit orders, and closes the position at market."""
+        self._lockstep.intents.target_weight(symbol, 0.0, because)
+
+    def stop_loss(self, symbol: str, price: Number | None) -> None:
+        """Sets or moves the stop of the position, or of the entry that is being made. None or 0 removes it."""
+        self._lockstep.intents.exit_price(symbol, "stop_loss", price)
+
+    def take_profit(self, symbol: str, price: Number | None) -> None:
+        """Sets or moves the take-profit. None or 0 removes it."""
+        self._lockstep.intents.exit_price(symbol, "take_profit", price)
+
+    def trailing_stop(self, symbol: str, distance: Number | None) -> None:
+        """Sets the trailing stop's distance from the best price, as a fraction up to 0.5. None or 0 removes it."""
+        self._lockstep.intents.trailing_stop(symbol, distance)
+
+    def buy_limit(self, symbol: str, quantity: Number, price: Number, *, because: Reasons = None) -> int:
+        """Places a limit order, with the price rounded down. Returns its key."""
+        return self._lockstep.intents.limit(symbol, "buy", quantity, price, because)
+
+    def sell_limit(self, symbol: str, quantity: Number, price: Number, *, because: Reasons = None) -> int:
+        """Places a limit order, with the price rounded up. Returns its key. On spot it is reduced to the position."""
+        return self._lockstep.intents.limit(symbol, "sell", quantity, price, because)
+
+    def cancel(self, key: int) -> None:
+        """Cancels a limit order, if it is still open."""
+        self._lockstep.intents.cancel(key)
+
+    def cancel_orders(self, symbol: str) -> None:
+        """Cancels the limit orders that were placed before this call. The exits stay."""
+        self._lockstep.intents.cancel_all(symbol)
+
+    def because(self, reasons: Reasons, symbol: str | None = None) -> None:
+        """Records named values without an order, so that the report can explain why the bot did not trade."""
+        self._lockstep.intents.explain(-1 if symbol is None else self.instrument(symbol).leg, reasons)
+
+    def log(self, message: object, symbol: str | None = None) -> None:
+        """Records a line of text for the report and `archive why`."""
+        self.because(str(message), symbol)
+
+    def set_timer(
+        self, name: str, *, after: str | timedelta | None = None, every: str | timedelta | None = None
+    ) -> None:
+        """Calls `on_timer` once `after` a duration such as "30s", and then `every` interval. Replaces a namesake."""
+        if after is None and every is None:
+            raise TypeError(f"set_timer({name!r}) needs after= or every=, such as every='5m'")
+        interval_ns = None if every is None else duration_ns("every", every)
+        delay_ns = interval_ns if after is None and interval_ns else duration_ns("after", after)
+        self._lockstep.timers().set(name, self._lockstep.now_ns + delay_ns, interval_ns)
+
+    def schedule(self, name: str, when: str) -> None:
+        """Calls `on_timer` by the calendar: "daily 00:00 UTC", "MON-FRI 09:30 America/New_York", "day 1 08:00 UTC"."""
+        self._lockstep.timers().set(name, next_scheduled_ns(when, self._lockstep.now_ns), when)
+
+    def cancel_timer(self, name: str) -> None:
+        """Cancels a timer or schedule, if it exists."""
+        self._lockstep.timers().by_name.pop(name, None)

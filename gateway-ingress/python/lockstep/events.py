@@ -1,0 +1,163 @@
+"""The arguments of a bot's callbacks. Times are in UTC, and come from the engine's log."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta, timezone
+from typing import Literal, TypeAlias
+
+from lockstep.amounts import Amount
+from lockstep.instrument import Instrument
+
+Side: TypeAlias = Literal["buy", "sell"]
+Cause: TypeAlias = Literal["target", "limit", "stop_loss", "take_profit", "trailing_stop"]
+
+EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+
+
+def time_of(time_ns: int) -> datetime:
+    return EPOCH + timedelta(microseconds=time_ns // 1000)
+
+
+class Bar:
+    """A closed bar. Its amounts are created when they are read, because most callbacks read only a few."""
+
+    __slots__ = ("_instrument", "_values", "symbol", "timeframe")
+
+    def __init__(self, instrument: Instrument, timeframe: str, values: list[int]) -> None:
+        self._instrument = instrument
+        self._values = values
+        self.symbol = instrument.symbol
+        self.timeframe = timeframe
+
+    @property
+    def time(self) -> datetime:
+        """The time at which the bar closed."""
+        return time_of(self._values[0])
+
+    @property
+    def open(self) -> Amount:
+        return self._instrument.price(self._values[1])
+
+    @property
+    def high(self) -> Amount:
+        return self._instrument.price(self._values[2])
+
+    @property
+    def low(self) -> Amount:
+        return self._instrument.price(self._values[3])
+
+    @property
+    def close(self) -> Amount:
+        return self._instrument.price(self._values[4])
+
+    @property
+    def volume(self) -> Amount:
+        """In the base asset."""
+        return self._instrument.quantity(self._values[5])
+
+    def __repr__(self) -> str:
+        return (
+            f"Bar({self.symbol} {self.timeframe} {self.time.isoformat()} open={self.open} high={self.high}"
+            f" low={self.low} close={self.close} volume={self.volume})"
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class Quote:
+    """The best bid and ask. An empty side of the book has the price None."""
+
+    symbol: str
+    time: datetime
+    bid: Amount | None
+    bid_quantity: Amount
+    ask: Amount | None
+    ask_quantity: Amount
+
+
+@dataclass(frozen=True, slots=True)
+class Trade:
+    """A public trade. `side` is that of the aggressor."""
+
+    symbol: str
+    time: datetime
+    side: Side
+    price: Amount
+    quantity: Amount
+
+
+@dataclass(frozen=True, slots=True)
+class Order:
+    """A change of one of the bot's orders."""
+
+    symbol: str
+    time: datetime
+    order_id: int
+    """The engine's id, as in reports and `archive why`."""
+    key: int | None
+    """The result of `buy_limit` or `sell_limit`; None for the orders of targets and exits."""
+    cause: Cause
+    side: Side
+    state: str
+    """An order state of the engine in lower case, such as "working", "filled" or "cancelled"."""
+    is_open: bool
+    quantity: Amount
+    filled: Amount
+    price: Amount | None
+    """None for a market order."""
+
+
+@dataclass(frozen=True, slots=True)
+class Fill:
+    """A full or partial execution of one of the bot's orders."""
+
+    symbol: str
+    time: datetime
+    order_id: int
+    key: int | None
+    cause: Cause
+    side: Side
+    price: Amount
+    quantity: Amount
+    is_complete: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Rejection:
+    """An order that the engine rejected. `reason` is a name such as "BALANCE"."""
+
+    symbol: str
+    time: datetime
+    key: int | None
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class Timer:
+    """A timer that has expired. `time` is when it was due."""
+
+    name: str
+    time: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class Position:
+    """The bot's own position in an instrument. It is false if it is flat."""
+
+    symbol: str
+    quantity: Amount
+    """Negative if short."""
+    is_flat: bool
+    """True also for a remainder below the venue's minimum order."""
+    entry_price: Amount | None
+    """The average, without fees."""
+    weight: float
+    """The position's value as a fraction of equity; NaN while equity is unknown."""
+    pnl: Amount
+    """Realised and unrealised, after fees and funding."""
+    stop_price: Amount | None
+    open_orders: int
+    """The number of open limit orders, without those of the current callback."""
+
+    def __bool__(self) -> bool:
+        return not self.is_flat

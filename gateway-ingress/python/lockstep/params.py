@@ -1,0 +1,67 @@
+"""Parameters of a bot."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from typing import Any, Generic, TypeVar, cast, overload
+
+from lockstep.amounts import amount, exact
+
+T = TypeVar("T", bool, int, float, Decimal)
+
+_LIMIT = 10**10
+_PLACES = 8
+
+
+class Param(Generic[T]):
+    """A class attribute that `--set NAME=VALUE` and parameter searches can change.
+
+    The default's type is the parameter's type. A float or `Decimal` has up to 8 decimal places, and all values lie
+    within 10 billion of zero.
+    """
+
+    def __init__(self, default: T, min: float | Decimal | None = None, max: float | Decimal | None = None) -> None:
+        if not isinstance(default, (int, float, Decimal)):
+            raise TypeError(f"a Param must be an int, float, Decimal or bool, but the default is {default!r:.60}")
+        self.default: T = default
+        self.is_decimal = not isinstance(default, int)
+        low, high = (0, 1) if isinstance(default, bool) else (-_LIMIT, _LIMIT)
+        # The engine stores parameters as whole numbers.
+        self.scaled_default = self._scaled("the default", int(default) if isinstance(default, bool) else default)
+        self.scaled_min = self._scaled("min", low if min is None else min)
+        self.scaled_max = self._scaled("max", high if max is None else max)
+        if not self.scaled_min <= self.scaled_default <= self.scaled_max:
+            raise ValueError(
+                f"the default of a Param must be from {self.value(self.scaled_min)} to {self.value(self.scaled_max)},"
+                f" but is {default}"
+            )
+
+    def _scaled(self, name: str, given: object) -> int:
+        value = exact(name, given)
+        if abs(value) > _LIMIT:
+            raise ValueError(f"{name} of a Param must be within 10 billion of zero, but is {given}")
+        scaled = value.scaleb(_PLACES if self.is_decimal else 0)
+        if scaled != int(scaled):
+            rule = f"have at most {_PLACES} decimal places" if self.is_decimal else "be a whole number like the default"
+            raise ValueError(f"{name} of a Param must {rule}, but is {given}")
+        return int(scaled)
+
+    def value(self, scaled: int) -> T:
+        """Converts the engine's whole number to the type of the default."""
+        default: object = self.default
+        if isinstance(default, int):
+            value: object = bool(scaled) if isinstance(default, bool) else scaled
+        else:
+            value = amount(scaled) if isinstance(default, Decimal) else scaled / 10**_PLACES
+        return cast(T, value)
+
+    @overload
+    def __get__(self, bot: None, owner: type[Any]) -> Param[T]: ...
+    @overload
+    def __get__(self, bot: object, owner: type[Any]) -> T: ...
+    def __get__(self, bot: object, owner: type[Any]) -> Param[T] | T:
+        # A running bot has the value as an instance attribute, which takes precedence.
+        return self if bot is None else self.default
+
+    def __repr__(self) -> str:
+        return f"Param({self.default!r})"

@@ -1,0 +1,1 @@
+"""Backtests, market history and a cell's log as pandas DataFrames."""

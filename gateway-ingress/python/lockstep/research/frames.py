@@ -1,0 +1,63 @@
+"""Converts between DataFrames and the engine's options and tables."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable, Mapping
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+from typing import TypeAlias
+
+import pandas as pd
+
+from lockstep.amounts import Amount, exact
+
+Time: TypeAlias = str | date | None
+PathLike: TypeAlias = str | os.PathLike[str]
+
+
+def option_text(value: object) -> str:
+    if isinstance(value, date):
+        return value.isoformat()
+    if isinstance(value, (float, Decimal)):
+        return format(exact("a value", value), "f")
+    return os.fspath(value) if isinstance(value, os.PathLike) else str(value)
+
+
+def options_of(values: Mapping[str, object]) -> list[str]:
+    """Returns --name=value for each value that is not None."""
+    return [f"--{name}={option_text(value)}" for name, value in values.items() if value is not None]
+
+
+def typed(
+    frame: pd.DataFrame, is_exact: bool, times: Iterable[str], amounts: Iterable[str], integers: Iterable[str] = ()
+) -> pd.DataFrame:
+    """Converts those of the named columns that a table of texts has. An empty text is a missing value."""
+    for name in frame.columns.intersection(list(times)):
+        frame[name] = pd.to_datetime(list(frame[name]), utc=True, format="ISO8601").as_unit("ns")
+    for name in frame.columns.intersection(list(amounts)):
+        kind = Amount if is_exact else float
+        values = [None if value in ("", None) else kind(value) for value in frame[name]]
+        frame[name] = pd.Series(values, index=frame.index, dtype=object if is_exact else float)
+    for name in frame.columns.intersection(list(integers)):
+        frame[name] = pd.array([None if value in ("", None) else int(value) for value in frame[name]], dtype="Int64")
+    return frame
+
+
+def write_candles(candles: pd.DataFrame | Mapping[str, pd.DataFrame], market: str, folder: Path) -> None:
+    """Writes CSV files, whose columns and times the engine then recognises and validates as in any file."""
+    if not isinstance(candles, (pd.DataFrame, Mapping)):
+        raise TypeError(f"candles must be a DataFrame or a dict of them by symbol, but is {type(candles).__name__}")
+    if market not in ("spot", "usdm"):
+        raise ValueError(f"market must be 'spot' or 'usdm', but is {market!r}")
+    frames = {"": candles} if isinstance(candles, pd.DataFrame) else candles
+    for number, (symbol, frame) in enumerate(frames.items()):
+        if not isinstance(frame, pd.DataFrame) or frame.empty:
+            raise ValueError(f"the candles{' of ' + symbol if symbol else ''} must be a DataFrame with rows")
+        name, _, suffix = symbol.rpartition(".") if symbol.endswith((".spot", ".usdm")) else (symbol, "", market)
+        if isinstance(frame.index, pd.DatetimeIndex):
+            frame = frame.rename_axis("time")
+        file = folder / str(number) / suffix / "candles.csv"
+        file.parent.mkdir(parents=True)
+        (frame.assign(symbol=name) if name else frame).to_csv(file, index=frame.index.name is not None)

@@ -1,0 +1,45 @@
+"""Serves a bot class from the calling process, so that it may be defined in a notebook."""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+import subprocess
+from pathlib import Path
+from typing import BinaryIO, cast
+
+from lockstep.runtime.child import greet
+from lockstep.runtime.protocol import Channel, Closed
+from lockstep.runtime.session import Session
+from lockstep.runtime.spec import Spec
+from lockstep.runtime.watchdog import Watchdog
+
+_POLL_SECONDS = 0.05
+
+
+class BotServer:
+    """Runs one backtest after the other on the calling thread, where exceptions, prints and debuggers work as usual."""
+
+    def __init__(self, spec: Spec, folder: Path) -> None:
+        self._spec = spec
+        self.address = f"socket:{folder / 'bot'}"
+        self._socket = socket.socket(socket.AF_UNIX)
+        self._socket.bind(str(folder / "bot"))
+        self._socket.listen()
+        self._socket.settimeout(_POLL_SECONDS)
+
+    def serve(self, engine: subprocess.Popen[bytes]) -> None:
+        """Returns when the engine has exited."""
+        while engine.poll() is None:
+            try:
+                connection, _ = self._socket.accept()
+            except TimeoutError:
+                continue
+            connection.setblocking(True)
+            with connection, connection.makefile("rb") as reader, contextlib.suppress(Closed):
+                channel = Channel(cast(BinaryIO, reader), connection.sendall)
+                greet(channel, self._spec)
+                Session(self._spec, channel, Watchdog()).run()
+
+    def close(self) -> None:
+        self._socket.close()

@@ -1,0 +1,64 @@
+"""The process that the engine starts for a bot. Requests arrive on standard input."""
+
+from __future__ import annotations
+
+import os
+import signal
+import sys
+from typing import NoReturn
+
+from lockstep.runtime import protocol
+from lockstep.runtime.errors import describe
+from lockstep.runtime.loading import load_bot, locate
+from lockstep.runtime.protocol import Channel, text, words
+from lockstep.runtime.session import Session
+from lockstep.runtime.spec import Spec
+from lockstep.runtime.watchdog import Watchdog
+from lockstep.version import __version__
+
+
+def greet(channel: Channel, spec: Spec) -> None:
+    """The first three fields keep their layout in all versions, so that any host can report a mismatch."""
+    package = os.path.dirname(os.path.dirname(__file__))
+    channel.send(protocol.OK, words(protocol.VERSION) + text(__version__) + text(package) + spec.encode())
+
+
+def _take_standard_streams() -> Channel:
+    """Afterwards the bot's prints go to standard error, and its input is empty."""
+    output = os.dup(1)
+
+    def write(frame: bytes) -> None:
+        while frame:
+            frame = frame[os.write(output, frame) :]
+
+    channel = Channel(os.fdopen(os.dup(0), "rb"), write)
+    os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+    os.dup2(2, 1)
+    return channel
+
+
+def main() -> None:
+    channel = _take_standard_streams()
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C reaches the host too, which ends this process
+
+    def fail(message: str) -> NoReturn:
+        try:
+            channel.send(protocol.ERROR, text(message))
+        finally:
+            os._exit(1)
+
+    watchdog = Watchdog()
+    watchdog.is_busy = True
+    watchdog.start(fail)
+    where = sys.argv[1]
+    try:
+        spec = Spec(load_bot(sys.argv[1]))
+        where = locate(spec.cls)
+        watchdog.calls += 1
+        watchdog.timeout = spec.cls.timeout
+        greet(channel, spec)
+        Session(spec, channel, watchdog).run()
+    except protocol.Closed:
+        pass
+    except BaseException as error:
+        fail(describe(error, where))

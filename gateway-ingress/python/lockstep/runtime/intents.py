@@ -1,0 +1,115 @@
+"""Validates a bot's requests, and encodes them as the records of a response."""
+
+from __future__ import annotations
+
+import numbers
+import struct
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import Literal
+
+import numpy as np
+
+from lockstep.amounts import Amount, Number, exact
+from lockstep.bot import Reasons
+from lockstep.events import Side
+from lockstep.instrument import Instrument
+from lockstep.runtime import protocol
+from lockstep.runtime.market import Market
+from lockstep.runtime.protocol import text, words
+
+MAX_RESPONSE_BYTES = 16 << 20
+MAX_TEXT_LENGTH = 1000
+
+# In the order of ExitKind.
+_EXITS = ("stop_loss", "trailing_stop", "take_profit")
+_TARGET = struct.Struct("<qqq").pack
+_BECAUSE = struct.Struct("<qqd").pack
+_COMMON_NUMBERS = (Amount, float, np.float64, int)
+_MAX_CACHED_NAMES = 1000
+
+
+class Intents:
+    def __init__(self, market: Market, response: bytearray) -> None:
+        self.last_key = 0
+        self._market = market
+        self._response = response
+        self._tradable: dict[str, Instrument] = {}
+        self._names: dict[str, bytes] = {}
+
+    def enable(self) -> None:
+        """Allows orders, once the bot has been constructed."""
+        self._tradable = self._market.by_symbol
+
+    def _instrument(self, symbol: str) -> Instrument:
+        if not self._tradable:
+            raise RuntimeError("__init__ cannot trade, because it runs again after each restart: use on_start")
+        return self._market.instrument(symbol)
+
+    def _add(self, record: bytes) -> None:
+        if len(self._response) > MAX_RESPONSE_BYTES:
+            raise RuntimeError("the callback has produced more than 16 MB of orders and logs: is it an endless loop?")
+        self._response += record
+
+    def target_position(self, symbol: str, quantity: Number, because: Reasons) -> None:
+        instrument = self._instrument(symbol)
+        lots = instrument.position_lots(quantity)
+        self.explain(instrument.leg, because)
+        self._add(_TARGET(protocol.TARGET_LOTS, instrument.leg, lots))
+
+    def target_weight(self, symbol: str, weight: Number, because: Reasons) -> None:
+        instrument = (type(symbol) is str and self._tradable.get(symbol)) or self._instrument(symbol)
+        ppb = instrument.weight_ppb(weight)
+        if because is not None:
+            self.explain(instrument.leg, because)
+        self._add(_TARGET(protocol.TARGET_WEIGHT if ppb else protocol.TARGET_LOTS, instrument.leg, ppb))
+
+    def exit_price(self, symbol: str, kind: Literal["stop_loss", "take_profit"], price: Number | None) -> None:
+        instrument = self._instrument(symbol)
+        ticks = 0 if price is None or exact("price", price) == 0 else max(1, instrument.ticks(price, "nearest"))
+        self._add(words(protocol.EXIT, instrument.leg, _EXITS.index(kind), ticks))
+
+    def trailing_stop(self, symbol: str, distance: Number | None) -> None:
+        instrument = self._instrument(symbol)
+        fraction = Decimal(0) if distance is None else exact("distance", distance)
+        if fraction and not Decimal("0.000001") <= fraction <= Decimal("0.5"):
+            raise ValueError(f"distance must be a fraction from 0.000001 to 0.5 (0.02 is 2 %), but is {distance}")
+        self._add(words(protocol.EXIT, instrument.leg, _EXITS.index("trailing_stop"), round(fraction * 10**6)))
+
+    def limit(self, symbol: str, side: Side, quantity: Number, price: Number, because: Reasons) -> int:
+        instrument = self._instrument(symbol)
+        if exact("quantity", quantity) <= 0:
+            raise ValueError(f"the quantity of a limit order must be positive, but is {quantity}")
+        lots = instrument.order_lots(quantity)
+        ticks = instrument.ticks(price, "down" if side == "buy" else "up")
+        self.explain(instrument.leg, because)
+        self.last_key += 1
+        self._add(words(protocol.LIMIT, instrument.leg, self.last_key, side == "sell", lots, ticks))
+        return self.last_key
+
+    def cancel(self, key: int) -> None:
+        if isinstance(key, bool) or not isinstance(key, int) or not 0 < key <= self.last_key:
+            raise ValueError(f"key must be a result of buy_limit or sell_limit, but is {key!r:.60}")
+        self._add(words(protocol.CANCEL, key))
+
+    def cancel_all(self, symbol: str) -> None:
+        self._add(words(protocol.CANCEL_ALL, self._instrument(symbol).leg))
+
+    def explain(self, leg: int, reasons: Reasons) -> None:
+        """Numbers become signals, and everything else log lines."""
+        if type(reasons) is dict or isinstance(reasons, Mapping):
+            for name, value in reasons.items():
+                if type(value) in _COMMON_NUMBERS or isinstance(value, (numbers.Real, Decimal)):
+                    self._add(_BECAUSE(protocol.BECAUSE, leg, value) + (self._names.get(name) or self._name(name)))
+                else:
+                    self.explain(leg, f"{name} {value}")
+        elif isinstance(reasons, str):
+            self._add(words(protocol.LOG, leg) + text(reasons[:MAX_TEXT_LENGTH]))
+        elif reasons is not None:
+            raise TypeError(f"because must be a dict such as {{'rsi': 28}} or a string, but is {reasons!r:.60}")
+
+    def _name(self, name: str) -> bytes:
+        encoded = text(str(name)[:MAX_TEXT_LENGTH])
+        if len(self._names) < _MAX_CACHED_NAMES:
+            self._names[name] = encoded
+        return encoded

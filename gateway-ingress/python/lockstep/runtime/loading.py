@@ -1,0 +1,73 @@
+"""Imports a user's file, and finds the bot in it."""
+
+from __future__ import annotations
+
+import ast
+import inspect
+import sys
+from pathlib import Path
+from types import ModuleType
+
+from lockstep.bot import Bot
+from lockstep.errors import DefinitionError
+from lockstep.runtime.errors import location
+
+
+def load_module(path: str | Path) -> ModuleType:
+    """Runs a file as a module. As for a script, it can import the modules in its folder."""
+    file = Path(path).resolve()
+    if not file.is_file():
+        raise DefinitionError(f"{path} is not a file: give the path of a Python file")
+    # A file such as random.py must not replace a module that is already in use.
+    module = ModuleType(f"_user_{file.stem}" if file.stem in sys.modules else file.stem)
+    module.__file__ = str(file)
+    sys.modules[module.__name__] = module
+    sys.path.insert(0, str(file.parent))
+    # Without cached bytecode, which misses an edit that keeps the file's size within the same second.
+    exec(compile(file.read_bytes(), str(file), "exec", dont_inherit=True), module.__dict__)
+    return module
+
+
+def load_bot(argument: str) -> type[Bot]:
+    """Returns the only bot of FILE, or the class of FILE:CLASS. Base classes of other bots do not count."""
+    file, _, name = argument.rpartition(":")
+    if not name.isidentifier() or not file:
+        file, name = argument, ""
+    module = load_module(file)
+    bots = {
+        key: each
+        for key, each in vars(module).items()
+        if isinstance(each, type) and issubclass(each, Bot) and each is not Bot
+    }
+    if name in bots:
+        return bots[name]
+    defined = {each for each in bots.values() if each.__module__ == module.__name__} or set(bots.values())
+    leaves = [each for each in defined if not any(each in other.__mro__[1:] for other in defined)]
+    if len(leaves) == 1 and not name:
+        return leaves[0]
+    if not bots:
+        raise DefinitionError(f"{file}:1: the file defines no bot: add a subclass of lockstep.Bot")
+    raise DefinitionError(f"{file}:1: the file defines {', '.join(bots)}: select one, as in {file}:{list(bots)[-1]}")
+
+
+def locate(cls: type, attribute: str = "") -> str:
+    """Returns FILE:LINE of the statement that defines a class attribute, or else of the class."""
+    owner = next((each for each in cls.__mro__ if attribute in vars(each) and each is not Bot), cls)
+    try:
+        file = inspect.getfile(owner)
+        tree = ast.parse(Path(file).read_bytes())
+    except (OSError, TypeError, SyntaxError):  # defined in a notebook
+        return owner.__name__
+    for node in ast.walk(tree):
+        if isinstance(node, ast.ClassDef) and node.name == owner.__name__:
+            return location(file, next((each.lineno for each in node.body if _defines(each, attribute)), node.lineno))
+    return location(file, 1)
+
+
+def _defines(statement: ast.stmt, name: str) -> bool:
+    if isinstance(statement, (ast.FunctionDef, ast.AsyncFunctionDef)):
+        return statement.name == name
+    return any(
+        isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store) and node.id == name
+        for node in ast.walk(statement)
+    )

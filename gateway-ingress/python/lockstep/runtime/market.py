@@ -1,0 +1,89 @@
+"""A running bot's instruments and bars."""
+
+from __future__ import annotations
+
+import numbers
+import re
+from typing import NamedTuple
+
+from lockstep.bars import BarBuffer, History
+from lockstep.instrument import Instrument
+from lockstep.runtime.spec import Spec
+
+
+class Leg(NamedTuple):
+    """An instrument as the host describes it. The names grow in precision: BTCUSDT, BTCUSDT.spot, BTCUSDT.spot#0."""
+
+    names: list[str]
+    rules: list[int]
+
+
+def _normalised(symbol: str) -> str:
+    return re.sub(r"[-/_]", "", symbol.upper())
+
+
+class Market:
+    def __init__(self, spec: Spec, legs: list[Leg]) -> None:
+        self._timeframes = spec.timeframes
+        self._legs_by_name: dict[str, int] = {}
+        # A plain symbol means spot, if the bot also trades the perpetual.
+        for leg in sorted(range(len(legs)), key=lambda each: legs[each].rules[-1]):
+            for name in legs[leg].names:
+                self._legs_by_name.setdefault(_normalised(name), leg)
+        self.instruments = [
+            Instrument(leg, self._name(leg, [*spec.symbols, *each.names]), each.rules) for leg, each in enumerate(legs)
+        ]
+        self.by_symbol = {each.symbol: each for each in self.instruments}
+        self.buffers = [
+            [BarBuffer(instrument, frame.name, frame.length_ns, frame.keep) for instrument in self.instruments]
+            for frame in spec.timeframes
+        ]
+        self._shortest = {each.instrument.symbol: each for buffers in self.buffers[-1:] for each in buffers}
+
+    def _name(self, leg: int, candidates: list[str]) -> str:
+        return next((name for name in candidates if self._legs_by_name.get(_normalised(name)) == leg), candidates[-1])
+
+    def instrument(self, symbol: str) -> Instrument:
+        if not isinstance(symbol, str):
+            raise TypeError(f"symbol must be a string such as bar.symbol, but is {type(symbol).__name__}")
+        known = self.by_symbol.get(symbol)
+        if known is not None:
+            return known
+        leg = self._legs_by_name.get(_normalised(symbol))
+        if leg is None:
+            raise ValueError(f"unknown symbol {symbol!r}: the bot trades {', '.join(self.by_symbol)}")
+        return self.instruments[leg]
+
+    def is_warm(self, symbol: str) -> bool:
+        leg = self.instrument(symbol).leg
+        return all(each[leg].size >= frame.warmup for frame, each in zip(self._timeframes, self.buffers, strict=True))
+
+    def history(self, symbol: str, bars: int | None, timeframe: str | None) -> History:
+        buffer = self._shortest.get(symbol) if timeframe is None and type(symbol) is str else None
+        if buffer is None:
+            buffer = self._buffer(symbol, timeframe)
+        if type(bars) is not int or not 0 < bars <= buffer.keep:
+            bars = _count(bars, buffer.keep)
+        size = buffer.size
+        rows = slice(size - bars if size > bars else 0, size)
+        return History(buffer.columns, rows, buffer.close_ns, buffer.length_ns)
+
+    def _buffer(self, symbol: str, timeframe: str | None) -> BarBuffer:
+        leg = self.instrument(symbol).leg
+        names = [frame.name for frame in self._timeframes]
+        if not names:
+            raise ValueError("the bot has no bars: add timeframe = '1h' to the class")
+        if timeframe is not None and timeframe not in names:
+            raise ValueError(f"unknown time frame {timeframe!r}: the bot declares {', '.join(names)}")
+        return self.buffers[-1 if timeframe is None else names.index(timeframe)][leg]
+
+
+def _count(bars: object, keep: int) -> int:
+    if bars is None:
+        return keep
+    if isinstance(bars, bool) or not isinstance(bars, numbers.Integral):
+        raise TypeError(f"the number of bars must be an int, but is {type(bars).__name__} {bars!r:.60}")
+    if not 0 < int(bars) <= keep:
+        remedy = ": raise max_history in the class" if int(bars) > 0 else ""
+        raise ValueError(f"the number of bars must be from 1 to {keep}, but is {bars}{remedy}")
+    return int(bars)

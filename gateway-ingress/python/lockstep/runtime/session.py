@@ -1,0 +1,268 @@
+"""Runs one bot: applies the host's requests, calls the callbacks, and responds with their intents."""
+
+from __future__ import annotations
+
+import copy
+from collections.abc import Callable
+
+from lockstep.bot import Bot
+from lockstep.errors import DefinitionError
+from lockstep.events import Bar, Cause, Fill, Order, Rejection, Side, Trade, time_of
+from lockstep.runtime import protocol
+from lockstep.runtime.checkpoint import Checkpoint
+from lockstep.runtime.intents import Intents
+from lockstep.runtime.loading import locate
+from lockstep.runtime.market import Leg, Market
+from lockstep.runtime.portfolio import LEG_FIELDS, Portfolio, known_price, quote_of
+from lockstep.runtime.protocol import Channel, read_text, text, words
+from lockstep.runtime.spec import Spec
+from lockstep.runtime.watchdog import Watchdog
+from lockstep.timers import NEVER, Timers
+
+_SIDES: tuple[Side, ...] = ("buy", "sell")
+_CAUSES: tuple[Cause, ...] = ("target", "limit", "stop_loss", "take_profit", "trailing_stop")
+_STEP = words(protocol.STEP)
+_RULES = 7
+
+
+class Session:
+    """Each handler takes a frame and the position after a record's type, and returns the position of the next."""
+
+    market: Market
+    intents: Intents
+
+    def __init__(self, spec: Spec, channel: Channel, watchdog: Watchdog) -> None:
+        self.now_ns = 0
+        self._spec = spec
+        self._channel = channel
+        self._watchdog = watchdog
+        self._response = bytearray()
+        self._bot: Bot = object.__new__(spec.cls)
+        self._is_constructed = False
+        self._portfolio = Portfolio(0)
+        self._timers = Timers()
+        self._wake_ns = NEVER
+        self._restored = Checkpoint({}, {}, 0)
+        self._saved = self._restored.encode()
+        self._closed: list[list[Bar]] = [[] for _ in spec.timeframes]
+        self._is_ahead = False
+        self._steps = 0
+        self._has_bars_callback = "on_bars" in spec.callbacks
+        self._handlers: dict[int, Callable[[list[int], int], int]] = {
+            protocol.STEP: self._on_step,
+            protocol.OPEN: self._on_open,
+            protocol.RESTORE: self._on_restore,
+            protocol.PARAM: self._on_param,
+            protocol.FUNDS: self._on_funds,
+            protocol.LEG: self._on_leg,
+            protocol.HISTORY: self._on_history,
+            protocol.BAR: self._on_bar,
+            protocol.BARS_CLOSED: self._on_bars_closed,
+            protocol.START: self._on_start,
+            protocol.QUOTE: self._on_quote,
+            protocol.TRADE: self._on_trade,
+            protocol.ORDER: self._on_order,
+            protocol.FILL: self._on_fill,
+            protocol.REJECTED: self._on_rejected,
+            protocol.TIME: self._on_time,
+            protocol.CHECKPOINT: self._on_checkpoint,
+            protocol.READ_AHEAD: self._on_read_ahead,
+        }
+
+    def run(self) -> None:
+        """Responds to requests until the host closes the channel, which raises `Closed`."""
+        while True:
+            self._watchdog.is_busy = False
+            frame = self._channel.receive()
+            self._watchdog.is_busy = True
+            self._apply(frame)
+            if "on_timer" in self._spec.callbacks and self._timers.next_ns() != self._wake_ns:
+                self._wake_ns = self._timers.next_ns()
+                self._response += words(protocol.WAKE_AT, self._wake_ns)
+            self._respond(protocol.OK)
+
+    def _apply(self, frame: list[int]) -> None:
+        handlers, at, end = self._handlers, 0, len(frame)
+        while at < end:
+            at = handlers[frame[at]](frame, at + 1)
+
+    def _respond(self, status: int) -> None:
+        self._watchdog.is_busy = False
+        self._channel.send(status, self._response)
+        self._response.clear()
+
+    def portfolio(self) -> Portfolio:
+        """A bot that runs ahead of a backtest's engine first waits until the engine has reached the current event."""
+        if self._is_ahead:
+            self._is_ahead = False
+            self._response[:0] = words(self._steps)
+            self._respond(protocol.NEEDS_VIEW)
+            self._apply(self._channel.receive())
+            self._watchdog.is_busy = True
+        return self._portfolio
+
+    def timers(self) -> Timers:
+        if "on_timer" not in self._spec.callbacks:
+            raise RuntimeError("a timer needs a callback: define on_timer(self, timer)")
+        return self._timers
+
+    def _on_read_ahead(self, frame: list[int], at: int) -> int:
+        self._is_ahead = True
+        self._steps = 0
+        return at
+
+    def _on_step(self, frame: list[int], at: int) -> int:
+        if not self._is_ahead:  # the host sends the remaining steps again, one at a time
+            return len(frame)
+        self._response += _STEP
+        self._steps += 1
+        return at
+
+    def _on_open(self, frame: list[int], at: int) -> int:
+        legs = []
+        count, at = frame[at], at + 1
+        for _ in range(count):
+            names = []
+            for _ in range(3):
+                name, at = read_text(frame, at)
+                names.append(name)
+            legs.append(Leg(names, frame[at : at + _RULES]))
+            at += _RULES
+        self.market = Market(self._spec, legs)
+        self.intents = Intents(self.market, self._response)
+        self._portfolio = Portfolio(count)
+        self._bot._lockstep = self
+        self._bot.symbols = list(self.market.by_symbol)
+        self._bot.state = copy.deepcopy(getattr(self._spec.cls, "state", {}))
+        vars(self._bot).update({name: each.value(each.scaled_default) for name, each in self._spec.params.items()})
+        return at
+
+    def _on_restore(self, frame: list[int], at: int) -> int:
+        self._saved, at = read_text(frame, at)
+        self._restored = Checkpoint.decode(self._saved)
+        return at
+
+    def _on_param(self, frame: list[int], at: int) -> int:
+        name, param = list(self._spec.params.items())[frame[at]]
+        setattr(self._bot, name, param.value(frame[at + 1]))
+        return at + 2
+
+    def _on_funds(self, frame: list[int], at: int) -> int:
+        self._portfolio.equity_units, self._portfolio.cash_units = frame[at : at + 2]
+        return at + 2
+
+    def _on_leg(self, frame: list[int], at: int) -> int:
+        end = at + 1 + LEG_FIELDS
+        self._portfolio.legs[frame[at]] = frame[at + 1 : end]
+        return end
+
+    def _on_history(self, frame: list[int], at: int) -> int:
+        period, leg, count = frame[at : at + 3]
+        buffer = self.market.buffers[period][leg]
+        buffer.clear()
+        end = at + 3 + 6 * count
+        for start in range(at + 3, end, 6):
+            buffer.append(frame[start : start + 6])
+        return end
+
+    def _on_bar(self, frame: list[int], at: int) -> int:
+        period = frame[at]
+        buffer = self.market.buffers[period][frame[at + 1]]
+        values = frame[at + 3 : at + 9]
+        buffer.append(values)
+        if frame[at + 2]:
+            self._closed[period].append(Bar(buffer.instrument, buffer.timeframe, values))
+        return at + 9
+
+    def _on_bars_closed(self, frame: list[int], at: int) -> int:
+        self.now_ns = frame[at]
+        for bars in self._closed:
+            for bar in bars:
+                self._watchdog.calls += 1
+                self._bot.on_bar(bar)
+            if self._has_bars_callback and bars:
+                self._enter(frame[at]).on_bars(bars[0].timeframe)
+            bars.clear()
+        return at + 1
+
+    def _enter(self, now_ns: int) -> Bot:
+        self.now_ns = now_ns
+        self._watchdog.calls += 1
+        return self._bot
+
+    def _on_start(self, frame: list[int], at: int) -> int:
+        now_ns, is_resumed = frame[at : at + 2]
+        if not self._is_constructed:
+            self._is_constructed = True
+            with self._watchdog.loading():
+                self._spec.cls.__init__(self._enter(now_ns))
+            self._bot.state.update(self._restored.state)
+            self._timers.by_name.update(self._restored.timers)
+            self.intents.last_key = self._restored.last_key
+            self.intents.enable()
+        if not is_resumed:
+            self._enter(now_ns).on_start()
+        return at + 2
+
+    def _on_quote(self, frame: list[int], at: int) -> int:
+        now_ns, leg = frame[at : at + 2]
+        self._enter(now_ns).on_quote(quote_of(self.market.instruments[leg], time_of(now_ns), frame[at + 2 : at + 6]))
+        return at + 6
+
+    def _on_trade(self, frame: list[int], at: int) -> int:
+        now_ns, leg, side, ticks, lots = frame[at : at + 5]
+        traded = self.market.instruments[leg]
+        trade = Trade(traded.symbol, time_of(now_ns), _SIDES[side], traded.price(ticks), traded.quantity(lots))
+        self._enter(now_ns).on_trade(trade)
+        return at + 5
+
+    def _on_order(self, frame: list[int], at: int) -> int:
+        now_ns, leg, order_id, key, cause, side, is_open, lots, filled, ticks = frame[at : at + 10]
+        state, at = read_text(frame, at + 10)
+        traded = self.market.instruments[leg]
+        order = Order(
+            *(traded.symbol, time_of(now_ns), order_id, key or None, _CAUSES[cause], _SIDES[side]),
+            state=state.lower(),
+            is_open=bool(is_open),
+            quantity=traded.quantity(lots),
+            filled=traded.quantity(filled),
+            price=known_price(traded, ticks),
+        )
+        self._enter(now_ns).on_order(order)
+        return at
+
+    def _on_fill(self, frame: list[int], at: int) -> int:
+        now_ns, leg, order_id, key, cause, side, is_complete, lots, ticks = frame[at : at + 9]
+        traded = self.market.instruments[leg]
+        fill = Fill(
+            *(traded.symbol, time_of(now_ns), order_id, key or None, _CAUSES[cause], _SIDES[side]),
+            price=traded.price(ticks),
+            quantity=traded.quantity(lots),
+            is_complete=bool(is_complete),
+        )
+        self._enter(now_ns).on_fill(fill)
+        return at + 9
+
+    def _on_rejected(self, frame: list[int], at: int) -> int:
+        now_ns, leg, key = frame[at : at + 3]
+        reason, at = read_text(frame, at + 3)
+        symbol = self.market.instruments[leg].symbol
+        self._enter(now_ns).on_rejected(Rejection(symbol, time_of(now_ns), key or None, reason))
+        return at
+
+    def _on_time(self, frame: list[int], at: int) -> int:
+        while timer := self._timers.take_due(frame[at]):
+            self._enter(frame[at]).on_timer(timer)
+        return at + 1
+
+    def _on_checkpoint(self, frame: list[int], at: int) -> int:
+        if not self._is_constructed:
+            return at
+        try:
+            encoded = Checkpoint(self._bot.state, self._timers.by_name, self.intents.last_key).encode()
+        except ValueError as error:
+            raise DefinitionError(f"{locate(self._spec.cls, 'state')}: {error}") from None
+        if encoded != self._saved:
+            self._saved = encoded
+            self._response += words(protocol.STATE) + text(encoded)
+        return at

@@ -1,0 +1,157 @@
+"""Validates a bot's declarations, and encodes them for the host."""
+
+from __future__ import annotations
+
+import inspect
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from typing import Any, NamedTuple
+
+from lockstep.bot import Bot
+from lockstep.errors import DefinitionError
+from lockstep.params import Param
+from lockstep.runtime.loading import locate
+from lockstep.runtime.protocol import text, words
+from lockstep.timers import SECOND_NS, duration_ns
+from lockstep.version import __version__
+
+MAX_BARS = 100_000
+MAX_TIMEFRAMES = 8
+MAX_SYMBOLS = 200
+
+# In the order of BotSpec.Callback.
+_EVENTS = (
+    ("on_quote",),
+    ("on_trade",),
+    ("on_bar", "on_bars"),
+    ("on_order",),
+    ("on_fill",),
+    ("on_rejected",),
+    ("on_timer",),
+)
+_CALLBACKS = ("on_start", *(name for names in _EVENTS for name in names))
+
+
+class Timeframe(NamedTuple):
+    name: str
+    length_ns: int
+    warmup: int
+    keep: int
+
+
+class Spec:
+    """The declarations of a bot class. An invalid one raises a DefinitionError with its line."""
+
+    def __init__(self, cls: type[Bot]) -> None:
+        self.cls = cls
+        with self._checking("requires"):
+            _check_version(cls.requires)
+        with self._checking("symbols"):
+            self.symbols = _texts("symbols", cls.symbols, "['BTCUSDT']", MAX_SYMBOLS)
+        with self._checking("timeout"):
+            if isinstance(cls.timeout, bool) or not isinstance(cls.timeout, (int, float)) or not cls.timeout > 0:
+                raise ValueError(f"timeout must be a positive number of seconds, but is {cls.timeout!r}")
+        self.timeframes = self._timeframes()
+        self.params = self._params()
+        self.callbacks = self._callbacks()
+
+    @contextmanager
+    def _checking(self, attribute: str) -> Iterator[None]:
+        try:
+            yield
+        except ValueError as error:
+            raise DefinitionError(f"{locate(self.cls, attribute)}: {error}") from None
+
+    def _timeframes(self) -> list[Timeframe]:
+        """The longest first."""
+        with self._checking("timeframe"):
+            names = _texts("timeframe", self.cls.timeframe, "'1h'", MAX_TIMEFRAMES)
+            lengths = {duration_ns("timeframe", name): name for name in names}
+            if len(lengths) < len(names) or any(length % SECOND_NS for length in lengths):
+                raise ValueError(f"time frames must be whole seconds and differ in length, but are {names}")
+        with self._checking("max_history"):
+            keep = _bar_count("max_history", self.cls.max_history)
+        with self._checking("warmup"):
+            given = self.cls.warmup
+            if isinstance(given, Mapping) and set(given) != set(names):
+                raise ValueError(f"warmup must have the keys {names} of timeframe, but has {list(given)}")
+            warmups = {
+                name: _bar_count("warmup", given[name] if isinstance(given, Mapping) else given) for name in names
+            }
+        return [
+            Timeframe(name, length, warmups[name], max(keep, warmups[name], 2))
+            for length, name in sorted(lengths.items(), reverse=True)
+        ]
+
+    def _params(self) -> dict[str, Param[Any]]:
+        attributes = {name: value for each in reversed(self.cls.__mro__) for name, value in vars(each).items()}
+        params: dict[str, Param[Any]] = {}
+        for name, value in attributes.items():
+            if not isinstance(value, Param):
+                continue
+            with self._checking(name):
+                if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]{0,27}", name):
+                    raise ValueError(f"the name of a Param must be up to 28 letters, digits or _, but is {name}")
+                if hasattr(Bot, name) or name.lower() in ("capital", "state", *map(str.lower, params)):
+                    raise ValueError(f"the name {name} is taken by Bot, the engine or another Param: choose another")
+            params[name] = value
+        return params
+
+    def _callbacks(self) -> set[str]:
+        defined = {name for name in _CALLBACKS if getattr(self.cls, name) is not getattr(Bot, name)}
+        for name in sorted(defined):
+            with self._checking(name):
+                _check_callback(self.cls, name)
+                if name in ("on_bar", "on_bars") and not self.timeframes:
+                    raise ValueError(f"{name} is never called without a time frame: add timeframe = '1h' to the class")
+        if not defined:
+            with self._checking(next((name for name in vars(self.cls) if name.startswith("on")), "")):
+                raise ValueError(f"{self.cls.__name__} has no callback: define one of {', '.join(_CALLBACKS)}")
+        return defined
+
+    def encode(self) -> bytes:
+        parts = [text(self.cls.__name__), text(locate(self.cls, "symbols"))]
+        parts += [words(len(self.symbols)), *map(text, self.symbols), words(len(self.timeframes))]
+        parts += [words(each.length_ns, each.warmup, each.keep) for each in self.timeframes]
+        parts.append(words(len(self.params)))
+        for name, each in self.params.items():
+            parts += [text(name), words(each.is_decimal, each.scaled_default, each.scaled_min, each.scaled_max)]
+        parts.append(words(sum(1 << bit for bit, names in enumerate(_EVENTS) if self.callbacks.intersection(names))))
+        return b"".join(parts)
+
+
+def _texts(name: str, value: object, example: str, limit: int) -> list[str]:
+    values = [value] if isinstance(value, str) else value
+    if not isinstance(values, Sequence) or not all(isinstance(each, str) and each.strip() for each in values):
+        raise ValueError(f"{name} must be a string or a list of strings, such as {example}, but is {value!r:.80}")
+    if len(values) > limit or len(set(values)) < len(values):
+        raise ValueError(f"{name} must have at most {limit} entries and none twice, but is {value!r:.80}")
+    return list(values)
+
+
+def _bar_count(name: str, value: object) -> int:
+    if isinstance(value, bool) or not isinstance(value, int) or not 0 <= value <= MAX_BARS:
+        raise ValueError(f"{name} must be a whole number of bars from 0 to {MAX_BARS}, but is {value!r:.60}")
+    return value
+
+
+def _check_version(required: object) -> None:
+    if required is None:
+        return
+    if not isinstance(required, str) or not re.fullmatch(r"[0-9]+(\.[0-9]+){0,2}", required):
+        raise ValueError(f"requires must be a version such as '{__version__}', but is {required!r:.60}")
+    if [int(part) for part in required.split(".")] > [int(part) for part in __version__.split(".")]:
+        raise ValueError(f"version mismatch: the bot requires Lockstep {required}, but this is {__version__}: upgrade")
+
+
+def _check_callback(cls: type[Bot], name: str) -> None:
+    callback = getattr(cls, name)
+    arguments = list(inspect.signature(getattr(Bot, name)).parameters)
+    expected = f"def {name}({', '.join(arguments)})"
+    if inspect.iscoroutinefunction(callback) or inspect.isgeneratorfunction(callback):
+        raise ValueError(f"{name} must not be async or a generator: write {expected}")
+    try:
+        inspect.signature(callback).bind(*arguments)
+    except TypeError:
+        raise ValueError(f"{name} has the wrong signature: write {expected}") from None

@@ -1,0 +1,35 @@
+package io.lockstep.python;
+
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.Target;
+
+/** Receives a bot's decisions. A leg is an index into the portfolio's legs. Python has validated and rounded the values. */
+public interface BotIntents {
+    /** In place of a leg, for an explanation that concerns the whole portfolio. */
+    int NO_LEG = -1;
+
+    /** @param value lots, or for a weight parts per billion of equity */
+    void target(int leg, Target.Kind kind, long value);
+
+    /** @param level ticks, or ppm for a trailing stop; 0 removes the exit */
+    void exit(int leg, ExitKind kind, long level);
+
+    /** @param key counts the bot's limit orders from 1, and is part of its checkpoint */
+    void limit(int leg, long key, Side side, long lots, long ticks);
+
+    void cancel(long key);
+
+    void cancelAll(int leg);
+
+    /** Explanations precede the intent that they explain. */
+    void because(int leg, String name, double value);
+
+    void log(int leg, String text);
+
+    /** When {@link BotEvents#time} is due; {@link Long#MAX_VALUE} is never. It replaces the previous time. */
+    void wakeAt(long timeNs);
+
+    /** The bot's state for {@link BotEvents#restore}, if it was requested and has changed. */
+    void checkpoint(byte[] state);
+}

@@ -1,0 +1,126 @@
+package io.lockstep.python;
+
+import io.lockstep.codecs.Unit;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * What a bot's class declares.
+ *
+ * @param name {@code mean-reversion} for the class {@code MeanReversion}
+ * @param symbols empty if the bot trades all instruments
+ * @param symbolsLocation the file and line that declare the symbols
+ * @param timeframes the longest first
+ * @param callbacks the events that the bot receives
+ */
+public record BotSpec(
+        String name,
+        List<String> symbols,
+        String symbolsLocation,
+        List<Timeframe> timeframes,
+        List<Param> params,
+        Set<Callback> callbacks) {
+    public static final int MAX_CHECKPOINT_BYTES = 16 * 1024;
+
+    private static final int MAX_NAME_LENGTH = 32;
+    private static final int MAX_BARS = 100_000;
+    private static final int MAX_PARAMS = 1_000;
+    private static final Pattern NEW_WORD = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
+
+    /** The ordinal is the bit in the protocol. */
+    public enum Callback {
+        QUOTE,
+        TRADE,
+        BAR,
+        ORDER,
+        FILL,
+        REJECTED,
+        TIMER
+    }
+
+    /** @param keep the number of closed bars that the bot can read */
+    public record Timeframe(long lengthNs, int warmup, int keep) {}
+
+    /** A parameter. A decimal one is counted in 10^-8, and a boolean is a whole number from 0 to 1. */
+    public record Param(String name, boolean isDecimal, long initial, long min, long max) {
+        public String engineName() {
+            return isDecimal ? name + Unit.DECIMAL_SUFFIX : name;
+        }
+
+        /** @throws IllegalArgumentException with the value and the rule that it breaks */
+        public long parse(String text) {
+            return Unit.of(engineName()).parse(name, asNumber(text), min, max);
+        }
+
+        /** Replaces {@code true} and {@code false}, if this is a boolean. */
+        public String asNumber(String text) {
+            final boolean isBoolean = !isDecimal && min == 0 && max == 1;
+            return isBoolean && text.matches("(?i)true|false") ? (Boolean.parseBoolean(text) ? "1" : "0") : text;
+        }
+    }
+
+    static BotSpec read(RecordReader records) throws BotException {
+        final String name = nameOf(records.text());
+        final String symbolsLocation = records.text();
+        final List<String> symbols = new ArrayList<>();
+        for (int i = records.within("the number of symbols", 0, StrategyPortfolio.MAX_LEGS); i > 0; i--) {
+            symbols.add(records.text());
+        }
+        final List<Timeframe> timeframes = new ArrayList<>();
+        for (int i = records.within("the number of time frames", 0, StrategyPortfolio.MAX_PERIODS); i > 0; i--) {
+            timeframes.add(new Timeframe(
+                    records.word(), records.within("warmup", 0, MAX_BARS), records.within("max_history", 0, MAX_BARS)));
+        }
+        final List<Param> params = new ArrayList<>();
+        for (int i = records.within("the number of parameters", 0, MAX_PARAMS); i > 0; i--) {
+            params.add(new Param(records.text(), records.word() != 0, records.word(), records.word(), records.word()));
+        }
+        final long bits = records.word();
+        final Set<Callback> callbacks = EnumSet.allOf(Callback.class);
+        callbacks.removeIf(callback -> (bits & (1L << callback.ordinal())) == 0);
+        return new BotSpec(name, symbols, symbolsLocation, timeframes, params, callbacks);
+    }
+
+    private static String nameOf(String className) {
+        final String words = NEW_WORD.matcher(className).replaceAll("-").toLowerCase(Locale.ROOT);
+        final String name = words.replaceAll("[^a-z0-9]+", "-").replaceAll("^[^a-z]+", "");
+        return name.isEmpty() ? "bot" : name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
+    }
+
+    /**
+     * Finds the bot's symbols among instruments, and returns them in the bot's order. A symbol without a market prefers spot.
+     *
+     * @throws BotException at the line of the symbols, if one is missing
+     */
+    public <T> List<T> select(List<T> candidates, Function<T, String> symbolOf, Predicate<T> isSpot)
+            throws BotException {
+        final Function<T, String> nameOf = each -> symbolOf.apply(each) + (isSpot.test(each) ? ".spot" : ".usdm");
+        final List<T> selected = new ArrayList<>();
+        for (final String symbol : symbols) {
+            final T found = candidates.stream()
+                    .filter(each -> isSame(symbol, symbolOf.apply(each)) || isSame(symbol, nameOf.apply(each)))
+                    .min(Comparator.comparing(each -> !isSpot.test(each)))
+                    .orElseThrow(() -> new BotException(symbolsLocation + ": unknown symbol " + symbol + ": use one of "
+                            + candidates.stream().map(nameOf).distinct().collect(Collectors.joining(", "))));
+            if (selected.contains(found)) {
+                throw new BotException(
+                        symbolsLocation + ": symbols names " + nameOf.apply(found) + " twice: remove one");
+            }
+            selected.add(found);
+        }
+        return symbols.isEmpty() ? candidates : selected;
+    }
+
+    private static boolean isSame(String symbol, String other) {
+        return symbol.replaceAll("[-/_]", "").equalsIgnoreCase(other.replaceAll("[-/_]", ""));
+    }
+}

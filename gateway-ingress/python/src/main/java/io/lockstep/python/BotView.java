@@ -1,0 +1,66 @@
+package io.lockstep.python;
+
+import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import java.util.Arrays;
+
+/** Writes the records FUNDS and LEG: a portfolio's money, and the prices and positions that have changed since they were last sent. */
+final class BotView {
+    private static final int FIELDS = 14;
+
+    private final StrategyPortfolio portfolio;
+    private final long[][] sent;
+    private final long[] current = new long[FIELDS];
+
+    BotView(StrategyPortfolio portfolio) {
+        this.portfolio = portfolio;
+        sent = new long[portfolio.legs().length][FIELDS];
+    }
+
+    void write(RecordWriter out) {
+        out.put(Protocol.FUNDS)
+                .put(portfolio.funds().equityUnits())
+                .put(portfolio.funds().cashUnits());
+        for (final PortfolioLeg leg : portfolio.legs()) {
+            read(leg);
+            if (!Arrays.equals(current, sent[leg.index()])) {
+                System.arraycopy(current, 0, sent[leg.index()], 0, FIELDS);
+                out.put(Protocol.LEG).put(leg.index());
+                for (final long field : current) {
+                    out.put(field);
+                }
+            }
+        }
+    }
+
+    /** In the order of {@code LegView} in portfolio.py. */
+    private void read(PortfolioLeg leg) {
+        final Book book = leg.shard().book();
+        int at = 0;
+        current[at++] = book.bidTicks();
+        current[at++] = book.bidLots();
+        current[at++] = book.askTicks();
+        current[at++] = book.askLots();
+        current[at++] = leg.priceTicks();
+        current[at++] = book.fundingRatePpb();
+        current[at++] = leg.lots();
+        current[at++] = leg.side();
+        current[at++] = leg.position().units();
+        current[at++] = leg.position().costUnits();
+        current[at++] = leg.position().valueUnits(leg.priceTicks());
+        current[at++] = leg.pnlUnits();
+        current[at++] = leg.exits().level(ExitKind.STOP_LOSS);
+        current[at] = openOrders(leg);
+    }
+
+    private static int openOrders(PortfolioLeg leg) {
+        int count = 0;
+        for (SyntheticOrder order = leg.firstLimitOrder(); order != null; order = leg.nextLimitOrder(order)) {
+            count += order.leavesLots() > 0 ? 1 : 0; // during a fill, a filled order has not ended yet
+        }
+        return count;
+    }
+}

@@ -1,0 +1,63 @@
+package io.lockstep.python;
+
+/**
+ * The messages between a host and its bot; {@code lockstep/runtime/protocol.py} is the other end.
+ *
+ * <p>The bot first sends its {@link BotSpec}, and then one response for each request. A frame is a 32-bit length in bytes, a 32-bit
+ * status, and records. A record is its type and its fields, each a little-endian 64-bit word; a text is its length and its UTF-8
+ * bytes, padded to whole words. Prices are in ticks, quantities in lots, and money in 10^-8.
+ */
+final class Protocol {
+    /** Raised with every change of a record. */
+    static final int VERSION = 1;
+
+    static final int HEADER_BYTES = 8;
+    static final int MAX_FRAME_BYTES = 64 << 20;
+
+    /** The status of a complete response. */
+    static final int OK = 0;
+    /**
+     * The bot has read ahead, and waits in a callback for a request with the view. The response starts with the number of its
+     * complete steps. The next response completes the step that waits, and the later steps are dropped.
+     */
+    static final int NEEDS_VIEW = 1;
+    /** The response is the text of an error, and the bot has exited. */
+    static final int ERROR = 2;
+
+    /** Ends each step of a read-ahead request, and of its response. */
+    static final int STEP = 0;
+
+    // Requests. BotEvents writes them, and names their fields.
+    static final int OPEN = 1;
+    static final int RESTORE = 2;
+    static final int PARAM = 3;
+    static final int FUNDS = 4;
+    static final int LEG = 5;
+    static final int HISTORY = 6;
+    static final int BAR = 7;
+    static final int BARS_CLOSED = 8;
+    static final int START = 9;
+    static final int QUOTE = 10;
+    static final int TRADE = 11;
+    static final int ORDER = 12;
+    static final int FILL = 13;
+    static final int REJECTED = 14;
+    static final int TIME = 15;
+    static final int CHECKPOINT = 16;
+    /** Starts a request of steps that the engine has not reached yet, and that therefore carry no view. */
+    static final int READ_AHEAD = 17;
+
+    // Responses. Their fields are the arguments of BotIntents.
+    static final int TARGET_LOTS = 1;
+    static final int TARGET_WEIGHT = 2;
+    static final int EXIT = 3;
+    static final int LIMIT = 4;
+    static final int CANCEL = 5;
+    static final int CANCEL_ALL = 6;
+    static final int BECAUSE = 7;
+    static final int LOG = 8;
+    static final int WAKE_AT = 9;
+    static final int STATE = 10;
+
+    private Protocol() {}
+}

@@ -1,0 +1,124 @@
+package io.lockstep.backtest;
+
+import io.lockstep.backtest.bot.BotBacktest;
+import io.lockstep.backtest.data.PastMarket;
+import io.lockstep.backtest.run.CellFile;
+import io.lockstep.backtest.run.PlainCell;
+import io.lockstep.codecs.log.InstrumentKind;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.python.BotException;
+import io.lockstep.python.BotSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option {@code --bot}, and the instruments and the cell that follow from it. */
+final class BotArguments {
+    private static final String KIND = "python";
+
+    @Option(
+            names = "--bot",
+            paramLabel = "FILE.py",
+            description =
+                    "A Python bot instead of --strategy; FILE.py:CLASS selects one of several. --symbol replaces its symbols. The interpreter is LOCKSTEP_PYTHON (default: python3).")
+    private @Nullable Path file;
+
+    private @Nullable BotBacktest loaded;
+
+    /** Opens the market data for the current {@link Arguments#symbols}. */
+    @FunctionalInterface
+    interface MarketOpener {
+        PastMarket open() throws IOException;
+    }
+
+    /** Null without the option. */
+    @Nullable
+    BotBacktest backtest() throws BotException {
+        if (file != null && loaded == null) {
+            loaded = new BotBacktest(file);
+        }
+        return loaded;
+    }
+
+    /** Without {@code --symbol}, sets the symbols to those of the bot. */
+    PastMarket open(Arguments options, MarketOpener opener) throws IOException {
+        if (file != null && (options.strategy != null || options.legs != null)) {
+            throw new IllegalArgumentException("--bot cannot be combined with --strategy or --legs: remove one");
+        }
+        final BotBacktest bot = backtest();
+        if (bot == null || !options.symbols.isEmpty() || bot.spec().symbols().isEmpty()) {
+            return opener.open();
+        }
+        final BotSpec spec = bot.spec();
+        options.symbols = spec.symbols();
+        final PastMarket market;
+        try {
+            market = opener.open();
+        } catch (IOException e) {
+            if (options.sources.isEmpty()) {
+                throw new BotException(spec.symbolsLocation() + ": " + e.getMessage(), e);
+            }
+            reportUnknownSymbol(spec, options, opener);
+            throw e;
+        }
+        final List<FeedInstrument> selected;
+        try {
+            selected = select(spec, market);
+        } catch (BotException e) {
+            reportUnknownSymbol(spec, options, opener);
+            throw e;
+        }
+        if (selected.size() == market.instruments().size()) {
+            return market;
+        }
+        options.symbols = selected.stream()
+                .map(each -> each.symbol() + (isSpot(each) ? ".spot" : ".usdm"))
+                .toList();
+        return opener.open();
+    }
+
+    /** Throws an error that lists all instruments of the files, if they lack one of the bot's symbols. */
+    private static void reportUnknownSymbol(BotSpec spec, Arguments options, MarketOpener opener) throws IOException {
+        if (!options.sources.isEmpty()) {
+            options.symbols = List.of();
+            select(spec, opener.open());
+        }
+    }
+
+    private static List<FeedInstrument> select(BotSpec spec, PastMarket market) throws BotException {
+        return spec.select(market.instruments(), FeedInstrument::symbol, BotArguments::isSpot);
+    }
+
+    private static boolean isSpot(FeedInstrument instrument) {
+        return instrument.kind() == InstrumentKind.SPOT;
+    }
+
+    /** The bot is the only strategy. A cell file supplies the shards and their limits. */
+    static CellConfig cell(BotSpec spec, @Nullable Path cellFile, List<FeedInstrument> legs, PastMarket market)
+            throws IOException {
+        if (cellFile == null) {
+            return PlainCell.portfolio(legs, KIND, spec.name(), market.pauseNs());
+        }
+        final CellConfig whole = CellFile.read(cellFile);
+        final List<CellConfig.Strategy> onEachShard = whole.shards().stream()
+                .map(shard -> strategy(spec, List.of(shard.id())))
+                .toList();
+        final CellConfig cell =
+                CellFile.fit(new CellConfig(whole.instruments(), whole.shards(), onEachShard), market.instruments());
+        final List<Integer> shardIds = legs.stream()
+                .flatMap(leg -> cell.shards().stream()
+                        .filter(shard -> shard.instrumentId() == leg.instrumentId())
+                        .limit(1))
+                .map(CellConfig.Shard::id)
+                .toList();
+        return new CellConfig(cell.instruments(), cell.shards(), List.of(strategy(spec, shardIds)));
+    }
+
+    private static CellConfig.Strategy strategy(BotSpec spec, List<Integer> shardIds) {
+        return new CellConfig.Strategy(0, spec.name(), KIND, shardIds, true, Map.of());
+    }
+}

@@ -1,0 +1,112 @@
+package io.lockstep.backtest.bot;
+
+import io.lockstep.backtest.data.PastMarket;
+import io.lockstep.backtest.result.Result;
+import io.lockstep.backtest.result.Trade;
+import io.lockstep.backtest.run.Backtest;
+import io.lockstep.backtest.run.ExternalStrategy;
+import io.lockstep.backtest.run.Plan;
+import io.lockstep.python.BotEvents;
+import io.lockstep.python.BotException;
+import io.lockstep.python.BotIntents;
+import io.lockstep.python.BotProcess;
+import io.lockstep.python.BotSpec;
+import io.lockstep.statemachine.engine.strategy.Strategy;
+import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Backtests the bot of a file. Each backtest has a fresh Python process, so the trials of a search cannot affect each other. */
+public final class BotBacktest implements ExternalStrategy {
+    private static final Decider NEVER_STARTED = new Decider() {
+        @Override
+        public boolean needsView() {
+            return false;
+        }
+
+        @Override
+        public void decide(BotEvents events, BotIntents intents) {
+            throw new IllegalStateException("a bot can run only in BotBacktest.play");
+        }
+    };
+
+    private final Path file;
+    private final BotSpec spec;
+
+    /** The process that reported the spec, until the first backtest takes it. */
+    private @Nullable BotProcess unused;
+
+    /** Starts a process, which exits with this one if no backtest follows. */
+    public BotBacktest(Path file) throws BotException {
+        this.file = file;
+        final BotProcess first = BotProcess.start(file);
+        spec = first.spec();
+        unused = first;
+    }
+
+    public BotSpec spec() {
+        return spec;
+    }
+
+    @Override
+    public Strategy create(String kind, StrategyContext context) {
+        return new PythonStrategy(context, spec, NEVER_STARTED);
+    }
+
+    private synchronized @Nullable BotProcess takeUnused() {
+        final BotProcess first = unused;
+        unused = null;
+        return first;
+    }
+
+    @Override
+    public Result play(
+            PastMarket market, Plan plan, Backtest.Span span, Consumer<Trade> trades, Backtest.Progress progress)
+            throws IOException {
+        final BotProcess first = takeUnused();
+        try (BotProcess bot = first == null ? BotProcess.start(file) : first) {
+            if (!bot.spec().equals(spec)) {
+                throw new BotException(file + " has changed during the search: run it again");
+            }
+            final Result result;
+            if (ReadAhead.suits(spec)) {
+                final ReadAhead.Player player = (sender, checkStopped) ->
+                        play(market, plan, span, sender, _ -> {}, (_, _, _) -> checkStopped.run());
+                try (ReadAhead ahead = new ReadAhead(bot, player)) {
+                    result = play(market, plan, span, ahead, trades, progress);
+                }
+            } else {
+                result = play(market, plan, span, new Decider.Direct(bot), trades, progress);
+            }
+            bot.finish();
+            return result;
+        } catch (BotFailure e) {
+            throw e.reason();
+        }
+    }
+
+    private Result play(
+            PastMarket market,
+            Plan plan,
+            Backtest.Span span,
+            Decider decider,
+            Consumer<Trade> trades,
+            Backtest.Progress progress)
+            throws IOException {
+        final Map<String, String> parameters = new LinkedHashMap<>(plan.parameters());
+        spec.params().forEach(param -> parameters.computeIfPresent(param.name(), (_, text) -> param.asNumber(text)));
+        final Plan running = new Plan(
+                plan.cell(),
+                parameters,
+                (_, context) -> new PythonStrategy(context, spec, decider),
+                plan.fees(),
+                plan.latency(),
+                plan.capitalUnits());
+        return Backtest.play(market, List.of(running), span, trades, progress).getFirst();
+    }
+}

@@ -1,0 +1,178 @@
+package io.lockstep.backtest.bot;
+
+import io.lockstep.python.BotEvents;
+import io.lockstep.python.BotException;
+import io.lockstep.python.BotSpec;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.PortfolioListener;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.strategy.Parameter;
+import io.lockstep.statemachine.engine.strategy.Proposal;
+import io.lockstep.statemachine.engine.strategy.Strategy;
+import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import java.util.List;
+import java.util.Objects;
+
+/** Runs a bot as a portfolio strategy of a backtest. Virtual time stands still while the bot decides. */
+final class PythonStrategy implements Strategy, PortfolioListener {
+    private static final long MAX_CAPITAL_UNITS = 1_000_000_000_000_000_000L;
+    private static final int CHECKPOINT_EVERY = 1_024;
+
+    private final StrategyContext context;
+    private final Decider decider;
+    private final StrategyPortfolio portfolio;
+    private final List<Parameter> parameters;
+    private final BotEvents events;
+    private final IntentApplier intents;
+    private boolean isStarted;
+    private long requests;
+
+    PythonStrategy(StrategyContext context, BotSpec spec, Decider decider) {
+        this.context = context;
+        this.decider = decider;
+        portfolio = context.host().open(context.parameter("capital:dec", 0, 0, MAX_CAPITAL_UNITS), this);
+        parameters = spec.params().stream()
+                .map(each -> context.parameter(each.engineName(), each.initial(), each.min(), each.max()))
+                .toList();
+        spec.timeframes()
+                .forEach(each ->
+                        portfolio.addPeriod(each.lengthNs(), each.warmup()).keep(each.keep()));
+        portfolio.allocateBars();
+        events = new BotEvents(spec, portfolio);
+        intents = new IntentApplier(context, portfolio);
+    }
+
+    /** Starts the bot once it is warm, and returns whether it has started. */
+    private boolean start() {
+        if (!isStarted && events.isWarm()) {
+            isStarted = true;
+            for (int i = 0; i < parameters.size(); i++) {
+                events.param(i, parameters.get(i).get());
+            }
+            addView();
+            events.start(context.nowNs());
+            decide();
+        }
+        return isStarted;
+    }
+
+    /** Prepares a callback, and returns whether the bot has it. */
+    private boolean enter(BotSpec.Callback callback) {
+        if (!start() || !events.wants(callback)) {
+            return false;
+        }
+        addView();
+        return true;
+    }
+
+    private void addView() {
+        if (decider.needsView()) {
+            events.view();
+        }
+    }
+
+    private void decide() {
+        if (!events.hasCallbacks()) {
+            return;
+        }
+        requests++;
+        if (requests % CHECKPOINT_EVERY == 0 || Long.bitCount(requests) == 1) {
+            events.checkpoint();
+        }
+        try {
+            decider.decide(events, intents);
+        } catch (BotException e) {
+            throw new BotFailure(e);
+        }
+    }
+
+    private PortfolioLeg leg(Shard shard) {
+        return Objects.requireNonNull(shard.owners().find(portfolio.strategyId()));
+    }
+
+    @Override
+    public void onStart() {
+        start();
+    }
+
+    @Override
+    public void onQuote(Shard shard) {
+        if (enter(BotSpec.Callback.QUOTE) && leg(shard).isWarm()) {
+            events.quote(context.nowNs(), leg(shard));
+            decide();
+        }
+    }
+
+    @Override
+    public void onTrade(Shard shard, Side aggressor, long priceTicks, long quantityLots) {
+        if (enter(BotSpec.Callback.TRADE) && leg(shard).isWarm()) {
+            events.trade(context.nowNs(), leg(shard), aggressor, priceTicks, quantityLots);
+            decide();
+        }
+    }
+
+    @Override
+    public void onOrder(SyntheticOrder order) {
+        if (enter(BotSpec.Callback.ORDER)) {
+            events.order(context.nowNs(), leg(order.shard()), order, intents.keyOf(order.orderId()));
+            decide();
+        }
+        if (order.isEnded()) {
+            intents.onEnded(order.orderId());
+        }
+    }
+
+    @Override
+    public void onFill(SyntheticOrder order, long priceTicks, long quantityLots) {
+        if (enter(BotSpec.Callback.FILL)) {
+            final long key = intents.keyOf(order.orderId());
+            events.fill(context.nowNs(), leg(order.shard()), order, key, priceTicks, quantityLots);
+            decide();
+        }
+    }
+
+    @Override
+    public void onRejected(Proposal proposal) {
+        if (proposal.kind() != Proposal.Kind.SUBMIT) {
+            return;
+        }
+        final long key = intents.keyOf(proposal.orderId());
+        intents.onEnded(proposal.orderId());
+        if (enter(BotSpec.Callback.REJECTED)) {
+            events.rejected(
+                    context.nowNs(),
+                    leg(proposal.shard()),
+                    key,
+                    proposal.rejection().name());
+            decide();
+        }
+    }
+
+    @Override
+    public void beforeBars() {}
+
+    @Override
+    public void onBars(int closedPeriods) {
+        if (start()) {
+            enter(BotSpec.Callback.BAR);
+            events.bars(context.nowNs()); // also without a callback, because others read the history
+            decide();
+        }
+    }
+
+    @Override
+    public long nextScheduleNs() {
+        return intents.wakeNs();
+    }
+
+    @Override
+    public void onSchedule() {
+        if (enter(BotSpec.Callback.TIMER)) {
+            events.time(context.nowNs());
+            decide();
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package io.lockstep.backtest.bot;
+
+import io.lockstep.python.BotBatch;
+import io.lockstep.python.BotEvents;
+import io.lockstep.python.BotException;
+import io.lockstep.python.BotIntents;
+import io.lockstep.python.BotProcess;
+import io.lockstep.python.BotResponse;
+import io.lockstep.python.BotSpec;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a bot run ahead of the engine, so that neither waits for the other at each event.
+ *
+ * <p>Market events do not depend on the bot's orders. A second thread therefore plays the market through a cell that never trades,
+ * and sends the events to Python in batches. The engine applies the decisions of each event when it gets there. Once the bot reads
+ * its portfolio, it waits until the engine has caught up, and the rest of the backtest runs event by event. The bot sees events in
+ * the same order either way, and never a later one.
+ */
+final class ReadAhead implements Decider, AutoCloseable {
+    private static final int BATCH_STEPS = 512;
+    private static final int QUEUED_BATCHES = 8;
+
+    /** Plays the market through a bot's strategy. */
+    @FunctionalInterface
+    interface Player {
+        /** @param checkStopped to be called regularly; throws when the thread is no longer needed */
+        void play(Decider decider, Runnable checkStopped) throws IOException;
+    }
+
+    /** The response to a batch and the batch's requests, or else why there are no more. */
+    private record Decisions(
+            @Nullable BotResponse response,
+            Queue<byte[]> requests,
+            @Nullable Throwable end) {}
+
+    private final BotProcess bot;
+    private final BlockingQueue<Decisions> queue = new ArrayBlockingQueue<>(QUEUED_BATCHES);
+    private final Thread thread;
+    private volatile boolean isStopped;
+    private Decisions current = new Decisions(null, new ArrayDeque<>(), null);
+    private boolean hasCaughtUp;
+
+    ReadAhead(BotProcess bot, Player player) {
+        this.bot = bot;
+        thread = Thread.ofPlatform().name("bot-read-ahead").daemon().start(() -> new Sender().run(player));
+    }
+
+    /** Whether the bot receives nothing but market events. */
+    static boolean suits(BotSpec spec) {
+        return EnumSet.of(BotSpec.Callback.BAR, BotSpec.Callback.QUOTE, BotSpec.Callback.TRADE)
+                .containsAll(spec.callbacks());
+    }
+
+    @Override
+    public boolean needsView() {
+        return hasCaughtUp;
+    }
+
+    @Override
+    public void decide(BotEvents events, BotIntents intents) throws BotException {
+        if (hasCaughtUp) {
+            bot.call(events.take(), intents);
+            return;
+        }
+        if (current.requests().isEmpty()) {
+            current = take();
+        }
+        final BotResponse response = current.response();
+        if (response == null) {
+            throw current.end() instanceof BotException failure
+                    ? failure
+                    : new BotException("reading ahead for the bot ended early: " + current.end());
+        }
+        if (!Arrays.equals(events.take(), current.requests().remove())) {
+            throw new BotException("the market data has changed while the backtest was reading it: run it again");
+        }
+        if (response.nextStepNeedsView()) {
+            hasCaughtUp = true;
+            events.view(); // before the callback's first intents take effect
+            response.deliver(intents);
+            bot.call(events.take(), intents);
+        } else {
+            response.deliver(intents);
+        }
+    }
+
+    private Decisions take() throws BotException {
+        try {
+            return queue.take();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BotException("the backtest was interrupted", e);
+        }
+    }
+
+    /** Waits for the thread. It is not interrupted, because that would close the files that a search shares. */
+    @Override
+    public void close() {
+        isStopped = true;
+        queue.clear();
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Runs on the second thread. It collects the next batch while Python works on the previous one. */
+    private final class Sender implements Decider {
+        private final BotBatch batch = new BotBatch();
+        private Queue<byte[]> collected = new ArrayDeque<>();
+        private Queue<byte[]> sent = new ArrayDeque<>();
+
+        void run(Player player) {
+            Throwable end = null;
+            try {
+                try {
+                    player.play(this, this::checkStopped);
+                } catch (IOException e) {
+                    end = e; // the engine meets the same problem in the data, after the events before it
+                }
+                exchange();
+                exchange();
+            } catch (BotFailure e) {
+                end = e.reason();
+            } catch (BotException | RuntimeException | OutOfMemoryError e) {
+                end = e;
+            } finally {
+                put(new Decisions(null, new ArrayDeque<>(), end));
+            }
+        }
+
+        private void checkStopped() {
+            if (isStopped) {
+                throw new BotFailure(new BotException("the bot no longer reads ahead"));
+            }
+        }
+
+        @Override
+        public boolean needsView() {
+            return false;
+        }
+
+        @Override
+        public void decide(BotEvents events, BotIntents intents) throws BotException {
+            final byte[] request = events.take();
+            batch.add(request);
+            collected.add(request);
+            if (collected.size() == BATCH_STEPS) {
+                exchange();
+            }
+        }
+
+        private void exchange() throws BotException {
+            checkStopped();
+            final BotResponse response = sent.isEmpty() ? null : bot.receive();
+            final boolean needsView = response != null && response.needsView();
+            if (!needsView && !collected.isEmpty()) {
+                bot.send(batch.take());
+            }
+            if (response != null) {
+                put(new Decisions(response, sent, null));
+            }
+            sent = collected;
+            collected = new ArrayDeque<>();
+            if (needsView) {
+                throw new BotException("the engine's thread has taken over the bot");
+            }
+        }
+
+        private void put(Decisions decisions) {
+            try {
+                queue.put(decisions);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

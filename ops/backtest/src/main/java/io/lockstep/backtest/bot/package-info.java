@@ -1,0 +1,5 @@
+/** Backtests of Python bots. */
+@NullMarked
+package io.lockstep.backtest.bot;
+
+import org.jspecify.annotations.NullMarked;
