@@ -46,7 +46,7 @@
                    description="Inputs" byteOrder="littleEndian">
     <xi:include href="types.xml"/>
     <types>
-        <composite name="origin" description="Who says it. Every input but SourceHello and StateReport begins with it.">
+        <composite name="origin" description="The source and its sequence number. The messages of members, bots and calculations, and SourceHello, do not have it.">
             <type name="sequence" primitiveType="int64" description="Of this source, from 1, without gaps."/>
             <type name="sourceId" primitiveType="uint16"/>
             <set name="flags" encodingType="uint8">
@@ -54,6 +54,23 @@
                 <choice name="resultRequested" description="Of SubmitOrders: tell the orders' numbers with OrdersOpened.">1</choice>
             </set>
         </composite>
+        <enum name="IntentKind" encodingType="uint8" description="A bot's request for one of its shards.">
+            <validValue name="TARGET_LOTS" description="value: the position in lots">1</validValue>
+            <validValue name="TARGET_WEIGHT" description="value: parts per billion of equity">2</validValue>
+            <validValue name="STOP_LOSS" description="value: the trigger in ticks; 0 removes it">3</validValue>
+            <validValue name="TRAILING_STOP" description="value: the distance in ppm; 0 removes it">4</validValue>
+            <validValue name="TAKE_PROFIT" description="value: the trigger in ticks; 0 removes it">5</validValue>
+            <validValue name="BUY_LIMIT" description="value: lots; with priceTicks and key">6</validValue>
+            <validValue name="SELL_LIMIT" description="value: lots; with priceTicks and key">7</validValue>
+            <validValue name="CANCEL" description="The limit order with this key. The shard is ignored.">8</validValue>
+            <validValue name="CANCEL_ALL" description="The shard's limit orders.">9</validValue>
+        </enum>
+        <enum name="DecisionEnd" encodingType="uint8" description="What follows one message of a bot's decision.">
+            <validValue name="MORE" description="The decision continues in the next message. Nothing takes effect yet.">1</validValue>
+            <validValue name="COMMIT" description="The decision is complete.">2</validValue>
+            <validValue name="RELEASE" description="As COMMIT; the process then exits, so the bot goes offline.">3</validValue>
+            <validValue name="FAULT" description="As RELEASE, after an error in the bot's code. The strategy is faulted.">4</validValue>
+        </enum>
         <set name="DepthFlags" encodingType="uint8">
             <choice name="snapshot" description="Forget the book first: these levels are all there is.">0</choice>
             <choice name="more" description="The update goes on in the next message; the book is not whole until then.">1</choice>
@@ -436,6 +453,50 @@
         <field name="strategyId" id="3" type="StrategyId"/>
         <field name="calculationIndex" id="4" type="uint8" description="Which, in the order that the strategy declares them."/>
         <field name="value" id="5" type="int64" description="In the unit that the calculation's name ends with."/>
+    </sbe:message>
+
+    <sbe:message name="CalculationAnswered" id="36" sinceVersion="4" description="A worker's response to CalculationRequested. It has no origin: only the first response to a request counts.">
+        <field name="strategyId" id="1" type="StrategyId"/>
+        <field name="calculationIndex" id="2" type="uint16"/>
+        <field name="requestId" id="3" type="int64"/>
+        <field name="status" id="4" type="CalculationStatus" description="OK, FAILED or INVALID."/>
+        <group name="results" id="5" dimensionType="groupSizeEncoding">
+            <field name="value" id="1" type="DoubleBits"/>
+        </group>
+    </sbe:message>
+
+    <!-- Bots. Their messages have no origin: the lease's epoch and its own sequence numbers make them exactly-once. -->
+
+    <sbe:message name="BotClaim" id="90" sinceVersion="4" description="A process requests the lease of a bot. Response: BotLeaseInfo, and before it the checkpoint if the process holds the lease.">
+        <field name="strategyId" id="1" type="StrategyId"/>
+        <field name="writerId" id="2" type="WriterId"/>
+        <field name="previousEpoch" id="3" type="Epoch" description="The lease is granted only if this is its current epoch, so a delayed claim cannot take it back."/>
+    </sbe:message>
+
+    <sbe:message name="BotDecision" id="91" sinceVersion="4" description="A bot's response to the log up to a position. Its intents and checkpoint take effect together. An empty one is a heartbeat. Response: BotLeaseInfo.">
+        <field name="strategyId" id="1" type="StrategyId"/>
+        <field name="epoch" id="2" type="Epoch"/>
+        <field name="sequence" id="3" type="Sequence" description="Of this message within the epoch."/>
+        <field name="position" id="4" type="Position" description="The bot has processed the log up to here."/>
+        <field name="eventTimeNs" id="5" type="TimeNs" description="The log's time at that position."/>
+        <field name="checkpointBytes" id="6" type="int32" description="The length of the new checkpoint; -1 keeps the previous one."/>
+        <field name="end" id="7" type="DecisionEnd"/>
+        <group name="intents" id="8" dimensionType="groupSizeEncoding">
+            <field name="kind" id="1" type="IntentKind"/>
+            <field name="shardId" id="2" type="ShardId"/>
+            <field name="value" id="3" type="int64"/>
+            <field name="priceTicks" id="4" type="Ticks"/>
+            <field name="key" id="5" type="int64" description="The bot's own number for a limit order."/>
+        </group>
+        <group name="reasons" id="9" dimensionType="groupSizeEncoding" description="For explanations only.">
+            <field name="shardId" id="1" type="ShardId" description="65535 for the whole bot."/>
+            <field name="hasValue" id="2" type="uint8" description="1 for a signal, 0 for a log line."/>
+            <field name="value" id="3" type="DoubleBits"/>
+            <field name="label" id="4" type="Label"/>
+        </group>
+        <group name="checkpoint" id="10" dimensionType="groupSizeEncoding" description="The next bytes of the checkpoint.">
+            <field name="word" id="1" type="int64" description="Eight bytes, little-endian."/>
+        </group>
     </sbe:message>
 
     <!-- Order gateways -->

@@ -127,6 +127,9 @@
             <validValue name="EXCHANGE_MADE_FILL" description="Counted; the shard is killed but after a settlement. first: trade, second: origin">7</validValue>
             <validValue name="BOOKING_OVERFLOW" description="Not counted; the account's shards are killed. first: transaction, second: amount">8</validValue>
             <validValue name="UNKNOWN_OPEN_ORDER" description="On the venue's book, and nobody here works it. first: venue order, second: state of the order it is named after, 0 is none">9</validValue>
+            <validValue name="BOT_OFFLINE" description="Its heartbeat stopped; its limit orders are cancelled. first: strategy">10</validValue>
+            <validValue name="STALE_SIGNAL" description="A bot's decision was too old to trade. first: strategy, second: its age in nanoseconds">11</validValue>
+            <validValue name="CALCULATION_FAILED" description="The first of consecutive failures. first: strategy, second: CalculationStatus">12</validValue>
         </enum>
     </types>
 
@@ -573,5 +576,53 @@
             <field name="keptBars" id="4" type="int32" description="The most that are kept."/>
             <field name="closedBars" id="5" type="int32"/>
         </group>
+    </sbe:message>
+
+    <!-- Bots and calculations -->
+
+    <sbe:message name="BotLeaseChanged" id="90" description="Event: a bot came online or went offline.">
+        <field name="strategyId" id="1" type="StrategyId"/>
+        <field name="epoch" id="2" type="Epoch"/>
+        <field name="isOnline" id="3" type="uint8" description="1 or 0."/>
+    </sbe:message>
+
+    <sbe:message name="BotLeaseInfo" id="91" description="Response to BotClaim and BotDecision.">
+        <field name="strategyId" id="1" type="StrategyId"/>
+        <field name="epoch" id="2" type="Epoch"/>
+        <field name="writerId" id="3" type="WriterId" description="Of the process that holds this epoch."/>
+        <field name="sequence" id="4" type="Sequence" description="The last message of this epoch that was applied."/>
+        <field name="position" id="5" type="Position" description="The bot resumes after it."/>
+        <field name="checkpointBytes" id="6" type="int32"/>
+        <field name="isOnline" id="7" type="uint8" description="1 or 0."/>
+    </sbe:message>
+
+    <sbe:message name="BotCheckpointInfo" id="92" description="Response to BotClaim: a part of the checkpoint.">
+        <field name="firstWord" id="1" type="int32"/>
+        <group name="checkpoint" id="2" dimensionType="groupSizeEncoding">
+            <field name="word" id="1" type="int64" description="Eight bytes, little-endian."/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="CalculationRequested" id="93" description="Event: a strategy requests a calculation from the workers that follow the log.">
+        <field name="strategyId" id="1" type="StrategyId"/>
+        <field name="calculationIndex" id="2" type="uint16"/>
+        <field name="requestId" id="3" type="int64" description="Rises with each request of a strategy."/>
+        <field name="shardId" id="4" type="ShardId" description="65535 for the whole portfolio."/>
+        <field name="timeNs" id="5" type="TimeNs"/>
+        <field name="deadlineNs" id="6" type="TimeNs"/>
+        <field name="name" id="7" type="Name"/>
+        <group name="inputs" id="8" dimensionType="groupSizeEncoding">
+            <field name="value" id="1" type="DoubleBits"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="CalculationEnded" id="94" description="Event: the outcome of a request.">
+        <field name="strategyId" id="1" type="StrategyId"/>
+        <field name="calculationIndex" id="2" type="uint16"/>
+        <field name="requestId" id="3" type="int64"/>
+        <field name="shardId" id="4" type="ShardId"/>
+        <field name="status" id="5" type="CalculationStatus"/>
+        <field name="elapsedNs" id="6" type="DurationNs" description="Since the request, by the log's time."/>
+        <field name="name" id="7" type="Name"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -49,6 +49,8 @@
     <type name="Symbol" primitiveType="char" length="24" characterEncoding="UTF-8" description="UTF-8, padded with zero bytes."/>
     <type name="Name" primitiveType="char" length="32" description="ASCII, padded with zero bytes."/>
     <type name="Reason" primitiveType="char" length="160" characterEncoding="UTF-8" description="An operator's explanation: UTF-8, padded with zero bytes."/>
+    <type name="Label" primitiveType="char" length="64" characterEncoding="UTF-8" description="The name of a signal, or a log line: UTF-8, padded with zero bytes."/>
+    <type name="DoubleBits" primitiveType="int64" description="The bits of an IEEE 754 double."/>
     <type name="Wraps" primitiveType="int64" description="The upper part of a wallet balance, which is wraps x 2^64 + the signed units beside it; 0 up to 92 billion coins."/>
     <type name="Asset" primitiveType="char" length="12" characterEncoding="UTF-8" description="UTF-8, padded with zero bytes."/>
 
@@ -182,6 +184,13 @@
         <validValue name="IN_DOUBT" description="Sent, or maybe sent, and no definitive answer.">7</validValue>
         <validValue name="ABSENT" description="Proven: receive window over, venue does not know it, no trade of it.">8</validValue>
         <validValue name="CANCEL_REJECTED" description="The venue would not cancel it.">9</validValue>
+    </enum>
+    <enum name="CalculationStatus" encodingType="uint8" description="The outcome of a requested calculation.">
+        <validValue name="OK">1</validValue>
+        <validValue name="FAILED" description="The worker raised an exception or died, or no worker was free.">2</validValue>
+        <validValue name="INVALID" description="The response was not 1 to 16 finite numbers.">3</validValue>
+        <validValue name="TIMED_OUT" description="No response arrived before the deadline.">4</validValue>
+        <validValue name="LATE" description="A response arrived after the deadline, and was ignored.">5</validValue>
     </enum>
     <enum name="StrategyAction" encodingType="uint8" description="A supervisor's command.">
         <validValue name="START">1</validValue>

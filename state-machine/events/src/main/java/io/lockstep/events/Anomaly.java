@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shard null if no shard is affected
  * @param orderId 0 if no order is affected
- * @param strategy set for {@code STRATEGY_FAULT}
+ * @param strategy set for a strategy fault, and for the anomalies of bots and calculations
  * @param text the event as one line of English
  */
 public record Anomaly(

@@ -25,5 +25,21 @@ public enum AnomalyKind {
      * An order that lies on the venue's book, and that nobody here works. First: the venue's number of it, second: the place
      * of the state that the order it is named after has here, 0 where there is none.
      */
-    UNKNOWN_OPEN_ORDER
+    UNKNOWN_OPEN_ORDER,
+    /** A bot's heartbeat stopped, so its limit orders are cancelled. First: strategy id. */
+    BOT_OFFLINE,
+    /** The first of a bot's consecutive decisions that were too old to trade. First: strategy id, second: age in nanoseconds. */
+    STALE_SIGNAL,
+    /** The first of a calculation's consecutive failures. First: strategy id, second: the status as on the wire. */
+    CALCULATION_FAILED;
+
+    /** Whether the first number is a strategy id. */
+    public boolean concernsStrategy() {
+        return this == STRATEGY_FAULT || concernsExternalCode();
+    }
+
+    /** Whether it is about a bot or a calculation worker. */
+    public boolean concernsExternalCode() {
+        return this == BOT_OFFLINE || this == STALE_SIGNAL || this == CALCULATION_FAILED;
+    }
 }

@@ -158,7 +158,11 @@ public enum Behaviour {
     CLOSING_DISPLACES_EXITS(
             7,
             "If only its own bracket targets keep a strategy's market order from closing a position, the engine cancels or shrinks those exits and then sends the order.",
-            "On spot the target reserves the coins, so a sale on a signal was rejected.");
+            "On spot the target reserves the coins, so a sale on a signal was rejected."),
+    BOTS_AND_CALCULATIONS(
+            7,
+            "A bot's decisions and checkpoints enter the log under a lease, and portfolio strategies request calculations from workers.",
+            "Older builds run only strategies that are written in Java, and cannot request a calculation.");
 
     private final int level;
     private final String what;

@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.bot.BotDesk;
+import io.lockstep.statemachine.engine.calculation.CalculationDesk;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
 import io.lockstep.statemachine.engine.ledger.Corrections;
@@ -83,6 +85,7 @@ public final class Engine implements Inputs {
     private final ConfigurationHandler configuration;
     private final CommandHandler commands;
     private final LedgerDesk ledgerDesk;
+    private final BotDesk bots;
 
     public Engine(Outputs out, StrategyFactory strategyFactory) {
         strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
@@ -138,6 +141,7 @@ public final class Engine implements Inputs {
                 levels,
                 out);
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
+        bots = new BotDesk(strategies, sessions, out);
     }
 
     /** What a snapshot holds. */
@@ -272,6 +276,16 @@ public final class Engine implements Inputs {
     @Override
     public CommandInputs commands() {
         return commands;
+    }
+
+    @Override
+    public BotDesk bots() {
+        return bots;
+    }
+
+    @Override
+    public CalculationDesk calculations() {
+        return new CalculationDesk(strategies);
     }
 
     /** For backtests, which have no log. */

@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.bot.BotDesk;
+import io.lockstep.statemachine.engine.calculation.CalculationDesk;
 import io.lockstep.statemachine.engine.ledger.LedgerDesk;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.session.Role;
@@ -61,4 +63,10 @@ public interface Inputs {
 
     /** Comparisons, queries and corrections of the ledger. */
     LedgerDesk ledger();
+
+    /** The leases and decisions of bots. */
+    BotDesk bots();
+
+    /** The responses of calculation workers. */
+    CalculationDesk calculations();
 }

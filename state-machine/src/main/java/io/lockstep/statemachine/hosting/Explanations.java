@@ -28,4 +28,8 @@ final class Explanations {
             trace.onLog(strategyId, shardId, String.valueOf(message));
         }
     }
+
+    boolean isTraced() {
+        return host.trace() != null;
+    }
 }

@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.strategyapi.Bars;
+import io.lockstep.strategyapi.Calculation;
 import io.lockstep.strategyapi.Instrument;
 import io.lockstep.strategyapi.Timeframe;
 import io.lockstep.strategyapi.Variable;
@@ -85,6 +86,11 @@ final class HostedInstrument implements Instrument {
     @Override
     public Variable variable(String variableName, double initial) {
         return portfolio.declareVariable("the variable " + variableName + " of " + name, initial);
+    }
+
+    @Override
+    public Calculation calculation(String functionName) {
+        return portfolio.declareCalculation(functionName, this);
     }
 
     @Override

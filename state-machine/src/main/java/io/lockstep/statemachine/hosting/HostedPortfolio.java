@@ -2,10 +2,13 @@ package io.lockstep.statemachine.hosting;
 
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.calculation.CalculationSlot;
+import io.lockstep.statemachine.engine.calculation.Calculations;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.PortfolioListener;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.strategyapi.Calculation;
 import io.lockstep.strategyapi.Instrument;
 import io.lockstep.strategyapi.Param;
 import io.lockstep.strategyapi.PerInstrument;
@@ -21,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Implements the API's {@link Portfolio} on the engine's. */
 final class HostedPortfolio implements Portfolio {
@@ -44,6 +48,8 @@ final class HostedPortfolio implements Portfolio {
     private final List<Instrument> instruments;
     private final Slots<HostedInstrument> byShard = new Slots<>();
     private final Ranking ranking;
+    private final Calculations calculations;
+    private final Slots<HostedCalculation> declaredCalculations = new Slots<>();
     private HostedTimeframe[] timeframes = new HostedTimeframe[0];
     private Schedule[] schedules = new Schedule[0];
     private Activity activity = Activity.DECLARING;
@@ -53,7 +59,8 @@ final class HostedPortfolio implements Portfolio {
     private double equity;
     private boolean isEquityCached;
 
-    HostedPortfolio(StrategyContext context, PortfolioListener listener, Runnable beforeCall) {
+    <L extends PortfolioListener & Calculations.Listener> HostedPortfolio(
+            StrategyContext context, L listener, Runnable beforeCall) {
         this.context = context;
         this.beforeCall = beforeCall;
         params = new HostedParams(context);
@@ -67,6 +74,7 @@ final class HostedPortfolio implements Portfolio {
         }
         instruments = List.<Instrument>of(all);
         ranking = new Ranking(all);
+        calculations = context.host().openCalculations(engine, listener);
     }
 
     void endDeclarations() {
@@ -184,6 +192,26 @@ final class HostedPortfolio implements Portfolio {
     public State state(String name, int size) {
         requireDeclaring("state");
         return new HostedState(engine.blocks().declare("the state " + name, size), 0);
+    }
+
+    @Override
+    public Calculation calculation(String name) {
+        return declareCalculation(name, null);
+    }
+
+    Calculation declareCalculation(String name, @Nullable HostedInstrument instrument) {
+        requireDeclaring("calculation");
+        final HostedCalculation added = new HostedCalculation(this, calculations, name, instrument);
+        declaredCalculations.add(added);
+        return added;
+    }
+
+    HostedCalculation of(CalculationSlot calculation) {
+        return declaredCalculations.get(calculation.index());
+    }
+
+    Calculations calculations() {
+        return calculations;
     }
 
     @Override

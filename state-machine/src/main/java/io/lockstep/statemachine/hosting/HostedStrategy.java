@@ -2,6 +2,8 @@ package io.lockstep.statemachine.hosting;
 
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.calculation.CalculationSlot;
+import io.lockstep.statemachine.engine.calculation.Calculations;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.PortfolioListener;
 import io.lockstep.statemachine.engine.strategy.Proposal;
@@ -93,6 +95,7 @@ public final class HostedStrategy implements Strategy {
     @Override
     public void onStart() {
         phase[0] = WARMING_UP;
+        portfolio.calculations().abandonAll();
         for (Schedule schedule : portfolio.schedules()) {
             schedule.restart(context.nowNs());
         }
@@ -145,7 +148,16 @@ public final class HostedStrategy implements Strategy {
         }
     }
 
-    private final class Listener implements PortfolioListener {
+    private final class Listener implements PortfolioListener, Calculations.Listener {
+        @Override
+        public void onEnded(CalculationSlot slot) {
+            if (enter()) {
+                final HostedCalculation calculation = portfolio.of(slot);
+                calculation.explain();
+                strategy.onCalculation(calculation);
+            }
+        }
+
         @Override
         public void beforeBars() {
             portfolio.beginEvent();
@@ -169,7 +181,7 @@ public final class HostedStrategy implements Strategy {
 
         @Override
         public long nextScheduleNs() {
-            long nextNs = Long.MAX_VALUE;
+            long nextNs = portfolio.calculations().nextDeadlineNs();
             for (Schedule schedule : portfolio.schedules()) {
                 nextNs = Math.min(nextNs, schedule.dueNs());
             }
@@ -179,6 +191,7 @@ public final class HostedStrategy implements Strategy {
         @Override
         public void onSchedule() {
             final long dueNs = nextScheduleNs();
+            portfolio.calculations().expire(dueNs);
             for (Schedule schedule : portfolio.schedules()) {
                 if (schedule.dueNs() == dueNs && isCaughtUp()) {
                     schedule.restart(context.nowNs());

@@ -146,6 +146,7 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
     }
 
     /** Of the log, just behind the last input. */
+    @Override
     public long position() {
         return position;
     }

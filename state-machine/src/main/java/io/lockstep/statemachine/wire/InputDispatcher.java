@@ -46,6 +46,9 @@ public final class InputDispatcher {
         void onStateReport(int memberId, long position, long hash, int newestLevel);
 
         void onCheckpointRequest();
+
+        /** The end of the current input in the log. */
+        long position();
     }
 
     private final Inputs inputs;
@@ -61,6 +64,7 @@ public final class InputDispatcher {
     private final ConfigurationDispatcher configuration;
     private final CommandDispatcher commands;
     private final LedgerDispatcher ledger;
+    private final ExternalDispatcher external;
 
     private final MessageBuffer message = new MessageBuffer(LONG_MESSAGE);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -83,6 +87,7 @@ public final class InputDispatcher {
         gateways = new GatewayDispatcher(inputs.gateways());
         configuration = new ConfigurationDispatcher(inputs.configuration(), targets);
         ledger = new LedgerDispatcher(inputs.ledger());
+        external = new ExternalDispatcher(inputs);
         commands = new CommandDispatcher(inputs.commands(), targets);
     }
 
@@ -106,6 +111,8 @@ public final class InputDispatcher {
             dispatchDisk(sessionId, message, HEADER, blockLength);
         } else if (templateId == LogLossReportDecoder.TEMPLATE_ID && levels.isKnownToAll(LEVEL_6)) {
             dispatchLogLoss(sessionId, blockLength);
+        } else if (ExternalDispatcher.handles(templateId) && levels.has(Behaviour.BOTS_AND_CALCULATIONS)) {
+            dispatchExternal(sessionId, templateId, length);
         } else if (blockLength < OriginDecoder.ENCODED_LENGTH) {
             reject(sessionId, NO_SOURCE, 0, RejectReason.MALFORMED);
         } else {
@@ -154,6 +161,16 @@ public final class InputDispatcher {
         if (blockLength >= LogLossReportDecoder.BLOCK_LENGTH && sessions.role(sessionId) == Role.MEMBER) {
             inputs.onLogLoss();
             inputs.carryOutProposals();
+        }
+    }
+
+    private void dispatchExternal(long sessionId, int templateId, int length) {
+        final RejectReason reason = sessions.role(sessionId) == InputTable.sender(templateId)
+                ? external.dispatch(sessionId, host.position(), header, message, length)
+                : RejectReason.NOT_AUTHORISED;
+        inputs.carryOutProposals();
+        if (reason != RejectReason.NONE) {
+            reject(sessionId, NO_SOURCE, 0, reason);
         }
     }
 

@@ -13,6 +13,9 @@ import io.lockstep.codecs.log.AdjustmentRequestedDecoder;
 import io.lockstep.codecs.log.AmendOrderDecoder;
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.BestQuoteDecoder;
+import io.lockstep.codecs.log.BotClaimDecoder;
+import io.lockstep.codecs.log.BotDecisionDecoder;
+import io.lockstep.codecs.log.CalculationAnsweredDecoder;
 import io.lockstep.codecs.log.CalculationResultDecoder;
 import io.lockstep.codecs.log.CancelAllDecoder;
 import io.lockstep.codecs.log.CancelOrderDecoder;
@@ -78,13 +81,14 @@ final class InputTable {
 
     static {
         Arrays.fill(ROWS, UNLISTED);
-        addMessages();
+        addOperatorMessages();
+        addProcessMessages();
         addReservedIds();
     }
 
     private InputTable() {}
 
-    private static void addMessages() {
+    private static void addOperatorMessages() {
         add(CheckpointRequestDecoder.TEMPLATE_ID, HOST, OPERATOR);
 
         add(InstrumentDefinedDecoder.TEMPLATE_ID, CONFIGURATION, FEED);
@@ -121,7 +125,9 @@ final class InputTable {
         add(OpenAttemptsQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(ShardStatusQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(PortfolioQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+    }
 
+    private static void addProcessMessages() {
         add(BestQuoteDecoder.TEMPLATE_ID, MARKET, FEED);
         add(TradeDecoder.TEMPLATE_ID, MARKET, FEED);
         add(DepthUpdateDecoder.TEMPLATE_ID, MARKET, FEED);
@@ -129,6 +135,10 @@ final class InputTable {
         add(MarkPriceDecoder.TEMPLATE_ID, MARKET, FEED);
         add(CalculationResultDecoder.TEMPLATE_ID, MARKET, FEED);
         add(OrderFiltersSetDecoder.TEMPLATE_ID, MARKET, FEED);
+
+        add(CalculationAnsweredDecoder.TEMPLATE_ID, MARKET, FEED);
+        add(BotClaimDecoder.TEMPLATE_ID, HOST, OPERATOR);
+        add(BotDecisionDecoder.TEMPLATE_ID, HOST, OPERATOR);
 
         add(LeaseRequestDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(LeaseRenewDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
@@ -151,7 +161,7 @@ final class InputTable {
     private static void addReservedIds() {
         reserve(CONFIGURATION, OPERATOR, 83, 84, 85, 86, 87, 88, 89);
         reserve(COMMANDS, OPERATOR, 59);
-        reserve(MARKET, FEED, 36, 37, 38, 39, 70, 71, 73, 74, 75, 76, 77, 78, 79);
+        reserve(MARKET, FEED, 37, 38, 39, 70, 71, 73, 74, 75, 76, 77, 78, 79);
         reserve(GATEWAYS, GATEWAY, 60, 61, 63, 64, 66, 67, 68, 69);
     }
 

@@ -27,6 +27,7 @@ public final class InputText {
     private final Family commands;
     private final LedgerText ledger;
     private final PortfolioText portfolios;
+    private final ExternalText external;
 
     public InputText(Names names) {
         market = new MarketText(names);
@@ -35,6 +36,7 @@ public final class InputText {
         commands = new CommandText(names);
         ledger = new LedgerText(names);
         portfolios = new PortfolioText(names);
+        external = new ExternalText(names);
     }
 
     /** One input. */
@@ -66,7 +68,10 @@ public final class InputText {
                     yield other(
                             "LogLossReport", "member " + m.memberId() + " reports that the log may have lost its end");
                 }
-                default -> sequenced(buffer, offset);
+                default ->
+                    ExternalDispatcher.handles(header.templateId())
+                            ? external.input(buffer, offset, length, header)
+                            : sequenced(buffer, offset);
             };
         } catch (IndexOutOfBoundsException e) {
             return other("Malformed", "message " + header.templateId() + ", cut off");

@@ -15,6 +15,7 @@ public final class OutputText {
     private final EventText events;
     private final LedgerText ledger;
     private final PortfolioText portfolios;
+    private final ExternalText external;
     private final RiskStatusText riskStatus;
 
     public OutputText(Names names) {
@@ -22,6 +23,7 @@ public final class OutputText {
         events = new EventText(names);
         ledger = new LedgerText(names);
         portfolios = new PortfolioText(names);
+        external = new ExternalText(names);
         riskStatus = new RiskStatusText(names);
     }
 
@@ -45,6 +47,15 @@ public final class OutputText {
                 header.version());
         if (ofPortfolio != null) {
             return ofPortfolio;
+        }
+        final LogLine ofExternal = external.output(
+                buffer,
+                offset + MessageHeaderDecoder.ENCODED_LENGTH,
+                header.templateId(),
+                header.blockLength(),
+                header.version());
+        if (ofExternal != null) {
+            return ofExternal;
         }
         final boolean isAnswer = header.templateId() < FIRST_EVENT
                 || header.templateId() == OpenAttemptsInfoDecoder.TEMPLATE_ID

@@ -10,6 +10,7 @@ import io.lockstep.statemachine.engine.strategy.Table;
 import io.lockstep.statemachine.hosting.HostedStrategy;
 import io.lockstep.statemachine.recorded.KeptStrategies;
 import io.lockstep.strategyapi.Bars;
+import io.lockstep.strategyapi.Calculation;
 import io.lockstep.strategyapi.Instrument;
 import io.lockstep.strategyapi.PerInstrument;
 import io.lockstep.strategyapi.Portfolio;
@@ -17,6 +18,7 @@ import io.lockstep.strategyapi.PortfolioStrategy;
 import io.lockstep.strategyapi.State;
 import io.lockstep.strategyapi.Timeframe;
 import io.lockstep.strategyapi.Variable;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ public final class PortfolioStrategies implements StrategyFactory {
             case "scripted" -> new HostedStrategy(context, Scripted::new);
             case "averages@1" -> new HostedStrategy(context, portfolio -> new Averages(portfolio, false));
             case "averages@2" -> new HostedStrategy(context, portfolio -> new Averages(portfolio, true));
+            case "asks-a-model" -> new HostedStrategy(context, AsksAModel::new);
             case "sells-on-a-trade" -> new SellsOnATrade(context);
             default -> released.create(kind, context);
         };
@@ -100,6 +103,31 @@ public final class PortfolioStrategies implements StrategyFactory {
                 context.cancel(Objects.requireNonNull(context.openOrder(exits.get(0, i))));
             }
             context.sell(quantityLots).market();
+        }
+    }
+
+    /** Sends each bid to a model, and holds as many lots as it answers. Without a result it keeps its position. */
+    private static final class AsksAModel implements PortfolioStrategy {
+        private static final Duration TIMEOUT = Duration.ofMillis(100);
+
+        private final PerInstrument<Calculation> sizes;
+        private final double[] inputs = new double[1];
+
+        AsksAModel(Portfolio portfolio) {
+            sizes = portfolio.each(instrument -> instrument.calculation("size"));
+        }
+
+        @Override
+        public void onQuote(Instrument instrument) {
+            inputs[0] = instrument.bid();
+            sizes.of(instrument).request(TIMEOUT, inputs);
+        }
+
+        @Override
+        public void onCalculation(Calculation size) {
+            if (size.status() == Calculation.Status.OK) {
+                size.instrument().targetPosition(size.get());
+            }
         }
     }
 }

@@ -70,7 +70,7 @@ final class StoryPortfolios {
         final PortfolioDefinedEncoder defined = log.begin(new PortfolioDefinedEncoder())
                 .strategyId(Integer.parseInt(w[1]))
                 .kind(w[2])
-                .name(w[2].replaceFirst("@.*", "") + "-" + w[1]);
+                .name(w[2].replaceFirst("[@:].*", "") + "-" + w[1]);
         final PortfolioDefinedEncoder.ShardsEncoder shards = defined.shardsCount(w.length - 3);
         for (int i = 3; i < w.length; i++) {
             shards.next().shardId(Integer.parseInt(w[i]));

@@ -127,6 +127,7 @@ public final class StoryWorld {
         if (!new StoryRisk(this).execute(w)
                 && !new StoryLevels(this).execute(w)
                 && !new StoryBooks(this).execute(w)
+                && !new StoryBots(this).execute(w)
                 && !new StoryPortfolios(this).execute(w)) {
             executeConfiguration(w);
         }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.statemachine.engine.AnomalyKind;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.bot.DecisionEnd;
+import io.lockstep.statemachine.engine.bot.IntentKind;
+import io.lockstep.statemachine.engine.calculation.CalculationStatus;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.ledger.PostingReason;
@@ -75,6 +78,9 @@ final class WireEnumsTest {
         same(OrderState.values(), io.lockstep.codecs.outbox.OrderState.values());
         same(StrategyState.values(), io.lockstep.codecs.outbox.StrategyState.values());
         same(AnomalyKind.values(), io.lockstep.codecs.outbox.AnomalyKind.values());
+        same(IntentKind.values(), io.lockstep.codecs.log.IntentKind.values());
+        same(DecisionEnd.values(), io.lockstep.codecs.log.DecisionEnd.values());
+        same(CalculationStatus.values(), io.lockstep.codecs.log.CalculationStatus.values());
         same(OutboxKind.values(), io.lockstep.codecs.snapshot.OutboxKind.values());
         same(Role.values(), io.lockstep.codecs.snapshot.Role.values());
         same(TimerKind.values(), io.lockstep.codecs.snapshot.TimerKind.values());

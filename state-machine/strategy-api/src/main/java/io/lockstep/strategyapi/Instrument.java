@@ -30,6 +30,14 @@ public interface Instrument extends Explainer {
      */
     Variable variable(String name, double initial);
 
+    /**
+     * Declares a function that the workers of {@code lockstep calc} run for this instrument.
+     *
+     * @param name of the function: up to 32 letters, digits and underscores
+     * @return the calculation
+     */
+    Calculation calculation(String name);
+
     /** {@return whether every time frame has its warm-up bars} Until then, orders that would add to the position are ignored. */
     boolean isWarm();
 

@@ -77,6 +77,14 @@ public interface Portfolio extends Explainer {
     State state(String name, int size);
 
     /**
+     * Declares a function that the workers of {@code lockstep calc} run.
+     *
+     * @param name of the function: up to 32 letters, digits and underscores
+     * @return the calculation
+     */
+    Calculation calculation(String name);
+
+    /**
      * Declares one object for each instrument, such as an indicator or a variable.
      *
      * @param <T> the type of the objects

@@ -49,4 +49,11 @@ public interface PortfolioStrategy {
      * @param reason the name of the rejection reason, such as {@code BALANCE}
      */
     default void onRejected(Instrument instrument, String reason) {}
+
+    /**
+     * Called when a requested calculation has a result, has failed or has timed out.
+     *
+     * @param calculation one that the strategy has declared
+     */
+    default void onCalculation(Calculation calculation) {}
 }

@@ -23,7 +23,9 @@ final class Coverage implements RiskTrace {
             }
         }
         for (AnomalyKind kind : AnomalyKind.values()) {
-            counts.put("anomaly " + kind, 0L);
+            if (!kind.concernsExternalCode()) { // the model has no portfolio strategies
+                counts.put("anomaly " + kind, 0L);
+            }
         }
         for (Check check : Check.values()) {
             counts.put("refused by " + check, 0L);

@@ -2,6 +2,8 @@ package io.lockstep.events.decode;
 
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
+import io.lockstep.codecs.outbox.CalculationEndedDecoder;
+import io.lockstep.codecs.outbox.CalculationRequestedDecoder;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.CheckpointDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
@@ -187,6 +189,7 @@ public final class EventDecoder implements OutputSink, EventContext {
             case InputAckDecoder.TEMPLATE_ID -> inputs.onAck(index, sessionId, buffer, offset, header);
             case InputRejectedDecoder.TEMPLATE_ID -> inputs.onRejected(index, sessionId, buffer, offset, header);
             case CheckpointDecoder.TEMPLATE_ID -> {} // internal to replication
+            case CalculationRequestedDecoder.TEMPLATE_ID, CalculationEndedDecoder.TEMPLATE_ID -> {} // too frequent
             default -> {
                 if (sessionId == EVENT) {
                     notices.onOutput(index, buffer, offset, header);

@@ -201,7 +201,7 @@ final class NoticeEvents {
                 kind,
                 directory.optionalShard(m.shardId()),
                 m.orderId(),
-                kind == AnomalyKind.STRATEGY_FAULT ? directory.strategy((int) m.first()) : null,
+                kind.concernsStrategy() ? directory.strategy((int) m.first()) : null,
                 text);
     }
 

@@ -1,7 +1,9 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.calculation.Calculations;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
@@ -17,7 +19,9 @@ public final class PortfolioHost {
     private final SyntheticOrders orders;
     private final PortfolioAgenda agenda;
     private final StrategyTraces traces;
+    private final Outputs out;
     private @Nullable StrategyPortfolio portfolio;
+    private @Nullable Calculations calculations;
 
     public PortfolioHost(
             int strategyId,
@@ -25,13 +29,15 @@ public final class PortfolioHost {
             EngineClock clock,
             SyntheticOrders orders,
             PortfolioAgenda agenda,
-            StrategyTraces traces) {
+            StrategyTraces traces,
+            Outputs out) {
         this.strategyId = strategyId;
         this.shards = shards;
         this.clock = clock;
         this.orders = orders;
         this.agenda = agenda;
         this.traces = traces;
+        this.out = out;
     }
 
     /**
@@ -57,5 +63,20 @@ public final class PortfolioHost {
     /** Null in a live cell. */
     public @Nullable StrategyTrace trace() {
         return traces.trace();
+    }
+
+    /** To be called once, while the strategy is constructed. */
+    public Calculations openCalculations(StrategyPortfolio opened, Calculations.Listener listener) {
+        calculations = new Calculations(opened, clock, agenda, out, listener);
+        return calculations;
+    }
+
+    /** Null for a strategy that cannot request any. */
+    public @Nullable Calculations calculations() {
+        return calculations;
+    }
+
+    public Outputs outputs() {
+        return out;
     }
 }

@@ -1,5 +1,8 @@
 package io.lockstep.statemachine.engine.strategy;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.bot.BotKind;
+import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.strategy.arbitrage.PairStrategy;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,9 @@ public final class Strategies {
 
     /** Whether two kinds are versions of one strategy. */
     static boolean areVersions(String kind, String otherKind) {
+        if (BotKind.isBot(kind)) {
+            return BotKind.isBot(otherKind);
+        }
         final int end = kind.indexOf(BEFORE_VERSION);
         return end > 0 && kind.regionMatches(0, otherKind, 0, end + 1);
     }
@@ -31,6 +37,9 @@ public final class Strategies {
 
     /** @return null for a kind that does not exist, or that needs another leg than there is */
     public static @Nullable Strategy create(String kind, StrategyContext context) {
+        if (BotKind.isBot(kind)) {
+            return context.has(Behaviour.BOTS_AND_CALCULATIONS) ? new BotStrategy(kind, context) : null;
+        }
         if (kind.equals(MARKET_MAKER)) {
             return new MarketMaker(context);
         }

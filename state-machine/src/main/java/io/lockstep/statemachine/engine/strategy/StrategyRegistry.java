@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,9 @@ final class StrategyRegistry {
             return RejectReason.CAPACITY;
         }
         final StrategySlot known = strategies.find(strategyId);
+        if (known != null && BotStrategy.of(known) != null && !known.name().equals(name)) {
+            return RejectReason.CONFLICTING_DEFINITION; // two bots have chosen the same free id
+        }
         if (known != null && isUnchanged(known, kind, shards)) {
             return RejectReason.NONE;
         }

@@ -48,7 +48,7 @@ public final class StrategyRuntime implements OrderListener {
                 traces,
                 (id, shards) -> new StrategyContext(
                         id,
-                        new PortfolioHost(id, shards, clock, orders, agenda, traces),
+                        new PortfolioHost(id, shards, clock, orders, agenda, traces, out),
                         levels,
                         clock,
                         timers,

@@ -1,0 +1,22 @@
+package io.lockstep.statemachine.engine;
+
+import io.lockstep.statemachine.engine.bot.BotCheckpoint;
+import io.lockstep.statemachine.engine.bot.BotLease;
+import io.lockstep.statemachine.engine.bot.BotStrategy;
+import io.lockstep.statemachine.engine.calculation.CalculationSlot;
+import io.lockstep.statemachine.engine.calculation.CalculationStatus;
+
+/** The outputs about code that runs outside the engine: bots and calculation workers. Arguments are valid during the call only. */
+public interface ExternalOutputs {
+    void botLeaseChanged(int strategyId, BotLease lease);
+
+    void botLeaseInfo(long sessionId, int strategyId, BotStrategy bot);
+
+    /** As many responses as the checkpoint needs. */
+    void botCheckpointInfo(long sessionId, BotCheckpoint checkpoint);
+
+    void calculationRequested(int strategyId, CalculationSlot calculation, long[] inputBits, int count);
+
+    void calculationEnded(
+            int strategyId, CalculationSlot calculation, long requestId, CalculationStatus status, long elapsedNs);
+}
