@@ -1,5 +1,6 @@
 package io.lockstep.edge;
 
+import io.lockstep.edge.api.AccessControl;
 import io.lockstep.edge.api.Api;
 import io.lockstep.edge.api.ChartRoutes;
 import io.lockstep.edge.api.CommandRoutes;
@@ -8,7 +9,6 @@ import io.lockstep.edge.api.HistoryRoutes;
 import io.lockstep.edge.api.MarketHistoryRoutes;
 import io.lockstep.edge.api.PeopleRoutes;
 import io.lockstep.edge.api.Route;
-import io.lockstep.edge.api.SignInRoutes;
 import io.lockstep.edge.api.StateRoutes;
 import io.lockstep.edge.api.WhyRoutes;
 import io.lockstep.edge.desk.Desk;
@@ -25,11 +25,18 @@ import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Members;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Sections;
+import io.lockstep.process.secrets.Secret;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.EventExecutor;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +70,6 @@ public final class Edge implements AutoCloseable {
             throws IOException {
         this.config = config;
         this.desk = desk;
-        signIn = new SignIn(people);
         members = new Members(config.cluster());
         final SslContext tls = tls(config);
         final Sections sections = new Sections(history, members, config.mode());
@@ -71,7 +77,9 @@ public final class Edge implements AutoCloseable {
                 config.people() == null
                         ? null
                         : config.people().resolveSibling(config.people().getFileName() + "-audit.jsonl"));
-        final List<Route> routes = new ArrayList<>(new SignInRoutes(signIn, people, audit, tls != null).routes());
+        final Identity identity = new Identity(config, people, audit, desk.principals(), this::publicUrl);
+        signIn = identity.signIn();
+        final List<Route> routes = new ArrayList<>(identity.routes());
         routes.addAll(new StateRoutes(replica, sections, config.dataDir()).routes());
         routes.addAll(new ChartRoutes(replica, history).routes());
         routes.addAll(new HistoryRoutes(replica, history).routes());
@@ -82,50 +90,55 @@ public final class Edge implements AutoCloseable {
         routes.addAll(new MarketHistoryRoutes(config.history()).routes());
         routes.addAll(new WhyRoutes(config.dataDir()).routes());
         routes.addAll(new PeopleRoutes(people, signIn, audit, desk.principals(), this::announce).routes());
-        api = new Api(signIn, audit, sections, routes);
-        final ApiEndpoint endpoint = new ApiEndpoint(api);
+        api = new Api(identity.access(), audit, sections, routes);
+        final ApiEndpoint endpoint = new ApiEndpoint(api, identity);
         server = new WebServer(config.host(), config.port(), tls, endpoint);
         endpoint.hub = new StreamHub(replica, history, sections, loop());
     }
 
     private static @Nullable SslContext tls(EdgeConfig config) throws IOException {
-        if (config.certificate() == null || config.certificateKey() == null) {
+        final Secret key = config.certificateKey();
+        if (config.certificate() == null || key == null) {
             return null;
         }
-        try {
-            return SslContextBuilder.forServer(
-                            config.certificate().toFile(),
-                            config.certificateKey().toFile())
-                    .build();
-        } catch (IllegalArgumentException e) {
+        final String keyFile = key instanceof Secret.Literal(String name) ? name : null;
+        try (InputStream chain = Files.newInputStream(config.certificate());
+                InputStream pem = keyFile == null
+                        ? new ByteArrayInputStream(key.read().getBytes(StandardCharsets.UTF_8))
+                        : Files.newInputStream(Path.of(keyFile))) {
+            return SslContextBuilder.forServer(chain, pem).build();
+        } catch (IllegalArgumentException | FileSystemException e) {
             throw new IOException(
-                    "the certificate " + config.certificate() + " with the key " + config.certificateKey()
-                            + " cannot be used: both must be PEM files, the key without a password",
+                    "the certificate " + config.certificate() + " with the key " + (keyFile == null ? key : keyFile)
+                            + " cannot be used: both must be readable PEM files, the key without a password",
                     e);
         }
     }
 
     private static final class ApiEndpoint implements Endpoint {
         private final Api api;
+        private final Identity identity;
         private volatile @Nullable StreamHub hub;
 
-        private ApiEndpoint(Api api) {
+        private ApiEndpoint(Api api, Identity identity) {
             this.api = api;
+            this.identity = identity;
         }
 
         @Override
         public Response answer(Request request) {
-            return api.answer(request);
+            return request.path().startsWith("/v1") ? api.answer(request) : identity.answer(request);
         }
 
         @Override
         public ChannelHandler stream(Request request, boolean isCompressed) {
             final StreamHub present = hub;
-            Api.check(request, api.session(request), Scope.READ);
+            final AccessControl access = identity.access();
+            AccessControl.check(request, access.session(request), Scope.READ);
             if (present == null) {
                 throw new IllegalStateException("the stream was requested before the edge had started");
             }
-            return present.connection(() -> api.session(request), isCompressed);
+            return present.connection(() -> access.session(request), isCompressed);
         }
     }
 
@@ -143,9 +156,15 @@ public final class Edge implements AutoCloseable {
         return (config.certificate() == null ? "http://" : "https://") + config.host() + ":" + server.port() + "/";
     }
 
+    /** The edge's URL in users' browsers, without a final slash. */
+    private String publicUrl() {
+        final String configured = config.identity().publicUrl();
+        return configured.isEmpty() ? address().replaceFirst("/$", "") : configured;
+    }
+
     /** A one-time sign-in link. */
     public String linkFor(String person) {
-        return address() + WELCOME + signIn.invite(person);
+        return publicUrl() + "/" + WELCOME + signIn.invite(person);
     }
 
     /** Prints a sign-in link for the edge's operator only, so that an administrator cannot sign in as the user they invite. */

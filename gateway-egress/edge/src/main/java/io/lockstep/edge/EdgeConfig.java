@@ -5,6 +5,7 @@ import io.lockstep.history.download.HistorySettings;
 import io.lockstep.process.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
+import io.lockstep.process.secrets.Secret;
 import io.lockstep.process.secrets.Secrets;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -13,10 +14,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An edge's settings; {@code ops/config/edge.conf} says what each means.
+ * An edge's settings; {@code ops/config/edge.conf} documents them.
  *
  * @param certificate null is plain HTTP
- * @param certificateKey null is plain HTTP
+ * @param certificateKey null is plain HTTP. A literal is the name of a file, which may be world-readable, as it always could
  * @param people null keeps them in memory only
  * @param dataDir null where no member's files are on this machine
  */
@@ -25,14 +26,15 @@ public record EdgeConfig(
         String host,
         int port,
         @Nullable Path certificate,
-        @Nullable Path certificateKey,
+        @Nullable Secret certificateKey,
         String mode,
         PrincipalsSource principals,
         @Nullable Path people,
         int sourceId,
         String strategies,
         @Nullable Path dataDir,
-        Path history) {
+        Path history,
+        IdentitySettings identity) {
     private static final String LOOPBACK = "127.0.0.1";
 
     public EdgeConfig {
@@ -44,12 +46,16 @@ public record EdgeConfig(
                     "host = " + host + " is reachable from other machines, so it requires TLS:"
                             + " set certificate and certificate-key, or host = 127.0.0.1 and use an ssh tunnel");
         }
+        if (identity.oidc() != null && identity.publicUrl().isEmpty() && !isLoopback(host)) {
+            throw new IllegalArgumentException("single sign-on with host = " + host
+                    + " requires public-url: set it to the edge's URL in users' browsers");
+        }
         if (!List.of("PAPER", "LIVE").contains(mode)) {
             throw new IllegalArgumentException("mode must be PAPER or LIVE, not " + mode);
         }
     }
 
-    /** For this machine only, at any free port, with people that are forgotten at the end. */
+    /** An edge on a free loopback port, which keeps its users in memory. */
     public static EdgeConfig local(ClusterAddress cluster, Path principals, int sourceId, @Nullable Path dataDir) {
         return new EdgeConfig(
                 cluster,
@@ -63,7 +69,8 @@ public record EdgeConfig(
                 sourceId,
                 "",
                 dataDir,
-                HistorySettings.cache(null).root());
+                HistorySettings.cache(null).root(),
+                IdentitySettings.DEFAULT);
     }
 
     private static boolean isLoopback(String host) {
@@ -74,22 +81,25 @@ public record EdgeConfig(
         }
     }
 
-    /** @throws RuntimeException that says what is wrong */
+    /** @throws RuntimeException that names the invalid setting */
     public static EdgeConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("edge", file, settings);
+        final Secrets secrets = Secrets.of(config);
+        final String key = config.getString("certificate-key");
         return new EdgeConfig(
                 ClusterAddress.of(config),
                 config.getString("host"),
                 config.getInt("port"),
                 path(config, "certificate"),
-                path(config, "certificate-key"),
+                key.isEmpty() ? null : secrets.value(key),
                 config.getString("mode"),
-                PrincipalsSource.of(config, Secrets.of(config)),
+                PrincipalsSource.of(config, secrets),
                 Path.of(config.getString("people")),
                 config.getInt("source-id"),
                 config.getString("strategies"),
                 path(config, "data-dir"),
-                Path.of(config.getString("history")));
+                Path.of(config.getString("history")),
+                IdentitySettings.of(config, secrets));
     }
 
     private static @Nullable Path path(Config config, String name) {

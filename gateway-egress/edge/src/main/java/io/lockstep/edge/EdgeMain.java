@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
             "All settings with their defaults: ops/config/edge.conf"
         })
 public final class EdgeMain implements Callable<Integer> {
-    /** Who is there when an edge begins: one who steers, and one who lets others in. */
+    /** The users of a new edge. */
     private static final List<Person> FIRST = List.of(
             new Person("operator", Set.of(Role.TRADER, Role.RISK, Role.OPERATOR), "operator", null),
             new Person("admin", Set.of(Role.ADMIN, Role.AUDITOR), null, null));
@@ -53,6 +53,13 @@ public final class EdgeMain implements Callable<Integer> {
                             + " edge first; existing sessions stay valid.")
     private @Nullable String linkFor;
 
+    @Option(
+            names = "--reset-second-factor",
+            paramLabel = "PERSON",
+            description =
+                    "Remove a user's TOTP second factor, if no other administrator can. Stop the running edge first.")
+    private @Nullable String resetSecondFactor;
+
     public static void main(String[] args) {
         System.exit(new CommandLine(new EdgeMain()).execute(args));
     }
@@ -61,7 +68,7 @@ public final class EdgeMain implements Callable<Integer> {
     public Integer call() {
         return settings.run((file, all) -> {
             final EdgeConfig config = EdgeConfig.load(file, all);
-            return () -> WorkLoop.run("edge", () -> new Running(config, linkFor));
+            return () -> WorkLoop.run("edge", () -> new Running(config, linkFor, resetSecondFactor));
         });
     }
 
@@ -70,7 +77,8 @@ public final class EdgeMain implements Callable<Integer> {
         private final LogFollower follower;
         private final Edge edge;
 
-        private Running(EdgeConfig config, @Nullable String linkFor) throws IOException {
+        private Running(EdgeConfig config, @Nullable String linkFor, @Nullable String resetSecondFactor)
+                throws IOException {
             final CellHistory history = new CellHistory(config.sourceId());
             follower = new LogFollower(config, history);
             try {
@@ -78,6 +86,12 @@ public final class EdgeMain implements Callable<Integer> {
                 final People people = People.in(file, FIRST);
                 if (linkFor != null && people.find(linkFor) == null) {
                     throw new IOException("there is no user " + linkFor + " in " + file);
+                } else if (linkFor != null && people.isSingleSignOn(linkFor)) {
+                    throw new IOException(linkFor + " signs in through the identity provider: name a local user");
+                }
+                if (resetSecondFactor != null && !people.removeSecondFactor(resetSecondFactor)) {
+                    throw new IOException(resetSecondFactor + " has no second factor in " + file
+                            + ": start the edge without --reset-second-factor");
                 }
                 final Replica replica = follower.stream()::ask;
                 final ClusterDesk desk = new ClusterDesk(
@@ -86,7 +100,8 @@ public final class EdgeMain implements Callable<Integer> {
                 System.out.println("dashboard: " + edge.address());
                 final boolean isClosed = people.isClosedToAll(); // as at the first start
                 for (final Person person : people.all()) {
-                    if (isClosed || person.name().equals(linkFor)) {
+                    if ((isClosed && !people.isSingleSignOn(person.name()))
+                            || person.name().equals(linkFor)) {
                         edge.announce(person.name());
                     }
                 }

@@ -38,6 +38,7 @@ final class OpenApiTest {
             operator DELETE keys/bot
             operator PUT password {'password': 'correct horse battery'}
             operator POST session {'person': 'operator', 'password': 'correct horse battery'}
+            operator POST tokens {'rights': 'read'}
             operator POST demo/kills {'process': 'leader'}
             operator POST demo/second-person
             admin POST people {'name': 'tina', 'roles': 'viewer'}
@@ -78,6 +79,9 @@ final class OpenApiTest {
         final Set<String> seen = new HashSet<>(List.of("getOrdersByOrderWhy", "getStream"));
         // These need a filled cache; MarketHistoryTest validates them.
         seen.addAll(List.of("getHistoryCandles", "getHistoryTrades", "getHistoryFunding"));
+        // These need TOTP codes; SecondFactorTest validates them.
+        seen.addAll(List.of(
+                "postSecondFactor", "putSecondFactor", "postSecondFactorRemoval", "deletePeopleByPersonSecondFactor"));
         try (Edge edge = PlayMain.edge(cell, 0);
                 Browser operator = new Browser(edge.linkFor("operator"));
                 Browser admin = new Browser(edge.linkFor("admin"))) {

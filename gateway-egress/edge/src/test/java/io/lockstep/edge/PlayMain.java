@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /** For work on the dashboard: the edge with a cell that is only played. */
 public final class PlayMain {
@@ -25,8 +26,11 @@ public final class PlayMain {
     }
 
     static Edge edge(PlayCell cell, int port, Path history) throws IOException {
-        final Set<Role> roles = Set.of(Role.TRADER, Role.RISK, Role.OPERATOR);
-        final EdgeConfig config = new EdgeConfig(
+        return edge(cell, config(port, history, null, IdentitySettings.DEFAULT));
+    }
+
+    static EdgeConfig config(int port, Path history, @Nullable Path people, IdentitySettings identity) {
+        return new EdgeConfig(
                 new ClusterAddress(List.of("127.0.0.1:1"), "127.0.0.1"),
                 "127.0.0.1",
                 port,
@@ -34,22 +38,28 @@ public final class PlayMain {
                 null,
                 "PAPER",
                 PrincipalsSource.inFile(Path.of("none")),
-                null,
+                people,
                 PlayCell.SOURCE,
                 "",
                 null,
-                history);
+                history,
+                identity);
+    }
+
+    static Edge edge(PlayCell cell, EdgeConfig config) throws IOException {
+        final Set<Role> roles = Set.of(Role.TRADER, Role.RISK, Role.OPERATOR);
+        final List<Person> users = List.of(
+                new Person("operator", roles, "operator", null),
+                new Person("operator-2", roles, "operator-2", null),
+                new Person("former", roles, "operator-3", null),
+                new Person("admin", Set.of(Role.ADMIN, Role.AUDITOR), null, null),
+                new Person("guest", Set.of(Role.VIEWER), null, null));
         final Edge[] edge = new Edge[1];
         edge[0] = new Edge(
                 config,
                 cell,
                 cell.history(),
-                new People(List.of(
-                        new Person("operator", roles, "operator", null),
-                        new Person("operator-2", roles, "operator-2", null),
-                        new Person("former", roles, "operator-3", null),
-                        new Person("admin", Set.of(Role.ADMIN, Role.AUDITOR), null, null),
-                        new Person("guest", Set.of(Role.VIEWER), null, null))),
+                config.people() == null ? new People(users) : People.in(config.people(), users),
                 cell,
                 new DemoRoutes.Demo() {
                     @Override

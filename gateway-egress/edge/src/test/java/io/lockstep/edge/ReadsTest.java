@@ -2,15 +2,18 @@ package io.lockstep.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.edge.api.AccessControl;
 import io.lockstep.edge.api.Api;
 import io.lockstep.edge.api.HistoryRoutes;
 import io.lockstep.edge.http.Request;
 import io.lockstep.edge.model.Json;
+import io.lockstep.edge.people.AccessTokens;
 import io.lockstep.edge.people.Audit;
 import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.edge.people.SignIn;
+import io.lockstep.edge.people.SigningKey;
 import io.lockstep.edge.view.Channel;
 import io.lockstep.edge.view.Members;
 import io.lockstep.edge.view.Replica;
@@ -20,6 +23,7 @@ import io.lockstep.statemachine.wire.EngineHost;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +61,11 @@ final class ReadsTest {
         final SignIn signIn = new SignIn(new People(List.of(new Person("guest", Set.of(Role.VIEWER), null, null))));
         session = String.valueOf(signIn.accept(signIn.invite("guest")));
         final Sections sections = new Sections(cell.history(), members, "PAPER");
-        api = new Api(signIn, new Audit(null), sections, new HistoryRoutes(busy, cell.history()).routes());
+        api = new Api(
+                new AccessControl(signIn, new AccessTokens(signIn, new SigningKey(null), () -> "", Duration.ZERO)),
+                new Audit(null),
+                sections,
+                new HistoryRoutes(busy, cell.history()).routes());
     }
 
     @AfterEach
@@ -69,7 +77,8 @@ final class ReadsTest {
         final QueryStringDecoder parts = new QueryStringDecoder(address);
         final Map<String, String> query = new HashMap<>();
         parts.parameters().forEach((name, values) -> query.put(name, values.getLast()));
-        final Request request = new Request("GET", parts.rawPath(), query, session, null, null, "here", 0, new byte[0]);
+        final Request request = new Request(
+                "GET", parts.rawPath(), query, Map.of(Request.cookie(0), session), null, null, "here", 0, new byte[0]);
         return new String(api.answer(request).body(), StandardCharsets.UTF_8);
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.edge.http.PerMessageDeflate;
+import io.lockstep.edge.people.Credential;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.edge.people.Session;
@@ -65,8 +66,8 @@ final class StreamHubTest {
     }
 
     private EmbeddedChannel reader(boolean isCompressed) {
-        final EmbeddedChannel reader =
-                new EmbeddedChannel(hub.connection(() -> new Session(GUEST, GUEST.scopes()), isCompressed));
+        final EmbeddedChannel reader = new EmbeddedChannel(
+                hub.connection(() -> new Session(GUEST, GUEST.scopes(), Credential.ofSession("")), isCompressed));
         reader.writeInbound(new TextWebSocketFrame("{\"subscribe\": \"quotes\"}"));
         reader.releaseOutbound();
         return reader;

@@ -6,9 +6,8 @@ import io.lockstep.edge.http.Request;
 import io.lockstep.edge.http.RequestBody;
 import io.lockstep.edge.http.Response;
 import io.lockstep.edge.people.Audit;
-import io.lockstep.edge.people.Scope;
+import io.lockstep.edge.people.Credential;
 import io.lockstep.edge.people.Session;
-import io.lockstep.edge.people.SignIn;
 import io.lockstep.edge.view.Sections;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,14 +27,14 @@ public final class Api {
     private static final int ACCEPTED = 202;
 
     private final List<Route> routes = new ArrayList<>();
-    private final SignIn signIn;
+    private final AccessControl access;
     private final Audit audit;
     private final Sections sections;
     private byte @Nullable [] description;
 
-    public Api(SignIn signIn, Audit audit, Sections sections, List<Route> routes) {
+    public Api(AccessControl access, Audit audit, Sections sections, List<Route> routes) {
         this.sections = sections;
-        this.signIn = signIn;
+        this.access = access;
         this.audit = audit;
         this.routes.add(Route.get("/v1", "Get the OpenAPI description")
                 .build(
@@ -77,7 +76,7 @@ public final class Api {
     }
 
     private Response answer(Route route, Request request, Map<String, String> pathParameters) {
-        final Session session = session(request);
+        final Session session = access.session(request);
         final String who = session == null ? Audit.NOBODY : session.person().name();
         final String what = request.method() + " " + request.path();
         final boolean isAudited = !request.method().equals("GET") && !NOT_AUDITED.contains(what);
@@ -89,7 +88,7 @@ public final class Api {
                         request.from(),
                         what,
                         answer.status() == ACCEPTED ? "pending" : "done",
-                        details(route, request));
+                        details(route, request, session));
             }
             return answer;
         } catch (Problem e) {
@@ -104,17 +103,20 @@ public final class Api {
     }
 
     /** The API key and the fields of a command that was accepted, so that it has no unknown fields. */
-    private static String details(Route route, Request request) {
+    private static String details(Route route, Request request, @Nullable Session session) {
         final String fields =
                 route.body() == null ? "" : RequestBody.parse(request.body()).summary();
-        return (request.keyName().isEmpty() ? fields : fields + " (API key " + request.keyName() + ")").strip();
+        if (session == null) {
+            return fields;
+        }
+        final Credential credential = session.credential();
+        final String key = credential.keyName().isEmpty() ? "" : " (API key " + credential.keyName() + ")";
+        return (fields + key + (credential.kind() == Credential.Kind.ACCESS_TOKEN ? " (access token)" : "")).strip();
     }
 
     private static Response answer(
             Route route, Request request, Map<String, String> pathParameters, @Nullable Session session) {
-        if (route.scope() != null) {
-            check(request, session, route.scope());
-        }
+        AccessControl.check(request, session, route);
         final List<String> known =
                 route.query().stream().map(QueryParameter::name).sorted().toList();
         for (final String name : request.query().keySet()) {
@@ -128,35 +130,5 @@ public final class Api {
             }
         }
         return route.handler().apply(new Call(route, request, pathParameters, session));
-    }
-
-    /** The authenticated caller; null without valid credentials. */
-    public @Nullable Session session(Request request) {
-        if (request.key() != null) {
-            return signIn.ofKey(request.key());
-        }
-        return request.token() == null ? null : signIn.find(request.token());
-    }
-
-    /** @throws Problem if the caller is not authenticated or lacks the right */
-    public static void check(Request request, @Nullable Session session, Scope scope) {
-        if (session == null && request.key() != null) {
-            throw new Problem(ProblemType.NOT_SIGNED_IN, "the API key is unknown or revoked")
-                    .withRemedy("Check the key, or create a new one on the API keys page.");
-        } else if (session == null) {
-            throw new Problem(ProblemType.NOT_SIGNED_IN, "this request needs a session or an API key");
-        } else if (!session.may(scope)) {
-            final String holder = request.key() == null ? session.person().name() : "the API key " + request.keyName();
-            final Problem problem = new Problem(
-                    ProblemType.NOT_ALLOWED,
-                    "this needs the right \"" + scope.text() + "\", but " + holder + " has only "
-                            + session.scopes().stream()
-                                    .map(Scope::text)
-                                    .sorted()
-                                    .toList());
-            throw request.key() == null
-                    ? problem
-                    : problem.withRemedy("Create an API key with this right, as a user who has it.");
-        }
     }
 }

@@ -4,6 +4,7 @@ import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.ProblemType;
 import io.lockstep.edge.http.Request;
 import io.lockstep.edge.http.RequestBody;
+import io.lockstep.edge.people.Credential;
 import io.lockstep.edge.people.Session;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,17 @@ record Call(
     /** The authenticated caller of a route that requires a right. */
     Session caller() {
         return Objects.requireNonNull(session, "the route requires no right");
+    }
+
+    /** The caller, who must have a session: a program must not extend its own access. */
+    Session signedIn() {
+        if (caller().credential().kind() != Credential.Kind.SESSION) {
+            throw new Problem(
+                            ProblemType.NOT_ALLOWED,
+                            "an API key or access token cannot change passwords, second factors or API keys")
+                    .withRemedy("Sign in as the user and try again.");
+        }
+        return caller();
     }
 
     /** A path parameter. */

@@ -16,9 +16,9 @@ final class CommandKeys {
 
     private CommandKeys() {}
 
-    /** The owner of Idempotency-Keys: one API key of a user, or all sessions of that user. */
+    /** The owner of Idempotency-Keys: one API key of a user, or all sessions of that user. An access token counts as its issuer. */
     static String client(Call call) {
-        return call.caller().person().name() + '/' + call.request().keyName();
+        return call.caller().person().name() + '/' + call.caller().credential().keyName();
     }
 
     static long writerId(String client, String key, Request request) {

@@ -59,7 +59,10 @@ final class OpenApi {
         final ObjectNode message = streamMessage(sections);
         final ObjectNode components = document.putObject("components");
         final ObjectNode schemes = components.putObject("securitySchemes");
-        schemes.putObject("apiKey").put("type", "http").put("scheme", "bearer");
+        schemes.putObject("apiKey")
+                .put("type", "http")
+                .put("scheme", "bearer")
+                .put("description", "An API key, or a JWT from POST /v1/tokens");
         schemes.putObject("session")
                 .put("type", "apiKey")
                 .put("in", "cookie")

@@ -15,7 +15,6 @@ import io.lockstep.edge.people.SignIn;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -30,7 +29,11 @@ public final class PeopleRoutes {
             String name,
             @Doc("Comma-separated") String roles,
             @Nullable String principal,
-            boolean hasPassword) {}
+            boolean hasPassword,
+            boolean hasSecondFactor,
+
+            @Doc("Whether the identity provider authenticates the user and decides on the roles")
+            boolean isSingleSignOn) {}
 
     record InviteUser(
             @Doc("Lowercase letters, digits and hyphens") String name,
@@ -86,15 +89,17 @@ public final class PeopleRoutes {
     }
 
     private Result<List<User>> list() {
-        return new Result<>(people.all().stream().map(PeopleRoutes::user).toList());
+        return new Result<>(people.all().stream().map(this::user).toList());
     }
 
-    private static User user(Person person) {
-        final String roles = person.roles().stream()
-                .map(role -> role.name().toLowerCase(Locale.ROOT))
-                .sorted()
-                .collect(Collectors.joining(","));
-        return new User(person.name(), roles, person.principal(), person.passwordHash() != null);
+    private User user(Person person) {
+        return new User(
+                person.name(),
+                String.join(",", Role.texts(person.roles())),
+                person.principal(),
+                person.passwordHash() != null,
+                people.hasSecondFactor(person.name()),
+                people.isSingleSignOn(person.name()));
     }
 
     /** Validates the name of a user or an API key. */
@@ -117,11 +122,17 @@ public final class PeopleRoutes {
             throw Problem.invalid(
                     "name", "is your own: users cannot change their own roles", "Ask another administrator.");
         }
+        if (people.isSingleSignOn(name)) {
+            throw Problem.invalid(
+                    "name",
+                    "belongs to a single sign-on user, whose roles come from the identity provider",
+                    "Change the user's groups there.");
+        }
         final boolean commands = roles.stream().anyMatch(Role::commands);
-        if (commands && roles.contains(Role.ADMIN)) {
+        if (Role.conflict(roles)) {
             throw Problem.invalid(
                     "roles",
-                    "must not combine admin with trader, risk or operator",
+                    "must not combine admin with a role that sends commands, such as trader",
                     "Create separate users for administration and trading.");
         }
         final String commandsAs = principal == null ? name : principal;
@@ -149,14 +160,11 @@ public final class PeopleRoutes {
 
     private static Set<Role> roles(String text) {
         return Arrays.stream(text.split(",", -1))
-                .map(each -> Arrays.stream(Role.values())
-                        .filter(role -> role.name().equalsIgnoreCase(each.strip()))
-                        .findFirst()
+                .map(each -> Role.find(each)
                         .orElseThrow(() -> Problem.invalid(
                                 "roles",
                                 "contains the unknown role \"" + each + '"',
-                                "Choose at least one of "
-                                        + Arrays.toString(Role.values()).toLowerCase(Locale.ROOT) + ".")))
+                                "Choose at least one of " + Role.texts(List.of(Role.values())) + ".")))
                 .collect(Collectors.toSet());
     }
 

@@ -4,7 +4,7 @@ import io.netty.channel.ChannelHandler;
 
 /** The application behind the web server. */
 public interface Endpoint {
-    /** Handles an API request, and may block. An exception becomes a problem response. */
+    /** Handles a request for anything but a static file, and may block. An exception becomes a problem response. */
     Response answer(Request request);
 
     /**

@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +37,8 @@ import org.slf4j.LoggerFactory;
 final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpHandler.class);
     private static final String BEARER = "Bearer ";
-    private static final String API = "/v1";
     private static final String STREAM = "/v1/stream";
+    private static final Pattern DYNAMIC = Pattern.compile("/(?:v1|oidc|\\.well-known)(?:/.*)?");
     private static final int FRAME_LENGTH = 16 * 1024;
     private static final Pattern GZIP =
             Pattern.compile("(?i)(?:^|,)\\s*gzip\\s*(?:;\\s*q=(?!0(?:\\.0*)?\\s*(?:,|$))[0-9.]+\\s*)?(?:,|$)");
@@ -83,7 +82,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
             path = request.path();
             if (path.equals(STREAM)) {
                 stream(context, http, request);
-            } else if (path.equals(API) || path.startsWith(API + "/")) {
+            } else if (DYNAMIC.matcher(path).matches()) {
                 workers.execute(() -> write(context, answer(request), isKept));
             } else {
                 final boolean takesGzip = acceptsGzip(http.headers());
@@ -144,7 +143,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                 http.method().equals(HttpMethod.HEAD) ? "GET" : http.method().name(), // the codec omits the body
                 path,
                 query,
-                cookie(headers, Request.cookie(port)),
+                cookies(headers),
                 authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
                         ? authorization.substring(BEARER.length()).strip()
                         : null,
@@ -154,15 +153,14 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                 ByteBufUtil.getBytes(http.content()));
     }
 
-    private static @Nullable String cookie(HttpHeaders headers, String name) {
+    private static Map<String, String> cookies(HttpHeaders headers) {
+        final Map<String, String> cookies = new HashMap<>();
         for (final String line : headers.getAll(HttpHeaderNames.COOKIE)) {
             for (final Cookie cookie : ServerCookieDecoder.LAX.decode(line)) {
-                if (cookie.name().equals(name)) {
-                    return cookie.value();
-                }
+                cookies.putIfAbsent(cookie.name(), cookie.value());
             }
         }
-        return null;
+        return cookies;
     }
 
     private void stream(ChannelHandlerContext context, FullHttpRequest http, Request request) {

@@ -13,12 +13,14 @@ public enum ProblemType {
     INVALID_VALUE(400, "Invalid value", "Correct the value and send the request again."),
     NOT_SIGNED_IN(
             401, "Authentication required", "Sign in, or send an API key in the header Authorization: Bearer KEY."),
+    CODE_REQUIRED(401, "Second factor required", "Add the code from your authenticator app, or a recovery code."),
     NOT_ALLOWED(403, "Permission denied", "Ask an administrator for a role that has this right."),
     FOREIGN_PAGE(403, "Cross-origin request rejected", "Open the dashboard at the address that the edge printed."),
     NOT_FOUND(404, "Not found", "Check the URL. GET /v1 lists all routes."),
     WRONG_METHOD(405, "Method not allowed", "Use one of the methods in the Allow header."),
     TOO_SLOW(408, "Request timeout", "Send the whole request within 10 s."),
     REFUSED(409, "Command rejected", "Resolve the reason, then send the command again with a new Idempotency-Key."),
+    CONFLICT(409, "Conflict with the current state", "Resolve the cause, then send the request again."),
     KEY_REUSED(409, "Idempotency-Key already used", "Use a new Idempotency-Key for each command."),
     TOO_LARGE(413, "Request body too large", "Send a smaller body: no command needs more than a few hundred bytes."),
     HEAD_TOO_LARGE(431, "Request headers too large", "Shorten the URL, or send fewer cookies and headers."),
@@ -48,7 +50,7 @@ public enum ProblemType {
         return remedy;
     }
 
-    /** As it is called in addresses. */
+    /** Its name in URLs. */
     public String slug() {
         return slug(name());
     }

@@ -4,39 +4,37 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client wants; nobody changes the body.
+ * An HTTP request. The body is not copied, and must not be modified.
  *
- * @param path as it was sent: a part of it may be any text, with a %2F in place of a slash
- * @param query the parameters behind the path, each once
- * @param token of the session, from the cookie; null where there is none
- * @param key of a program, from the Authorization header; null where there is none
- * @param commandKey from the Idempotency-Key header; null where there is none
+ * @param path still percent-encoded, so that a segment can contain a slash
+ * @param bearer the API key or access token from the Authorization header
+ * @param commandKey the Idempotency-Key header
  * @param from the client's address, without the port
- * @param port under which the client finds the edge: browsers send the cookies of all ports of a machine to each, and the other
- *     end of a tunnel looks like another port
+ * @param port the edge's port as the client sees it, which differs through a tunnel
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Request(
         String method,
         String path,
         Map<String, String> query,
-        @Nullable String token,
-        @Nullable String key,
+        Map<String, String> cookies,
+        @Nullable String bearer,
         @Nullable String commandKey,
         String from,
         int port,
         byte[] body) {
     public Request {
         query = Map.copyOf(query);
+        cookies = Map.copyOf(cookies);
     }
 
-    /** What the cookie of a session is called. */
+    /** The name of the session cookie. */
     public static String cookie(int port) {
         return "lockstep-" + port;
     }
 
-    /** The name of the API key, which precedes its secret; empty without a key. */
-    public String keyName() {
-        return key == null ? "" : key.substring(0, Math.max(0, key.indexOf('.')));
+    /** The session's secret; null without the cookie. */
+    public @Nullable String sessionSecret() {
+        return cookies.get(cookie(port));
     }
 }

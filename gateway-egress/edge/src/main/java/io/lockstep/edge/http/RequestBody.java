@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /** A request body, which is one flat JSON object. Its errors are {@link Problem}s. */
 public final class RequestBody {
-    private static final Set<String> SECRETS = Set.of("password", "link");
+    private static final Set<String> SECRETS = Set.of("password", "link", "code");
 
     private final Map<String, JsonField> fields;
 

@@ -18,11 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who did what, and what was refused to whom: a line of JSON for each. The latest are in memory, more in a file; when that is full
- * it becomes an older one, with a number behind its name, and the oldest goes.
+ * The audit log: one line of JSON for each change and each denied request. The latest entries are in memory; the file is rotated.
  */
 public final class Audit {
-    /** Who is not known yet. */
+    /** The user of an unauthenticated request. */
     public static final String NOBODY = "nobody";
 
     private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
@@ -48,12 +47,12 @@ public final class Audit {
             try {
                 read(file);
             } catch (IOException e) {
-                LOG.error("{} cannot be read: {}", file, e.toString());
+                LOG.error("cannot read the audit log {}: {}", file, e.toString());
             }
         }
     }
 
-    /** A power cut may have left a part of a line: it is no entry, and the next one begins a line of its own. */
+    /** Skips and terminates a partial line, which a power failure may leave. */
     private void read(Path from) throws IOException {
         final String text = new String(Files.readAllBytes(from), StandardCharsets.UTF_8);
         text.lines()
@@ -73,9 +72,9 @@ public final class Audit {
     }
 
     /**
-     * Writes it down.
+     * Records a request.
      *
-     * @param who a person, or {@link #NOBODY}
+     * @param who a user, or {@link #NOBODY}
      * @param result done, or why it was refused
      */
     public void add(String who, String from, String what, String result) {
@@ -90,7 +89,7 @@ public final class Audit {
         if (file != null) {
             try {
                 if (Files.exists(file) && Files.size(file) >= fileBytes) {
-                    beginAnew(file);
+                    rotate(file);
                 }
                 Files.writeString(
                         file,
@@ -98,12 +97,12 @@ public final class Audit {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);
             } catch (IOException e) {
-                LOG.error("{} cannot be written: {}", file, e.toString());
+                LOG.error("cannot write the audit log {}: {}", file, e.toString());
             }
         }
     }
 
-    private static void beginAnew(Path file) throws IOException {
+    private static void rotate(Path file) throws IOException {
         for (int age = OLDER_FILES; age > 0; age--) {
             final Path younger = age == 1 ? file : older(file, age - 1);
             if (Files.exists(younger)) {
@@ -116,7 +115,7 @@ public final class Audit {
         return file.resolveSibling(file.getFileName() + "." + age);
     }
 
-    /** Somebody unknown was refused something. One line a second tells enough: there may be any number of them. */
+    /** Records a denied unauthenticated request, at most one a second. */
     public synchronized void addStranger(String from, String what, String result) {
         final long nowNs = System.nanoTime();
         if (nowNs - strangerNs >= STRANGERS_NS) {

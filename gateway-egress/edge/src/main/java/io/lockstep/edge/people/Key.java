@@ -3,12 +3,13 @@ package io.lockstep.edge.people;
 import java.util.Set;
 
 /**
- * What a program comes in with, in the name of a person.
+ * An API key, with which a program acts for a user.
  *
- * @param scopes what it may do, as far as its person may
+ * @param scopes its rights; they apply only while its user has them too
  * @param digest of the secret
+ * @param isLegacy whether release 7392738b created it, when its rights covered fewer commands
  */
-public record Key(String name, String person, Set<Scope> scopes, String digest) {
+public record Key(String name, String person, Set<Scope> scopes, String digest, boolean isLegacy) {
     public Key {
         scopes = Set.copyOf(scopes);
     }

@@ -7,7 +7,7 @@ import java.util.Base64;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
-/** Passwords as Argon2id hashes: to try one costs 19 MiB and some hundredths of a second. */
+/** Argon2id password hashes. One attempt costs 19 MiB and some hundredths of a second. */
 final class Passwords {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int KIBIBYTES = 19_456;
@@ -16,8 +16,8 @@ final class Passwords {
     private static final int HASH_LENGTH = 32;
     private static final String KIND = "argon2id-19456-2";
 
-    /** For people who are not there: to refuse them takes as long. */
-    private static final String NOBODY = hash("nobody");
+    /** Checked for unknown users, so that rejecting them takes as long. */
+    private static final String DUMMY = hash("nobody");
 
     private Passwords() {}
 
@@ -45,9 +45,9 @@ final class Passwords {
         return hash;
     }
 
-    /** @param hash empty for somebody who has no password, or is not there */
+    /** @param hash empty for an unknown user, or one without a password */
     static boolean matches(String password, String hash) {
-        final String[] parts = (hash.isEmpty() ? NOBODY : hash).split(":");
+        final String[] parts = (hash.isEmpty() ? DUMMY : hash).split(":");
         if (parts.length != 3 || !parts[0].equals(KIND)) {
             return false;
         }

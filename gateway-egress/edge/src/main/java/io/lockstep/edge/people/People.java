@@ -1,197 +1,176 @@
 package io.lockstep.edge.people;
 
+import io.lockstep.edge.people.PeopleFile.StoredSession;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Everybody who may use the edge, the keys of their programs, and who is signed in. In a file with a line for each, {@code person
- * NAME ROLES PRINCIPAL PASSWORD}, {@code key NAME PERSON RIGHTS SECRET} or {@code session SECRET PERSON}, where - is none;
- * passwords and secrets are hashes.
- */
+/** The edge's users with their API keys, sessions and second factors. Every change is saved at once. */
 public final class People {
-    private static final String NONE = "-";
-
     private final @Nullable Path file;
-    private final Map<String, Person> byName = new TreeMap<>();
-    private final Map<String, Key> keys = new TreeMap<>();
-    private Map<String, String> sessions = new TreeMap<>();
+    private final PeopleFile content;
 
-    /** These people, kept in memory only. */
+    /** Keeps these users in memory only. */
     public People(Collection<Person> people) {
-        this(null, people);
+        this(null, new PeopleFile());
+        people.forEach(this::put);
     }
 
-    private People(@Nullable Path file, Collection<Person> people) {
+    private People(@Nullable Path file, PeopleFile content) {
         this.file = file;
-        people.forEach(person -> byName.put(person.name(), person));
+        this.content = content;
     }
 
     /**
-     * Those of a file.
+     * Opens a users file.
      *
-     * @param first who is there where there is no file yet
-     * @throws IOException that says what is wrong with the file
+     * @param first the users of a new file
+     * @throws IOException if the file is damaged
      */
     public static People in(Path file, Collection<Person> first) throws IOException {
-        if (!Files.exists(file) || Files.size(file) == 0) { // a power cut may leave an empty one
-            final People people = new People(file, first);
-            people.save();
-            return people;
+        if (Files.exists(file) && Files.size(file) > 0) { // a power failure may leave an empty file
+            return new People(file, PeopleFile.read(file));
         }
-        final People people = new People(file, List.of());
-        int number = 0;
-        for (final String line : Files.readAllLines(file)) {
-            number++;
-            try {
-                people.read(line.split(" "));
-            } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-                throw new IOException(file + " line " + number + " is neither a person nor a key or session", e);
-            }
-        }
+        final People people = new People(file, new People(first).content);
+        people.save();
         return people;
     }
 
-    private void read(String[] words) {
-        if (words[0].equals("person")) {
-            final Set<Role> roles = set(words[2], Role::valueOf);
-            byName.put(words[1], new Person(words[1], roles, orNull(words[3]), orNull(words[4])));
-        } else if (words[0].equals("key")) {
-            keys.put(words[1], new Key(words[1], words[2], set(words[3], Scope::valueOf), words[4]));
-        } else if (words[0].equals("session")) {
-            sessions.put(words[1], words[2]);
-        } else {
-            throw new IllegalArgumentException(words[0]);
-        }
-    }
-
-    private static <T> Set<T> set(String text, Function<String, T> read) {
-        return Arrays.stream(text.split(","))
-                .filter(each -> !each.isEmpty())
-                .map(read)
-                .collect(Collectors.toSet());
-    }
-
-    private static @Nullable String orNull(String text) {
-        return text.equals(NONE) ? null : text;
-    }
-
-    private static String text(Set<? extends Enum<?>> values) {
-        return values.stream().map(Enum::name).sorted().collect(Collectors.joining(","));
-    }
-
     private void save() {
-        if (file == null) {
-            return;
-        }
-        final List<String> lines = new ArrayList<>();
-        for (final Person each : byName.values()) {
-            lines.add(String.join(
-                    " ",
-                    "person",
-                    each.name(),
-                    text(each.roles()),
-                    Objects.requireNonNullElse(each.principal(), NONE),
-                    Objects.requireNonNullElse(each.passwordHash(), NONE)));
-        }
-        for (final Key key : keys.values()) {
-            lines.add(String.join(" ", "key", key.name(), key.person(), text(key.scopes()), key.digest()));
-        }
-        sessions.forEach((secret, person) -> lines.add(String.join(" ", "session", secret, person)));
         try {
-            final Path next = file.resolveSibling(file.getFileName() + ".new");
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.deleteIfExists(next);
-            Files.createFile(next);
-            if (FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
-                Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-------"));
+            if (file != null) {
+                PrivateFiles.replace(file, content.text());
             }
-            Files.write(next, lines);
-            Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot save the users to " + file, e);
         }
     }
 
-    /** Whether nobody can come in but with a new link: no one has a password, and no one is signed in. */
+    /** Whether local users need a new link to sign in: none has a password or a session. */
     public synchronized boolean isClosedToAll() {
-        return sessions.isEmpty() && byName.values().stream().allMatch(person -> person.passwordHash() == null);
+        return content.sessions.values().stream().allMatch(session -> isSingleSignOn(session.person()))
+                && all().stream().allMatch(person -> person.passwordHash() == null);
     }
 
-    /** Null for somebody unknown. */
     public synchronized @Nullable Person find(String name) {
-        return byName.get(name);
+        return content.people.get(name);
     }
 
-    /** Somebody new, or somebody as they are from now on. */
-    public synchronized void put(Person person) {
-        byName.put(person.name(), person);
-        save();
-    }
-
-    /** Of somebody who is there. */
-    synchronized void setPassword(String name, String hash) {
-        byName.computeIfPresent(name, (same, person) -> new Person(name, person.roles(), person.principal(), hash));
-        save();
-    }
-
-    /** The person's keys go as well. */
-    synchronized void remove(String name) {
-        byName.remove(name);
-        keys.values().removeIf(key -> key.person().equals(name));
-        save();
-    }
-
-    /** Who is signed in, by the hashes of the sessions' secrets. */
-    synchronized Map<String, String> sessions() {
-        return Map.copyOf(sessions);
-    }
-
-    /** So that nobody has to sign in again when the edge was away. */
-    synchronized void keepSessions(Map<String, String> newSessions) {
-        sessions = new TreeMap<>(newSessions);
-        save();
-    }
-
-    /** By name. */
+    /** Sorted by name. */
     public synchronized List<Person> all() {
-        return new ArrayList<>(byName.values());
+        return List.copyOf(content.people.values());
     }
 
-    /** Of a person, by name. */
+    /** Adds or replaces a user. */
+    public synchronized void put(Person person) {
+        content.people.put(person.name(), person);
+        save();
+    }
+
+    synchronized void setPassword(String name, String hash) {
+        content.people.computeIfPresent(
+                name, (_, person) -> new Person(name, person.roles(), person.principal(), hash));
+        save();
+    }
+
+    /** Also removes the user's API keys and second factor. */
+    synchronized void remove(String name) {
+        content.people.remove(name);
+        content.keys.values().removeIf(key -> key.person().equals(name));
+        content.secondFactors.remove(name);
+        content.subjects.remove(name);
+        save();
+    }
+
+    /** Whether the identity provider authenticates the user and decides on the roles. */
+    public synchronized boolean isSingleSignOn(String name) {
+        return content.subjects.containsKey(name);
+    }
+
+    /** The user who first signed in as this subject of the identity provider. */
+    public synchronized @Nullable String nameOfSubject(String subjectDigest) {
+        return content.subjects.entrySet().stream()
+                .filter(each -> each.getValue().equals(subjectDigest))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * Adds or updates a single sign-on user.
+     *
+     * @return false if the name belongs to a local user or to another subject
+     */
+    public synchronized boolean putSubject(String subjectDigest, Person person) {
+        if (find(person.name()) != null && !subjectDigest.equals(content.subjects.get(person.name()))) {
+            return false;
+        }
+        content.subjects.put(person.name(), subjectDigest);
+        put(person);
+        return true;
+    }
+
+    public synchronized boolean hasSecondFactor(String name) {
+        return content.secondFactors.containsKey(name);
+    }
+
+    synchronized @Nullable SecondFactor secondFactor(String name) {
+        return content.secondFactors.get(name);
+    }
+
+    synchronized void putSecondFactor(String name, SecondFactor factor) {
+        if (find(name) != null) {
+            content.secondFactors.put(name, factor);
+            save();
+        }
+    }
+
+    /** @return whether the user had one */
+    public synchronized boolean removeSecondFactor(String name) {
+        final boolean existed = content.secondFactors.remove(name) != null;
+        save();
+        return existed;
+    }
+
+    synchronized Map<String, StoredSession> sessions() {
+        return Map.copyOf(content.sessions);
+    }
+
+    synchronized void replaceSessions(Map<String, StoredSession> sessions) {
+        content.sessions.clear();
+        content.sessions.putAll(sessions);
+        save();
+    }
+
+    /** A user's API keys, sorted by name. */
     public synchronized List<Key> keys(String person) {
-        return keys.values().stream().filter(key -> key.person().equals(person)).toList();
+        return content.keys.values().stream()
+                .filter(key -> key.person().equals(person))
+                .toList();
     }
 
     synchronized @Nullable Key findKey(String name) {
-        return keys.get(name);
+        return content.keys.get(name);
     }
 
-    synchronized void putKey(Key key) {
-        keys.put(key.name(), key);
+    /** @return false if the name is taken */
+    synchronized boolean addKey(Key key) {
+        final boolean isNew = content.keys.putIfAbsent(key.name(), key) == null;
         save();
+        return isNew;
     }
 
-    /** @return whether the person had such a key */
+    /** @return whether the user had such a key */
     public synchronized boolean removeKey(String person, String name) {
-        final boolean isThere = keys.values()
+        final boolean existed = content.keys
+                .values()
                 .removeIf(key -> key.name().equals(name) && key.person().equals(person));
         save();
-        return isThere;
+        return existed;
     }
 }

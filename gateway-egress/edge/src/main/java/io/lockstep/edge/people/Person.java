@@ -5,10 +5,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who may use the edge.
+ * A user of the edge.
  *
- * @param principal the name in the principals file under which the person's commands go into the log; null for one who only looks
- * @param passwordHash null for one who comes with a link
+ * @param principal the name in the principals file under which the log records the user's commands; null if the user sends none
+ * @param passwordHash null if the user has no password
  */
 public record Person(
         String name,
@@ -19,7 +19,7 @@ public record Person(
         roles = Set.copyOf(roles);
     }
 
-    /** All that the roles allow. */
+    /** The rights of all the roles. */
     public Set<Scope> scopes() {
         final Set<Scope> scopes = EnumSet.noneOf(Scope.class);
         roles.forEach(role -> scopes.addAll(role.scopes()));

@@ -1,9 +1,14 @@
 package io.lockstep.edge.people;
 
+import java.util.Collection;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** A set of rights that belong together. Whoever gives rights to others has none to trade. */
+/** A set of rights. A user who grants roles cannot also send commands. */
 public enum Role {
     VIEWER(Scope.READ),
     TRADER(Scope.READ, Scope.TRADE, Scope.HALT),
@@ -12,18 +17,38 @@ public enum Role {
     ADMIN(Scope.READ, Scope.PEOPLE),
     AUDITOR(Scope.READ, Scope.AUDIT);
 
-    @SuppressWarnings("ImmutableEnumChecker") // nobody changes it
+    @SuppressWarnings("ImmutableEnumChecker") // never modified
     private final Set<Scope> scopes;
 
     Role(Scope first, Scope... others) {
         scopes = EnumSet.of(first, others);
     }
 
+    /** Finds a role by its name in any case. */
+    public static Optional<Role> find(String name) {
+        return Stream.of(values())
+                .filter(role -> role.name().equalsIgnoreCase(name.strip()))
+                .findFirst();
+    }
+
+    /** Whether the roles combine administration with commands, which would let one user defeat four-eyes approval. */
+    public static boolean conflict(Set<Role> roles) {
+        return roles.contains(ADMIN) && roles.stream().anyMatch(Role::commands);
+    }
+
+    /** The roles' names, sorted. */
+    public static List<String> texts(Collection<Role> roles) {
+        return roles.stream()
+                .map(role -> role.name().toLowerCase(Locale.ROOT))
+                .sorted()
+                .toList();
+    }
+
     public Set<Scope> scopes() {
         return scopes;
     }
 
-    /** Whether it says something to the cluster, and so needs a name there. */
+    /** Whether the role sends commands, and therefore needs a principal. */
     public boolean commands() {
         return scopes.contains(Scope.HALT);
     }

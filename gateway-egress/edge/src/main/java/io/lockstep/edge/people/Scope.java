@@ -7,21 +7,21 @@ import java.util.Locale;
 /** A right. Each route that needs authentication requires one. */
 @JsonTypeName("Right")
 public enum Scope {
-    /** See everything but people and their doings. */
+    /** Read all trading data. */
     READ,
-    /** Submit, change and cancel orders. */
+    /** Place, amend and cancel orders. */
     TRADE,
     /** Halt trading. */
     HALT,
-    /** Set limits, resume trading, and consent to what others want to loosen. */
+    /** Set limits, resume trading, approve changes, correct the ledger and define shards. */
     RISK,
-    /** Start, stop and set strategies. */
+    /** Define, start, stop and configure strategies. */
     STRATEGIES,
     /** Raise capacities and the behaviour level, request checkpoints, and kill processes of a demo. */
     CLUSTER,
-    /** Invite people and take their rights away. */
+    /** Manage users. */
     PEOPLE,
-    /** See what people did, and what was refused to them. */
+    /** Read the audit log. */
     AUDIT;
 
     /** Its name in the API. */

@@ -1,15 +1,17 @@
 package io.lockstep.edge.people;
 
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * Somebody who has shown who they are.
+ * An authenticated caller.
  *
- * @param scopes what may be done in this session: a key may allow less than its owner has
+ * @param scopes the caller's rights: an API key or an access token may have fewer than its user
  */
-public record Session(Person person, Set<Scope> scopes) {
+public record Session(Person person, Set<Scope> scopes, Credential credential) {
+    /** Drops the rights that the user does not have. */
     public Session {
-        scopes = Set.copyOf(scopes);
+        scopes = Set.copyOf(scopes.stream().filter(person.scopes()::contains).collect(Collectors.toSet()));
     }
 
     public boolean may(Scope scope) {

@@ -1,89 +1,92 @@
 package io.lockstep.edge.people;
 
-import java.util.Collections;
-import java.util.Comparator;
+import io.lockstep.edge.people.PeopleFile.StoredSession;
+import io.lockstep.edge.people.SignInException.Reason;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates users: one-time links, which end with the process, and passwords, API keys and sessions, which persist. */
 public final class SignIn {
-    private static final long LINK_NS = TimeUnit.HOURS.toNanos(24);
-
-    /** A session that nobody used for so long is over. */
-    private static final long IDLE_NS = TimeUnit.HOURS.toNanos(2);
-
+    private static final long LINK_MILLIS = TimeUnit.HOURS.toMillis(24);
+    private static final long IDLE_MILLIS = TimeUnit.HOURS.toMillis(2);
     private static final int MAX_SESSIONS = 10_000;
 
-    private static final class Open {
-        private final String person;
-        private long usedNs = System.nanoTime();
+    private record Link(String person, long endMillis) {}
 
-        private Open(String person) {
-            this.person = person;
-        }
-    }
+    private record Open(StoredSession stored, long usedMillis) {}
 
     private final People people;
-    private final Map<String, Open> links = new HashMap<>();
-    private final Map<String, Open> sessions = new HashMap<>();
-    private final LoginThrottle throttle = new LoginThrottle(System::nanoTime);
-
+    private final InstantSource clock;
     private final int maxSessions;
+    private final LoginThrottle throttle;
+    private final SecondFactors secondFactors;
+    private final Map<String, Link> links = new HashMap<>();
+    /** By digest, the least recently used first. */
+    private final LinkedHashMap<String, Open> sessions = new LinkedHashMap<>();
 
     public SignIn(People people) {
-        this(people, MAX_SESSIONS);
+        this(people, InstantSource.system(), MAX_SESSIONS);
     }
 
     /** @param maxSessions beyond it, a new session ends the least recently used one */
-    SignIn(People people, int maxSessions) {
+    SignIn(People people, InstantSource clock, int maxSessions) {
         this.people = people;
+        this.clock = clock;
         this.maxSessions = maxSessions;
-        people.sessions().forEach((secret, person) -> sessions.put(secret, new Open(person)));
+        throttle = new LoginThrottle(this::nowNs);
+        secondFactors = new SecondFactors(people, clock, new LoginThrottle(this::nowNs));
+        people.sessions().forEach((digest, stored) -> sessions.put(digest, new Open(stored, clock.millis())));
     }
 
-    private void keep() {
-        final Map<String, String> persons = new HashMap<>();
-        sessions.forEach((secret, session) -> persons.put(secret, session.person));
-        people.keepSessions(persons);
+    private long nowNs() {
+        return TimeUnit.MILLISECONDS.toNanos(clock.millis());
     }
 
-    /** What lets a person in, once and within a day. */
+    public SecondFactors secondFactors() {
+        return secondFactors;
+    }
+
+    InstantSource clock() {
+        return clock;
+    }
+
+    /** Creates the token of a sign-in link, which works once and for a day. */
     public synchronized String invite(String person) {
-        links.values().removeIf(link -> isOver(link, LINK_NS));
+        links.values().removeIf(link -> clock.millis() > link.endMillis());
         final String token = Tokens.draw();
-        links.put(Tokens.digest(token), new Open(person));
+        links.put(Tokens.digest(token), new Link(person, clock.millis() + LINK_MILLIS));
         return token;
     }
 
-    /** Whether a link still lets somebody in. */
+    /** Whether a sign-in link is still valid. */
     public synchronized boolean isOpen(String linkToken) {
-        final Open link = links.get(Tokens.digest(linkToken));
-        return link != null && !isOver(link, LINK_NS);
+        final Link link = links.get(Tokens.digest(linkToken));
+        return link != null && clock.millis() <= link.endMillis();
     }
 
-    /** A new session for whoever has a link that was not used yet; null for any other. */
+    /** Uses up a sign-in link, and returns the new session's secret; null if the link is not valid. */
     public synchronized @Nullable String accept(String linkToken) {
-        final Open link = links.remove(Tokens.digest(linkToken));
-        return link == null || isOver(link, LINK_NS) ? null : open(link.person);
+        final Link link = links.remove(Tokens.digest(linkToken));
+        return link == null || clock.millis() > link.endMillis() ? null : open(link.person(), StoredSession.NO_END);
     }
 
-    /** Seconds that somebody has to wait who guessed too often; 0 is none. */
-    public long secondsToWait(String name, String address) {
-        final long ofAddress = isShared(address) ? 0 : throttle.secondsToWait("address " + address);
-        return Math.max(throttle.secondsToWait("person " + name), ofAddress);
-    }
-
-    /** All who come through a tunnel have this machine's own address: none of them makes the others wait. */
-    private static boolean isShared(String address) {
-        return address.startsWith("127.") || address.equals("0:0:0:0:0:0:0:1");
-    }
-
-    /** A new session for somebody with the right password; null otherwise. */
-    public @Nullable String accept(String name, String password, String address) {
+    /**
+     * Signs in with a password, and with a code if the user has a second factor.
+     *
+     * @return the new session's secret
+     * @throws SignInException if the attempt is rejected
+     */
+    public String accept(String name, String password, @Nullable String code, String address) {
+        final long seconds = secondsToWait(name, address);
+        if (seconds > 0) {
+            throw SignInException.locked(seconds);
+        }
         final Person person = people.find(name);
         final String hash = person == null || person.passwordHash() == null ? "" : person.passwordHash();
         if (!Passwords.matches(password, hash)) {
@@ -91,86 +94,120 @@ public final class SignIn {
             if (!isShared(address)) {
                 throttle.failed("address " + address);
             }
-            return null;
+            throw new SignInException(Reason.WRONG_PASSWORD);
         }
         throttle.succeeded("person " + name);
-        return open(name);
+        if (people.hasSecondFactor(name)) {
+            if (code == null) {
+                throw new SignInException(Reason.CODE_REQUIRED);
+            }
+            secondFactors.verify(name, code);
+        }
+        return open(name, StoredSession.NO_END);
     }
 
-    /** From now on this person may come with a password. */
+    /** Opens a session for a user whom the identity provider has authenticated, and returns its secret. */
+    public String acceptSingleSignOn(String person, Duration lifetime) {
+        return open(person, clock.millis() + lifetime.toMillis());
+    }
+
+    /** The remaining lockout after wrong passwords; 0 if there is none. */
+    long secondsToWait(String name, String address) {
+        final long ofAddress = isShared(address) ? 0 : throttle.secondsToWait("address " + address);
+        return Math.max(throttle.secondsToWait("person " + name), ofAddress);
+    }
+
+    /** All users of a tunnel have the loopback address, so one of them must not lock the others out. */
+    private static boolean isShared(String address) {
+        return address.startsWith("127.") || address.equals("0:0:0:0:0:0:0:1");
+    }
+
     public void setPassword(String person, String password) {
         people.setPassword(person, Passwords.hash(password));
     }
 
-    /** Keeps somebody out from now on, also with the links and sessions that they have. */
+    /** Removes a user with all credentials. */
     public synchronized void remove(String person) {
         people.remove(person);
-        links.values().removeIf(link -> link.person.equals(person));
-        sessions.values().removeIf(session -> session.person.equals(person));
-        keep();
+        secondFactors.abandon(person);
+        endSessions(person, "");
+    }
+
+    /** Ends a user's links and sessions, except the session with this digest. */
+    public synchronized void endSessions(String person, String exceptDigest) {
+        links.values().removeIf(link -> link.person().equals(person));
+        sessions.entrySet()
+                .removeIf(each -> each.getValue().stored().person().equals(person)
+                        && !each.getKey().equals(exceptDigest));
+        saveSessions();
     }
 
     /**
-     * A new key for a program.
+     * Creates an API key.
      *
-     * @return the secret, which nobody can ask for again; null where a key has this name already
+     * @return the key with its secret, which is not stored; null if the name is taken
      */
-    public @Nullable String newKey(String name, Session owner, Set<Scope> scopes) {
-        if (people.findKey(name) != null) {
-            return null;
-        }
+    public @Nullable String newKey(String name, String person, Set<Scope> scopes) {
         final String secret = Tokens.draw();
-        people.putKey(new Key(name, owner.person().name(), scopes, Tokens.digest(secret)));
-        return name + "." + secret;
+        return people.addKey(new Key(name, person, scopes, Tokens.digest(secret), false)) ? name + "." + secret : null;
     }
 
-    /** What a program with a key may do; null for a wrong one. */
-    public @Nullable Session ofKey(String secret) {
-        final int point = secret.lastIndexOf('.');
-        final Key key = people.findKey(secret.substring(0, Math.max(0, point)));
-        if (key == null || !key.digest().equals(Tokens.digest(secret.substring(point + 1)))) {
-            return null;
-        }
-        final Person person = people.find(key.person());
-        return person == null
+    /** Authenticates an API key; null if it is unknown. */
+    public @Nullable Session ofKey(String key) {
+        final int point = key.lastIndexOf('.');
+        return ofKey(key.substring(0, Math.max(0, point)), Tokens.digest(key.substring(point + 1)));
+    }
+
+    @Nullable
+    Session ofKey(String name, String digest) {
+        final Key key = people.findKey(name);
+        final Person person = key == null ? null : people.find(key.person());
+        return key == null || person == null || !key.digest().equals(digest)
                 ? null
-                : new Session(
-                        person,
-                        key.scopes().stream().filter(person.scopes()::contains).collect(Collectors.toSet()));
+                : new Session(person, key.scopes(), Credential.of(key));
     }
 
-    private synchronized String open(String person) {
-        sessions.values().removeIf(session -> isOver(session, IDLE_NS));
+    private synchronized String open(String person, long endMillis) {
+        sessions.values().removeIf(this::hasEnded);
         if (sessions.size() >= maxSessions) {
-            final long nowNs = System.nanoTime();
-            sessions.values()
-                    .remove(Collections.max(
-                            sessions.values(), Comparator.comparingLong(session -> nowNs - session.usedNs)));
+            sessions.pollFirstEntry();
         }
         final String token = Tokens.draw();
-        sessions.put(Tokens.digest(token), new Open(person));
-        keep();
+        sessions.put(Tokens.digest(token), new Open(new StoredSession(person, endMillis), clock.millis()));
+        saveSessions();
         return token;
     }
 
-    private static boolean isOver(Open open, long afterNs) {
-        return System.nanoTime() - open.usedNs > afterNs;
+    private boolean hasEnded(Open open) {
+        return clock.millis()
+                > Math.min(open.usedMillis() + IDLE_MILLIS, open.stored().endMillis());
     }
 
-    /** Whose session it is; null where it is over or never was. */
-    public synchronized @Nullable Session find(String token) {
-        final Open open = sessions.get(Tokens.digest(token));
-        if (open == null || isOver(open, IDLE_NS)) {
+    /** Authenticates a session cookie and restarts its idle timeout; null if the session is unknown or has ended. */
+    public @Nullable Session find(String token) {
+        return ofSession(Tokens.digest(token));
+    }
+
+    synchronized @Nullable Session ofSession(String digest) {
+        final Open open = sessions.get(digest);
+        if (open == null || hasEnded(open)) {
             return null;
         }
-        open.usedNs = System.nanoTime();
-        final Person person = people.find(open.person);
-        return person == null ? null : new Session(person, person.scopes());
+        sessions.putLast(digest, new Open(open.stored(), clock.millis()));
+        final Person person = people.find(open.stored().person());
+        return person == null ? null : new Session(person, person.scopes(), Credential.ofSession(digest));
     }
 
-    /** Ends a session. */
+    /** Signs out. */
     public synchronized void end(String token) {
-        sessions.remove(Tokens.digest(token));
-        keep();
+        if (sessions.remove(Tokens.digest(token)) != null) {
+            saveSessions();
+        }
+    }
+
+    private void saveSessions() {
+        final Map<String, StoredSession> stored = new HashMap<>();
+        sessions.forEach((digest, open) -> stored.put(digest, open.stored()));
+        people.replaceSessions(stored);
     }
 }

@@ -1,4 +1,4 @@
-/** Who may use the edge, and for what. */
+/** Users, their rights, and authentication. */
 @NullMarked
 package io.lockstep.edge.people;
 

@@ -5,6 +5,7 @@ import { scopeName, span } from './format.js';
 import { html, render } from './lib.js';
 import { call, cell, changed, command, connect, explain, follow, forget, may, note, onChange, watch } from './live.js';
 import { Profit, State, today } from './parts.js';
+import { SignIn } from './sign-in.js';
 import * as cluster from './pages/cluster.js';
 import * as history from './pages/history.js';
 import * as keys from './pages/keys.js';
@@ -13,6 +14,7 @@ import * as market from './pages/market.js';
 import * as orders from './pages/orders.js';
 import * as overview from './pages/overview.js';
 import * as people from './pages/people.js';
+import * as profile from './pages/profile.js';
 import * as report from './pages/report.js';
 import * as risk from './pages/risk.js';
 import * as strategies from './pages/strategies.js';
@@ -36,12 +38,15 @@ const KEYS = { id: 'keys', name: 'API keys', icon: 'M8 19a4 4 0 100-8 4 4 0 000 
 /** Only for administrators and auditors. */
 const PEOPLE = { id: 'people', name: 'Users', icon: 'M9 11a4 4 0 100-8 4 4 0 000 8zM2 21c0-4 3-6 7-6s7 2 7 6M17 11a3 3 0 100-6M22 20c0-3-2-5-4-5.500', page: people };
 
+/** Opened from the top bar. */
+const PROFILE = { id: 'profile', name: 'Profile', icon: '', page: profile };
+
 /** Opened from an order. */
 const WHY = { id: 'why', name: 'Why', icon: '', page: why };
 
 const listed = () => (may('people') || may('audit') ? [...PAGES, KEYS, PEOPLE] : [...PAGES, KEYS]);
 
-const dialogs = {  help: false, me: false };
+const dialogs = { help: false };
 
 /** @param {keyof typeof dialogs} name @param {boolean} isOpen */
 function show(name, isOpen) {
@@ -49,7 +54,7 @@ function show(name, isOpen) {
   changed();
 }
 
-const present = () => [...listed(), WHY].find((each) => each.id === location.hash.slice(1).split('/')[0]) ?? PAGES[0];
+const present = () => [...listed(), PROFILE, WHY].find((each) => each.id === location.hash.slice(1).split('/')[0]) ?? PAGES[0];
 
 function Lag() {
   const lag = cell.figures.summary?.lagMillis ?? 0;
@@ -99,7 +104,7 @@ function Top() {
     <span class="space"></span>
     ${summary?.profit.map((each) => html`<span class="today" key=${each.asset} title=${today(each)}><small>today</small> <${Profit} value=${each.today} /> <small>${each.asset}</small></span>`)}
     <button class="icon" aria-label="toggle theme" title="Toggle theme ( t )" onClick=${turnTheme}><${Icon} d="M12 3a9 9 0 109 9 7 7 0 01-9-9z" /></button>
-    <button class="icon" aria-label="profile of  ${cell.me?.person}" title=${cell.me?.person} onClick=${() => show('me', true)}><${Icon} d="M12 12a4 4 0 100-8 4 4 0 000 8zM4 21c0-4 4-6 8-6s8 2 8 6" /></button>
+    <button class="icon" aria-label="profile of ${cell.me?.person}" title=${cell.me?.person} onClick=${() => location.assign('#profile')}><${Icon} d="M12 12a4 4 0 100-8 4 4 0 000 8zM4 21c0-4 4-6 8-6s8 2 8 6" /></button>
     ${may('halt') && html`<button class="halt" onClick=${haltEverything} title="Halt trading ( k k )">Halt<span class="wide"> trading</span></button>`}
   </header>`;
 }
@@ -141,56 +146,9 @@ function Notes() {
   )}</div>`;
 }
 
-/** @param {FormEvent} event */
-async function signIn(event) {
-  event.preventDefault();
-  const { person, password } = event.target;
-  const { data, problem } = await call('POST', '/v1/session', { person: person.value, password: password.value });
-  if (problem) {
-    note('bad', 'Sign-in failed', explain(problem));
-  } else if (data) {
-    enter(data);
-  }
-}
-
-function Welcome() {
-  return html`<main class="page"><img src="/icon.svg" alt="" width="48" height="48" /><h1>Lockstep</h1>
-    <p>Sign in with your password, or open the one-time link that the edge printed. A demo prints a new link after each use.</p>
-    <form class="ticket" onSubmit=${signIn}>
-      <label>Name<input name="person" autocomplete="username" required /></label>
-      <label>Password<input name="password" type="password" autocomplete="current-password" required /></label>
-      <button class="primary">Sign in</button></form>
-    <${Notes} /></main>`;
-}
-
-/** @param {FormEvent} event */
-async function setPassword(event) {
-  event.preventDefault();
-  const { problem } = await call('PUT', '/v1/password', { password: event.target.password.value });
-  note(problem ? 'bad' : 'good', problem ? explain(problem) : 'Password set. You can now sign in with your name and password.');
-  if (!problem) {
-    show('me', false);
-  }
-}
-
-async function leave() {
-  await call('DELETE', '/v1/session');
-  location.reload();
-}
-
-function MeDialog() {
-  const close = () => show('me', false);
-  return html`<dialog ref=${openModal} onClose=${close} aria-labelledby="me-title"><h2 id="me-title">${cell.me?.person}</h2>
-    <p class="dim">Rights: ${cell.me?.rights.join(', ')}. Version ${cell.me?.version}.</p>
-    <form class="ticket" onSubmit=${setPassword}><input type="text" name="username" autocomplete="username" value=${cell.me?.person} hidden />
-      <label>New password<input name="password" type="password" autocomplete="new-password" minlength="10" required /></label>
-      <button class="primary">Set password</button></form>
-    <footer><button onClick=${leave}>Sign out</button><button onClick=${close}>Close</button></footer></dialog>`;
-}
-
 function App() {
   if (!cell.me) {
-    return html`<${Welcome} />`;
+    return html`<${SignIn} onSignedIn=${enter}><${Notes} /><//>`;
   }
   const chosen = present();
   follow({ summary: 500, ...(typeof chosen.page.channels === 'function' ? chosen.page.channels() : chosen.page.channels) });
@@ -199,10 +157,10 @@ function App() {
     (each, i) => html`<a key=${each.id} href="#${each.id}" aria-current=${each === chosen ? 'page' : undefined} title=${i < PAGES.length ? `${each.name} ( ${i + 1} )` : each.name}><${Icon} d=${each.icon} /><span>${each.name}</span></a>`,
   )}</nav>
   <main><${Election} /><${FullDisks} /><${Halted} /><h1 class="hidden">${chosen.name}</h1><${Page} key=${location.hash} about=${location.hash.split('/')[1]} /></main>
-  <${Notes} /><${Confirmation} />${dialogs.help && html`<${HelpDialog} />`}${dialogs.me && html`<${MeDialog} />`}`;
+  <${Notes} /><${Confirmation} />${dialogs.help && html`<${HelpDialog} />`}`;
 }
 
-/** A link that lets somebody in. */
+/** A one-time sign-in link. */
 const WELCOME = /^#welcome=(.+)$/;
 
 let lastKey = { key: '', at: 0 };

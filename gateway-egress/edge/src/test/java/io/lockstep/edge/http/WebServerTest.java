@@ -34,8 +34,8 @@ final class WebServerTest {
             final ObjectNode echo = Json.MAPPER
                     .createObjectNode()
                     .put("path", request.path())
-                    .put("token", request.token())
-                    .put("key", request.key());
+                    .put("token", request.sessionSecret())
+                    .put("key", request.bearer());
             return new Response(200, Response.JSON, Json.bytes(echo), Map.of());
         }
 

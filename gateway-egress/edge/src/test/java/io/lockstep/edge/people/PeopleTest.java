@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,23 +20,29 @@ import org.junit.jupiter.api.io.TempDir;
 final class PeopleTest {
     private static final Person FIRST = new Person("operator", Set.of(Role.TRADER, Role.RISK), "operator", null);
 
+    private static void assertWrongPassword(SignIn signIn, String name, String address) {
+        assertThatThrownBy(() -> signIn.accept(name, "wrong", null, address)).hasMessage("WRONG_PASSWORD");
+    }
+
     @Test
     void shouldComeBackAsTheyWere(@TempDir Path directory) throws IOException {
         final Path file = directory.resolve("data").resolve("people");
         final People people = People.in(file, List.of(FIRST));
         final SignIn signIn = new SignIn(people);
         signIn.setPassword(FIRST.name(), "correct horse battery");
-        final String key = signIn.newKey("bot", new Session(FIRST, FIRST.scopes()), Set.of(Scope.READ));
+        final String key = signIn.newKey("bot", FIRST.name(), Set.of(Scope.READ));
 
         final People again = People.in(file, List.of());
         assertThat(again.all()).isEqualTo(people.all());
         final SignIn other = new SignIn(again);
-        assertThat(other.accept("operator", "correct horse battery", "here")).isNotNull();
-        assertThat(other.accept("operator", "wrong", "here")).isNull();
-        assertThat(other.accept("nobody", "wrong", "here")).isNull();
+        assertThat(other.accept("operator", "correct horse battery", null, "here"))
+                .isNotNull();
+        assertWrongPassword(other, "operator", "here");
+        assertWrongPassword(other, "nobody", "here");
         assertThat(key).isNotNull();
         assertThat(other.ofKey(String.valueOf(key)))
-                .isEqualTo(new Session(again.all().getFirst(), Set.of(Scope.READ)));
+                .extracting(Session::person, Session::scopes)
+                .containsExactly(again.all().getFirst(), Set.of(Scope.READ));
         assertThat(other.ofKey(key + "x")).isNull();
         assertThat(Files.readString(file))
                 .doesNotContain("correct", String.valueOf(key).substring(4));
@@ -88,7 +95,7 @@ final class PeopleTest {
 
     @Test
     void shouldEndOnlyOneSessionWhenThereAreTooMany() {
-        final SignIn signIn = new SignIn(new People(List.of(FIRST)), 3);
+        final SignIn signIn = new SignIn(new People(List.of(FIRST)), InstantSource.system(), 3);
         final List<String> sessions = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             sessions.add(String.valueOf(signIn.accept(signIn.invite(FIRST.name()))));
@@ -100,9 +107,9 @@ final class PeopleTest {
     @Test
     void shouldNotLetOneGuesserKeepAllOthersOut() {
         final SignIn signIn = new SignIn(new People(List.of(FIRST)));
-        for (int i = 0; i < 6; i++) {
-            signIn.accept("somebody", "wrong", "127.0.0.1");
-            signIn.accept("somebody", "wrong", "192.0.2.1");
+        for (int i = 0; i < 5; i++) {
+            assertWrongPassword(signIn, "somebody", "127.0.0.1");
+            assertWrongPassword(signIn, "somebody-else", "192.0.2.1");
         }
         assertThat(signIn.secondsToWait("somebody", "127.0.0.1")).isPositive();
         assertThat(signIn.secondsToWait(FIRST.name(), "127.0.0.1")).isZero();

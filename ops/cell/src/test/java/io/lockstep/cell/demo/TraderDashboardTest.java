@@ -64,6 +64,7 @@ final class TraderDashboardTest {
                 tasks.shouldAddALimit();
                 tasks.shouldEditADurationWithItsUnit();
                 tasks.shouldCreateAndRevokeAKey();
+                tasks.shouldSignInWithASecondFactor();
             }
             new TraderTasks(you, 1280, 800).shouldConfirmAHaltAndShowItEverywhere();
             assertThat(you.obstacles()).isEmpty();

@@ -2,9 +2,11 @@ package io.lockstep.cell.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.edge.people.Totp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 
 /** A trader's tasks in the dashboard at one screen size. Screenshots go to target/screenshots. */
@@ -216,6 +218,32 @@ final class TraderTasks {
         you.confirm("Revoke the API key my-bot?");
         you.awaitText("You have no API keys.");
         assertThat(you.ask(status)).isEqualTo("401");
+    }
+
+    /** Ends without a second factor, so that it can run at each screen size. */
+    void shouldSignInWithASecondFactor() throws IOException {
+        you.go("profile");
+        you.fill("password", "correct horse battery");
+        you.ask("document.querySelector('[name=password]').form.requestSubmit()");
+        you.click("Set up");
+        you.await("document.querySelector('.qr')?.naturalWidth");
+        look("profile");
+        you.fill("code", Totp.code(you.ask("document.querySelector('.secret').textContent"), Totp.step(Instant.now())));
+        you.click("Enable");
+        you.awaitText("Store these recovery codes");
+        final List<String> recoveryCodes =
+                you.ask("document.querySelector('.secret').textContent").lines().toList();
+        you.ask("fetch('/v1/session', { method: 'DELETE' })");
+        you.fill("person", "operator");
+        you.fill("password", "correct horse battery");
+        you.click("Sign in");
+        you.fill("code", recoveryCodes.get(0));
+        look("sign-in");
+        you.click("Sign in");
+        you.awaitText("Each sign-in with your password also needs a code");
+        you.fill("code", recoveryCodes.get(1));
+        you.click("Disable");
+        you.awaitText("Two-factor authentication disabled");
     }
 
     void shouldConfirmAHaltAndShowItEverywhere() throws IOException {

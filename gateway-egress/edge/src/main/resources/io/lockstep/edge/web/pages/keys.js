@@ -11,9 +11,9 @@ const RIGHTS = {
   read: 'read all trading data',
   trade: 'place, amend and cancel orders',
   halt: 'halt trading',
-  risk: 'set limits, resume trading, approve changes',
-  strategies: 'start, stop and configure strategies',
-  cluster: 'kill processes of a demo',
+  risk: 'set limits, resume trading, approve changes, correct the ledger, define shards',
+  strategies: 'define, start, stop and configure strategies',
+  cluster: 'raise capacities and the behaviour level, kill processes of a demo',
   people: 'manage users',
   audit: 'read the audit log',
 };
@@ -52,7 +52,7 @@ export class Page extends Component {
   render() {
     const list = (/** @type {Api<'ApiKey'>[] | undefined} */ keys, /** @type {Problem | undefined} */ problem) => html`
       <${Panel} title="Your API keys" value=${keys} problem=${problem} isEmpty=${keys?.length === 0} why="You have no API keys." class="w7">
-        <ul class="lines">${keys?.map((key) => html`<li key=${key.name}><span><b>${key.name}</b> <small>${key.rights.replaceAll(',', ', ')}</small></span>
+        <ul class="lines">${keys?.map((key) => html`<li key=${key.name}><span><b>${key.name}</b> <small>${key.rights.replaceAll(',', ', ')}${key.isLegacy && '; legacy key: cannot send commands that were added after its release'}</small></span>
           <button class="small danger" onClick=${() => this.revoke(key.name)}>Revoke</button></li>`)}</ul>
       <//>`;
     return html`<div class="grid">

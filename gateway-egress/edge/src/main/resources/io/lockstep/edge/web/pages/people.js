@@ -16,7 +16,7 @@ const ROLES = {
   auditor: 'read the audit log',
 };
 
-/** How the person who was invited last comes in, and a number that makes the list read itself anew. */
+/** How the last invited user signs in, and a counter that reloads the list. */
 const view = { next: '', turn: 0 };
 
 /**
@@ -54,8 +54,21 @@ async function invite(event) {
 /** @param {string} name */
 async function remove(name) {
   if (await confirmed(`Remove ${name}?`, 'The user is signed out and can no longer use the dashboard or the API.', 'Remove user')) {
-    await change('DELETE', `/v1/people/${name}`);
+    await change('DELETE', `/v1/people/${encodeURIComponent(name)}`);
   }
+}
+
+/** @param {string} name */
+async function resetSecondFactor(name) {
+  if (await confirmed(`Reset the second factor of ${name}?`, 'The user can then sign in with the password alone.', 'Reset')) {
+    await change('DELETE', `/v1/people/${name}/second-factor`);
+  }
+}
+
+/** @param {Api<'User'>} user */
+function signInMethod(user) {
+  const local = user.hasPassword ? `password${user.hasSecondFactor ? ' and TOTP' : ''}` : 'link';
+  return user.isSingleSignOn ? 'single sign-on' : local;
 }
 
 function Invite() {
@@ -72,10 +85,11 @@ export function Page() {
   return html`<div class="grid">
     ${may('people') && html`<${Fetched} key="people${view.turn}" path="/v1/people" every=${10000} show=${(/** @type {Api<'User'>[] | undefined} */ people, /** @type {Problem | undefined} */ problem) => html`
       <${Panel} title="Users" value=${people} problem=${problem} class="w7"><div class="scroll" tabindex="0"><table>
-        <thead><tr><th>Name</th><th>Roles</th><th class="wide">Principal</th><th class="wide">Password</th><td></td></tr></thead>
+        <thead><tr><th>Name</th><th>Roles</th><th class="wide">Principal</th><th class="wide">Sign-in</th><td></td></tr></thead>
         <tbody>${people?.map((person) => html`<tr key=${person.name}><td>${person.name}</td><td class="wrap">${person.roles.replaceAll(',', ', ')}</td><td class="wide">${person.principal ?? '–'}</td>
-          <td class="wide">${person.hasPassword ? 'set' : 'not set'}</td>
-          <td><button class="small danger" onClick=${() => remove(person.name)}>Remove</button></td></tr>`)}</tbody>
+          <td class="wide">${signInMethod(person)}</td>
+          <td class="wrap">${person.hasSecondFactor && html`<button class="small" onClick=${() => resetSecondFactor(person.name)}>Reset TOTP</button> `}
+            <button class="small danger" onClick=${() => remove(person.name)}>Remove</button></td></tr>`)}</tbody>
       </table></div><//>`} /><${Invite} />`}
     ${may('audit') && html`<${Fetched} path="/v1/audit?limit=200" every=${3000} show=${(/** @type {Api<'AuditEntry'>[] | undefined} */ lines, /** @type {Problem | undefined} */ problem) => html`
       <${Panel} title="Audit log" value=${lines} problem=${problem} isEmpty=${lines?.length === 0} why="No entries yet." class="w12"><div class="scroll tall" tabindex="0"><table>
