@@ -1,4 +1,4 @@
-@import io.lockstep.backtest.report.Words
+@import io.lockstep.archivetools.figures.Words
 @param String name
 @param long count
 @param long previous

@@ -1,6 +1,6 @@
 package io.lockstep.backtest;
 
-import io.lockstep.backtest.report.Words;
+import io.lockstep.archivetools.figures.Words;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.util.Locale;

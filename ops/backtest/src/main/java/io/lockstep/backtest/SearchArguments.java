@@ -1,7 +1,7 @@
 package io.lockstep.backtest;
 
 import io.lockstep.archivetools.grid.Grid;
-import io.lockstep.backtest.result.Metric;
+import io.lockstep.archivetools.metrics.Metric;
 import io.lockstep.backtest.search.Search;
 import java.util.Arrays;
 import java.util.Iterator;

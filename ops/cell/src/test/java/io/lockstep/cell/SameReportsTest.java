@@ -14,6 +14,7 @@ import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.MemberLog;
+import io.lockstep.archivetools.metrics.Performance;
 import io.lockstep.archivetools.profit.PnlMain;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.edge.model.PnlAmounts;
@@ -77,7 +78,7 @@ final class SameReportsTest {
         assertThat(exportedFills(log)).isEqualTo(fills);
         assertThat(fills(backtest, log)).isEqualTo(fills);
 
-        final Result.Money money = backtest.money();
+        final Performance.Money money = backtest.money();
         final List<String> expected = Stream.of(
                         money.profitUnits(),
                         money.closedUnits(),

@@ -2,12 +2,13 @@ package io.lockstep.backtest.page;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.lockstep.archivetools.figures.Words;
+import io.lockstep.archivetools.metrics.Performance;
+import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.page.HtmlView;
 import io.lockstep.archivetools.page.Templates;
 import io.lockstep.archivetools.text.UnitWords;
-import io.lockstep.backtest.report.Words;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Trade;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -27,7 +28,7 @@ public record CandleChart(String json) implements HtmlView {
 
     /** @return null if no instrument has prices */
     static @Nullable CandleChart of(Result result, PriceHistory prices) throws IOException {
-        final List<Result.Traded> markets = result.markets().stream()
+        final List<Performance.Traded> markets = result.markets().stream()
                 .filter(each ->
                         !prices.of(each.instrument().instrumentId()).all().isEmpty())
                 .toList();
@@ -51,11 +52,11 @@ public record CandleChart(String json) implements HtmlView {
         return Base64.getEncoder().encodeToString(library.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String data(Result result, List<Result.Traded> markets, PriceHistory prices) throws IOException {
+    private static String data(Result result, List<Performance.Traded> markets, PriceHistory prices) throws IOException {
         final StringWriter text = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(text)) {
             json.writeStartArray();
-            for (final Result.Traded market : markets) {
+            for (final Performance.Traded market : markets) {
                 json.writeStartObject();
                 candles(json, market.instrument(), prices.of(market.instrument().instrumentId()));
                 json.writeArrayFieldStart("trades");

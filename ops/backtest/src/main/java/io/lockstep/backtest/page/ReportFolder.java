@@ -1,13 +1,12 @@
 package io.lockstep.backtest.page;
 
+import io.lockstep.archivetools.figures.Tables;
+import io.lockstep.archivetools.metrics.Series;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.report.ResultJson;
 import io.lockstep.backtest.report.SearchJson;
 import io.lockstep.backtest.report.SearchSummary;
-import io.lockstep.backtest.report.Table;
-import io.lockstep.backtest.report.Tables;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Series;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.codecs.Csv;
 import java.io.IOException;
@@ -32,13 +31,11 @@ public final class ReportFolder {
     public static Path write(Path folder, Result result, PastMarket market, String command) throws IOException {
         Files.createDirectories(folder);
         Files.writeString(folder.resolve("result.json"), ResultJson.of(result, command) + "\n");
-        table(folder.resolve("trades.csv"), rows(Tables.trades(result)));
-        table(folder.resolve("fills.csv"), rows(Tables.fills(result)));
-        table(folder.resolve("instruments.csv"), rows(Tables.instruments(result)));
-        table(folder.resolve("exits.csv"), rows(Tables.exits(result)));
-        table(
-                folder.resolve("days.csv"),
-                rows(Tables.periods("day", result.days().days())));
+        Files.write(folder.resolve("trades.csv"), Tables.trades(result).csv().toList());
+        Files.write(folder.resolve("fills.csv"), Tables.fills(result).csv().toList());
+        Files.write(folder.resolve("instruments.csv"), Tables.instruments(result).csv().toList());
+        Files.write(folder.resolve("exits.csv"), Tables.exits(result).csv().toList());
+        Files.write(folder.resolve("days.csv"), Tables.periods("day", result.days().days()).csv().toList());
         table(folder.resolve("profit.csv"), profit(result.equity().line()));
         final PriceHistory prices = PriceHistory.read(market, result.fromNs(), result.toNs());
         return Files.writeString(folder.resolve("report.html"), ReportPage.of(result, prices, command));
@@ -55,12 +52,7 @@ public final class ReportFolder {
         return Files.writeString(folder.resolve("search.html"), SearchPage.of(search, command));
     }
 
-    private static List<List<String>> rows(Table table) {
-        final List<List<String>> rows = new ArrayList<>();
-        rows.add(table.columns());
-        table.rows().forEach(row -> rows.add(row.stream().map(Table::text).toList()));
-        return rows;
-    }
+    
 
     private static List<List<String>> profit(Series line) {
         final List<List<String>> rows = new ArrayList<>();

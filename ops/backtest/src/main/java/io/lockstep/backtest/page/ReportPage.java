@@ -1,16 +1,13 @@
 package io.lockstep.backtest.page;
 
+import io.lockstep.archivetools.figures.Words;
 import io.lockstep.archivetools.page.HtmlPage;
 import io.lockstep.archivetools.page.HtmlTable;
 import io.lockstep.archivetools.page.HtmlView;
-import io.lockstep.backtest.report.Table;
-import io.lockstep.backtest.report.Words;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Series;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +20,7 @@ public record ReportPage(Result result, @Nullable CandleChart candles, String co
     private static final String CREDITS =
             "The candle chart uses TradingView Lightweight Charts™, © TradingView, Inc., under the Apache License 2.0.";
 
-    /** A benchmark that moves more would flatten the strategy's curve, so it gets its own chart. */
-    private static final int MAX_BENCHMARK_RATIO = 5;
+    
 
     static String of(Result result, PriceHistory prices, String command) throws IOException {
         final ReportPage report = new ReportPage(result, CandleChart.of(result, prices), command);
@@ -32,10 +28,7 @@ public record ReportPage(Result result, @Nullable CandleChart candles, String co
                 .html();
     }
 
-    /** The style class of a gain or a loss. */
-    public static String sign(long value) {
-        return value > 0 ? "up" : value < 0 ? "down" : "";
-    }
+    
 
     @Override
     public String template() {
@@ -55,21 +48,7 @@ public record ReportPage(Result result, @Nullable CandleChart candles, String co
         return (names.isEmpty() ? "Backtest" : strategies) + " on " + symbols;
     }
 
-    public boolean isBenchmarkComparable() {
-        return range(result.buyAndHold())
-                <= MAX_BENCHMARK_RATIO * range(result.equity().line());
-    }
-
-    private static double range(Series line) {
-        return IntStream.range(0, line.size())
-                .mapToDouble(i -> Math.max(line.high(i), -line.low(i)))
-                .max()
-                .orElse(0);
-    }
-
-    public HtmlTable table(String title, Table table) {
-        return RoundedTable.of(title, table);
-    }
+    
 
     public HtmlTable parameters() {
         return HtmlTable.of(

@@ -1,13 +1,13 @@
 package io.lockstep.backtest.page;
 
+import io.lockstep.archivetools.figures.Words;
 import io.lockstep.archivetools.grid.Grid;
+import io.lockstep.archivetools.metrics.Metric;
 import io.lockstep.archivetools.page.HeatMap;
 import io.lockstep.archivetools.page.HtmlPage;
 import io.lockstep.archivetools.page.HtmlTable;
 import io.lockstep.archivetools.page.HtmlView;
 import io.lockstep.backtest.report.SearchSummary;
-import io.lockstep.backtest.report.Words;
-import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.backtest.search.Trial;
 import java.util.HashMap;

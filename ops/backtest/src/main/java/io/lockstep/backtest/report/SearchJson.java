@@ -2,8 +2,8 @@ package io.lockstep.backtest.report;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.lockstep.archivetools.metrics.Metric;
 import io.lockstep.archivetools.text.UnitWords;
-import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.search.Chance;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.backtest.search.Trial;

@@ -1,8 +1,9 @@
 package io.lockstep.backtest.report;
 
+import io.lockstep.archivetools.figures.Words;
 import io.lockstep.archivetools.grid.Grid;
+import io.lockstep.archivetools.metrics.Metric;
 import io.lockstep.archivetools.text.TextTable;
-import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.search.Chance;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.backtest.search.Trial;

@@ -1,41 +1,24 @@
 package io.lockstep.backtest.report;
 
+import io.lockstep.archivetools.figures.Figures;
+import io.lockstep.archivetools.figures.PerformanceText;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.TradeStats;
 import java.io.PrintWriter;
 
-/** Prints a result for a terminal of 80 columns. */
+/** Prints a backtest's result for a terminal. */
 public final class Summary {
-    private static final int WIDTH = 80;
     private static final int LOG_LINES = 10;
-    private static final int NAME = 10;
-    private static final String TABLE_ROW = "%-20s %13s %7s %9s %14s %12s";
 
     private Summary() {}
 
     public static void print(Result result, PrintWriter out) {
-        out.println(Words.span(result.fromNs(), result.toNs()));
-        out.println();
-        Figures.of(result).forEach(figure -> row(figure.name(), figure.text(), out));
-        WhyNot.of(result).forEach(line -> row("", line, out));
-        if (result.markets().size() > 1) {
-            heading("instrument", "buy and hold", out);
-            for (final Result.Traded each : result.markets()) {
-                final String buyAndHold = Words.percent(each.buyAndHoldPart());
-                tableRow(Words.name(each.instrument()), each.money().profitUnits(), each.trades(), buyAndHold, out);
-            }
-        }
-        if (result.trades().count() > 0) {
-            heading("exit reason", "", out);
-            result.trades()
-                    .byExit()
-                    .forEach((type, trades) -> tableRow(type.label(), trades.profitUnits(), trades, "", out));
-        }
+        PerformanceText.figures(result, out);
+        final Figures.Figure orders = WhyNot.orders(result);
+        PerformanceText.row(orders.name(), orders.text(), out);
+        WhyNot.of(result).forEach(line -> PerformanceText.row("", line, out));
+        PerformanceText.tables(result, out);
         printLog(result, out);
-        if (!result.notes().isEmpty()) {
-            out.println();
-            result.notes().forEach(line -> row("note", line, out));
-        }
+        PerformanceText.notes(result, out);
         out.flush();
     }
 
@@ -43,43 +26,10 @@ public final class Summary {
         final long count = result.funnel().signals().lineCount();
         if (count > 0) {
             out.println();
-            WhyNot.log(result).stream().limit(LOG_LINES).forEach(line -> row("log", line, out));
+            WhyNot.log(result).stream().limit(LOG_LINES).forEach(line -> PerformanceText.row("log", line, out));
         }
         if (count > LOG_LINES) {
-            row("log", "and " + (count - LOG_LINES) + " more lines; --json lists the first 1,000", out);
+            PerformanceText.row("log", "and " + (count - LOG_LINES) + " more lines; --json lists the first 1,000", out);
         }
-    }
-
-    private static void heading(String first, String last, PrintWriter out) {
-        out.println();
-        out.println(TABLE_ROW
-                .formatted(first, "profit", "trades", "win rate", "profit factor", last)
-                .stripTrailing());
-    }
-
-    private static void tableRow(String name, long profitUnits, TradeStats trades, String last, PrintWriter out) {
-        out.println(TABLE_ROW
-                .formatted(
-                        name,
-                        Words.signed(profitUnits),
-                        Words.count(trades.count()),
-                        Words.percent(trades.winRate()),
-                        Words.number(trades.profitFactor()),
-                        last)
-                .stripTrailing());
-    }
-
-    /** Wraps long text between words. */
-    private static void row(String name, String text, PrintWriter out) {
-        final StringBuilder line = new StringBuilder(String.format("%-" + NAME + "s", name));
-        for (final String word : text.split(" ", -1)) {
-            if (line.length() > NAME && line.length() + 1 + word.length() > WIDTH) {
-                out.println(line);
-                line.setLength(0);
-                line.repeat(" ", NAME);
-            }
-            line.append(' ').append(word);
-        }
-        out.println(line.toString().stripTrailing());
     }
 }

@@ -1,5 +1,7 @@
 package io.lockstep.backtest.report;
 
+import io.lockstep.archivetools.figures.Figures;
+import io.lockstep.archivetools.figures.Words;
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.cell.Faults;
 import io.lockstep.backtest.result.Funnel;
@@ -15,6 +17,19 @@ import java.util.Map;
 /** Explains why a strategy did not trade, or did not trade more. */
 public final class WhyNot {
     private WhyNot() {}
+
+    /** The order funnel, as one more line of the metrics. */
+    public static Figures.Figure orders(Result result) {
+        final Funnel funnel = result.funnel();
+        return new Figures.Figure(
+                "orders",
+                Words.count(funnel.looked()) + " market events, " + Words.count(funnel.wanted()) + " proposed, "
+                        + Words.count(funnel.allowed()) + " passed risk checks; " + Words.count(funnel.sent())
+                        + " sent, " + Words.count(funnel.accepted()) + " accepted, " + Words.count(funnel.filled())
+                        + " filled",
+                "Orders that the strategy proposed, then requests to the venue. Amendments and the exits of brackets are"
+                        + " further requests.");
+    }
 
     public static List<String> of(Result result) {
         final Funnel funnel = result.funnel();

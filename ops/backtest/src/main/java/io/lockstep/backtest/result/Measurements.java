@@ -1,5 +1,13 @@
 package io.lockstep.backtest.result;
 
+import io.lockstep.archivetools.metrics.BuyAndHold;
+import io.lockstep.archivetools.metrics.Days;
+import io.lockstep.archivetools.metrics.Dealing;
+import io.lockstep.archivetools.metrics.Equity;
+import io.lockstep.archivetools.metrics.Exposure;
+import io.lockstep.archivetools.metrics.Performance;
+import io.lockstep.archivetools.metrics.Trade;
+import io.lockstep.archivetools.metrics.Trades;
 import io.lockstep.backtest.cell.Cell;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -87,8 +95,8 @@ public final class Measurements {
         equity.finish();
         final Trades trades = recorder.trades();
         trades.finish();
-        final List<Result.Traded> markets = shardIds.stream()
-                .map(id -> new Result.Traded(
+        final List<Performance.Traded> markets = shardIds.stream()
+                .map(id -> new Performance.Traded(
                         id,
                         engine.shards().get(id).instrument(),
                         valuation.money(id),

@@ -1,5 +1,12 @@
 package io.lockstep.backtest.result;
 
+import io.lockstep.archivetools.metrics.Days;
+import io.lockstep.archivetools.metrics.Dealing;
+import io.lockstep.archivetools.metrics.ExitType;
+import io.lockstep.archivetools.metrics.Fill;
+import io.lockstep.archivetools.metrics.Latest;
+import io.lockstep.archivetools.metrics.Trade;
+import io.lockstep.archivetools.metrics.Trades;
 import io.lockstep.backtest.cell.EventSink;
 import io.lockstep.events.decode.ExecutionDecoder;
 import io.lockstep.events.decode.ExecutionListener;

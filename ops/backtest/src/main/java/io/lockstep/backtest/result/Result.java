@@ -1,6 +1,12 @@
 package io.lockstep.backtest.result;
 
-import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.archivetools.metrics.Days;
+import io.lockstep.archivetools.metrics.Dealing;
+import io.lockstep.archivetools.metrics.Equity;
+import io.lockstep.archivetools.metrics.Exposure;
+import io.lockstep.archivetools.metrics.Performance;
+import io.lockstep.archivetools.metrics.Series;
+import io.lockstep.archivetools.metrics.Trades;
 import java.util.List;
 
 /**
@@ -31,44 +37,7 @@ public record Result(
         List<Traded> markets,
         Series buyAndHold,
         List<Setting> parameters,
-        List<String> notes) {
-    public Instrument instrument(int shardId) {
-        return markets.stream()
-                .filter(each -> each.shardId == shardId)
-                .findFirst()
-                .orElseThrow()
-                .instrument;
-    }
-
-    /** The return of buying all instruments in equal parts at the start and holding them, without fees or funding. */
-    public double buyAndHoldPart() {
-        return markets.stream().mapToDouble(Traded::buyAndHoldPart).average().orElse(0);
-    }
-
-    /** The components of the PnL, in 10^-8 of the reporting asset. */
-    public record Money(long closedUnits, long feesUnits, long fundingUnits, long openUnits) {
-        static final Money ZERO = new Money(0, 0, 0, 0);
-
-        public long profitUnits() {
-            return closedUnits - feesUnits + fundingUnits + openUnits;
-        }
-
-        Money plus(Money other) {
-            return new Money(
-                    closedUnits + other.closedUnits,
-                    feesUnits + other.feesUnits,
-                    fundingUnits + other.fundingUnits,
-                    openUnits + other.openUnits);
-        }
-    }
-
-    /**
-     * The result of one shard.
-     *
-     * @param buyAndHoldPart the change of the instrument's value during the test
-     */
-    public record Traded(int shardId, Instrument instrument, Money money, TradeStats trades, double buyAndHoldPart) {}
-
+        List<String> notes) implements Performance {
     /** A strategy's parameter. */
     public record Setting(String strategy, String name, String value) {}
 }

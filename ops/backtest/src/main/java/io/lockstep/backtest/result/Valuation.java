@@ -1,5 +1,7 @@
 package io.lockstep.backtest.result;
 
+import io.lockstep.archivetools.metrics.Marks;
+import io.lockstep.archivetools.metrics.Performance;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Values PnL and positions at the mid price, in the reporting asset: the settlement asset of the first shard. Another settlement
  * asset is converted at the mid price of an instrument that trades it for the reporting asset.
  */
-final class Valuation {
+final class Valuation implements Marks {
     private static final class Part {
         private final Shard shard;
         private final @Nullable Book rate;
@@ -64,11 +66,11 @@ final class Valuation {
             return Math.abs(convert(valueUnits()));
         }
 
-        Result.Money money() {
+        Performance.Money money() {
             final long closed = convert(shard.position().realisedUnits());
             final long fees = convert(shard.position().feesUnits());
             final long funding = convert(shard.position().fundingUnits());
-            return new Result.Money(closed, fees, funding, profitUnits() - closed + fees - funding);
+            return new Performance.Money(closed, fees, funding, profitUnits() - closed + fees - funding);
         }
     }
 
@@ -144,23 +146,24 @@ final class Valuation {
         return book.twiceMidTicks() / 2;
     }
 
-    long midTicks(int shardId) {
+    @Override
+    public long midTicks(int shardId) {
         return midTicks(byShard.get(shardId).shard.book());
     }
 
-    /** Proportional to the price of a shard's instrument in the reporting asset; 0 while it is unknown. */
-    double convertedMid(int shardId) {
+    @Override
+    public double convertedMid(int shardId) {
         final Part part = byShard.get(shardId);
         return (double) part.shard.book().twiceMidTicks() * (part.rate == null ? 1 : part.rate.twiceMidTicks());
     }
 
-    /** In the shard's settlement asset. */
-    long unrealisedUnits(int shardId) {
+    @Override
+    public long unrealisedUnits(int shardId) {
         return byShard.get(shardId).unrealisedUnits();
     }
 
-    /** Converts an amount of a shard's settlement asset to the reporting asset. */
-    long convert(int shardId, long units) {
+    @Override
+    public long convert(int shardId, long units) {
         return byShard.get(shardId).convert(units);
     }
 
@@ -177,11 +180,11 @@ final class Valuation {
         return sum;
     }
 
-    Result.Money money() {
-        return parts.stream().map(Part::money).reduce(Result.Money.ZERO, Result.Money::plus);
+    Performance.Money money() {
+        return parts.stream().map(Part::money).reduce(Performance.Money.ZERO, Performance.Money::plus);
     }
 
-    Result.Money money(int shardId) {
+    Performance.Money money(int shardId) {
         return byShard.get(shardId).money();
     }
 

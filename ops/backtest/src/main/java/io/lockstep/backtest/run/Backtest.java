@@ -1,12 +1,12 @@
 package io.lockstep.backtest.run;
 
+import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.backtest.cell.CandleStep;
 import io.lockstep.backtest.cell.Cell;
 import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.data.Playback;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Trade;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.lockstep.backtest.run;
 
+import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.cell.CandleStep;
 import io.lockstep.backtest.cell.Cell;
@@ -7,7 +8,6 @@ import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.result.Measurements;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Trade;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.MarketData;

@@ -1,6 +1,6 @@
 package io.lockstep.backtest.search;
 
-import io.lockstep.backtest.result.Returns;
+import io.lockstep.archivetools.metrics.Returns;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

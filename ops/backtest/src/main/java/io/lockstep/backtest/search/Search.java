@@ -2,8 +2,8 @@ package io.lockstep.backtest.search;
 
 import io.lockstep.archivetools.grid.Cores;
 import io.lockstep.archivetools.grid.Grid;
+import io.lockstep.archivetools.metrics.Metric;
 import io.lockstep.backtest.data.PastMarket;
-import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.Plan;

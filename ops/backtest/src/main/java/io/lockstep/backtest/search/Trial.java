@@ -1,10 +1,10 @@
 package io.lockstep.backtest.search;
 
-import io.lockstep.backtest.result.Equity;
-import io.lockstep.backtest.result.Metric;
+import io.lockstep.archivetools.metrics.Equity;
+import io.lockstep.archivetools.metrics.Metric;
+import io.lockstep.archivetools.metrics.Returns;
+import io.lockstep.archivetools.metrics.Series;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Returns;
-import io.lockstep.backtest.result.Series;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.lockstep.backtest.cell;
 
+import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.data.Sources;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Trade;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.Plan;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import io.lockstep.archivetools.metrics.ExitType;
+import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.data.Sources;
 import io.lockstep.backtest.report.ResultJson;

@@ -8,6 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import io.lockstep.archivetools.metrics.Days;
+import io.lockstep.archivetools.metrics.Equity;
+import io.lockstep.archivetools.metrics.Fill;
+import io.lockstep.archivetools.metrics.Metric;
+import io.lockstep.archivetools.metrics.Trade;
+import io.lockstep.archivetools.metrics.TradeStats;
 import io.lockstep.backtest.report.ResultJson;
 import io.lockstep.backtest.report.WhyNot;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.lockstep.backtest.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Trade;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.lockstep.archivetools.grid.Grid;
+import io.lockstep.archivetools.metrics.Metric;
 import io.lockstep.backtest.data.Playback;
 import io.lockstep.backtest.page.SearchPage;
 import io.lockstep.backtest.report.SearchJson;
 import io.lockstep.backtest.report.SearchSummary;
-import io.lockstep.backtest.result.Metric;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.BacktestTest;

@@ -1,0 +1,79 @@
+package io.lockstep.archivetools.figures;
+
+import io.lockstep.archivetools.page.HtmlTable;
+import io.lockstep.archivetools.page.HtmlTable.Cell;
+import io.lockstep.archivetools.text.UnitWords;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts a table of a result for a page, with its numbers rounded for reading. The CSV files have the exact values. */
+public final class RoundedTable {
+    private static final int MAX_ROWS = 500;
+    private static final Set<String> TIMES = Set.of("entry", "exit", "time");
+    private static final Set<String> PNL = Set.of("profit", "realised", "unrealised", "open", "funding", "expectancy");
+    private static final Map<String, String> HEADINGS = Map.of(
+            "buyAndHoldPart", "buy and hold",
+            "heldSeconds", "average duration",
+            "open", "unrealised",
+            "won", "winners");
+
+    private RoundedTable() {}
+
+    public static HtmlTable of(String title, Table table) {
+        final List<List<@Nullable Object>> rows = table.rows();
+        final List<String> columns = table.columns();
+        final List<Cell> headings = IntStream.range(0, columns.size())
+                .mapToObj(i -> new Cell(
+                        heading(columns.get(i)),
+                        rows.isEmpty() || rows.getFirst().get(i) instanceof String ? "" : "number"))
+                .toList();
+        return new HtmlTable(
+                rows.size() > MAX_ROWS ? title + ": the first " + MAX_ROWS : title,
+                headings,
+                rows.stream().limit(MAX_ROWS).map(row -> cells(columns, row)).toList());
+    }
+
+    private static List<Cell> cells(List<String> columns, List<@Nullable Object> row) {
+        return IntStream.range(0, columns.size())
+                .mapToObj(i -> cell(columns.get(i), row.get(i)))
+                .toList();
+    }
+
+    private static String heading(String column) {
+        return HEADINGS.getOrDefault(column, column.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT));
+    }
+
+    private static Cell cell(String column, @Nullable Object value) {
+        return switch (value) {
+            case null -> new Cell("–", "number");
+            case BigDecimal number
+            when PNL.contains(column) ->
+                new Cell(
+                        Words.signed(number.movePointRight(8).longValue()),
+                        "number " + Words.style(number.signum()));
+            case BigDecimal number -> new Cell(number(column, number), "number");
+            default -> new Cell(TIMES.contains(column) ? time(value.toString()) : value.toString(), "");
+        };
+    }
+
+    private static String number(String column, BigDecimal number) {
+        return switch (column) {
+            case "winRate", "buyAndHoldPart" -> Words.percent(number.doubleValue());
+            case "profitFactor" -> Words.number(number.doubleValue());
+            case "heldSeconds" -> UnitWords.duration(number.movePointRight(9).longValue());
+            case "fee", "fees" ->
+                Words.signed(number.movePointRight(8).longValue()).replace("+", "");
+            default -> number.toPlainString();
+        };
+    }
+
+    /** To the millisecond. */
+    private static String time(String iso) {
+        return iso.replace('T', ' ').replaceFirst("(\\.\\d{3})\\d*", "$1").replace("Z", "");
+    }
+}
