@@ -87,7 +87,7 @@ public final class Figures {
         final Equity equity = result.equity();
         return new Figure(
                 "CAGR",
-                Double.isNaN(equity.cagr())
+                equity.capitalUnits() > 0 && Double.isNaN(equity.cagr())
                         ? "not available: the period is shorter than a day"
                         : Words.percent(equity.cagr()) + ", Calmar " + Words.number(equity.calmar()),
                 "CAGR is the compound annual growth rate, for a year of 365 days. The Calmar ratio is CAGR divided by the"
@@ -100,7 +100,10 @@ public final class Figures {
         final String text = equity.isLongEnough()
                 ? Words.number(returns.sharpe()) + ", Sortino " + Words.number(returns.sortino()) + ", from "
                         + returns.count() + " " + Words.period(returns) + " returns"
-                : "not available: " + (equity.isLost() ? "the capital was lost" : "the period is too short");
+                : "not available: "
+                        + (equity.isLost()
+                                ? (equity.capitalUnits() > 0 ? "the capital was lost" : "the capital is unknown")
+                                : "the period is too short");
         return new Figure(
                 "Sharpe",
                 text,

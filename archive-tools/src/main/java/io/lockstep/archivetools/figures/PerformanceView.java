@@ -8,7 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A section of a page with metrics. */
-public record PerformanceView(String template, Performance result, List<Figures.Figure> moreFigures) implements HtmlView {
+public record PerformanceView(String template, Performance result, List<Figures.Figure> moreFigures)
+        implements HtmlView {
     /** A benchmark that moves more would flatten the strategy's curve, so it gets its own chart. */
     private static final int MAX_BENCHMARK_RATIO = 5;
 
@@ -32,7 +33,8 @@ public record PerformanceView(String template, Performance result, List<Figures.
     }
 
     public boolean isBenchmarkComparable() {
-        return range(result.buyAndHold()) <= MAX_BENCHMARK_RATIO * range(result.equity().line());
+        return range(result.buyAndHold())
+                <= MAX_BENCHMARK_RATIO * range(result.equity().line());
     }
 
     private static double range(Series line) {

@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 public final class RoundedTable {
     private static final int MAX_ROWS = 500;
     private static final Set<String> TIMES = Set.of("entry", "exit", "time");
-    private static final Set<String> PNL = Set.of("profit", "realised", "unrealised", "open", "funding", "expectancy");
+    private static final Set<String> PNL =
+            Set.of("profit", "realised", "unrealised", "closed", "open", "funding", "expectancy");
     private static final Map<String, String> HEADINGS = Map.of(
             "buyAndHoldPart", "buy and hold",
             "heldSeconds", "average duration",
+            "closed", "realised",
             "open", "unrealised",
             "won", "winners");
 
@@ -53,9 +55,7 @@ public final class RoundedTable {
             case null -> new Cell("–", "number");
             case BigDecimal number
             when PNL.contains(column) ->
-                new Cell(
-                        Words.signed(number.movePointRight(8).longValue()),
-                        "number " + Words.style(number.signum()));
+                new Cell(Words.signed(number.movePointRight(8).longValue()), "number " + Words.style(number.signum()));
             case BigDecimal number -> new Cell(number(column, number), "number");
             default -> new Cell(TIMES.contains(column) ? time(value.toString()) : value.toString(), "");
         };

@@ -129,8 +129,6 @@ public final class Tables {
                         plain(BigDecimal.valueOf(each.turnover()).setScale(UNITS, RoundingMode.HALF_EVEN))));
     }
 
-    
-
     /** @param columns separated by spaces */
     public static <T> Table table(String columns, Collection<T> items, Function<T, List<@Nullable Object>> row) {
         return new Table(List.of(columns.split(" ")), items.stream().map(row).toList());

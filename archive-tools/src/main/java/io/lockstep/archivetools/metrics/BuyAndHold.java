@@ -29,7 +29,7 @@ public final class BuyAndHold {
             }
             sum += returns[i];
         }
-        line.add(timeNs, sum / shardIds.length * capitalUnits);
+        line.add(timeNs, sum / Math.max(1, shardIds.length) * capitalUnits);
     }
 
     /** 0 for a shard that was defined later. */

@@ -78,7 +78,9 @@ public final class Equity {
             weightedPeakNs = timeNs;
         }
         final long units = peakUnits - profitUnits;
-        final double part = (double) (weightedPeakUnits - weightedUnits) / Math.max(1, capitalUnits + weightedPeakUnits);
+        final double part = capitalUnits <= 0
+                ? 0
+                : (double) (weightedPeakUnits - weightedUnits) / Math.max(1, capitalUnits + weightedPeakUnits);
         if (units > largest.units) {
             largest = new Drawdown(units, part, peakNs, timeNs);
         }

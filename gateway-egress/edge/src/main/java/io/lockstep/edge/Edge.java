@@ -10,6 +10,7 @@ import io.lockstep.edge.api.MarketHistoryRoutes;
 import io.lockstep.edge.api.PeopleRoutes;
 import io.lockstep.edge.api.Route;
 import io.lockstep.edge.api.StateRoutes;
+import io.lockstep.edge.api.StatementRoutes;
 import io.lockstep.edge.api.WhyRoutes;
 import io.lockstep.edge.desk.Desk;
 import io.lockstep.edge.http.Endpoint;
@@ -89,6 +90,7 @@ public final class Edge implements AutoCloseable {
         }
         routes.addAll(new MarketHistoryRoutes(config.history()).routes());
         routes.addAll(new WhyRoutes(config.dataDir()).routes());
+        routes.addAll(new StatementRoutes(config.dataDir()).routes());
         routes.addAll(new PeopleRoutes(people, signIn, audit, desk.principals(), this::announce).routes());
         api = new Api(identity.access(), audit, sections, routes);
         final ApiEndpoint endpoint = new ApiEndpoint(api, identity);

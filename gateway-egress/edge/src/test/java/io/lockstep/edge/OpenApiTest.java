@@ -79,6 +79,7 @@ final class OpenApiTest {
         final Set<String> seen = new HashSet<>(List.of("getOrdersByOrderWhy", "getStream"));
         // These need a filled cache; MarketHistoryTest validates them.
         seen.addAll(List.of("getHistoryCandles", "getHistoryTrades", "getHistoryFunding"));
+        seen.addAll(List.of("getStatement", "getStatementHtml", "getStatementCsv")); // need a log: DashboardTest
         // These need TOTP codes; SecondFactorTest validates them.
         seen.addAll(List.of(
                 "postSecondFactor", "putSecondFactor", "postSecondFactorRemoval", "deletePeopleByPersonSecondFactor"));
@@ -87,8 +88,8 @@ final class OpenApiTest {
                 Browser admin = new Browser(edge.linkFor("admin"))) {
             final List<String> lines = new ArrayList<>(REQUESTS.lines().toList());
             edge.api().routes().stream()
-                    .filter(route ->
-                            route.method().equals("GET") && !route.path().matches(".*(\\{|people|audit|history/).*"))
+                    .filter(route -> route.method().equals("GET")
+                            && !route.path().matches(".*(\\{|people|audit|history/|statement).*"))
                     .forEach(route -> lines.add("operator GET " + route.path()));
             final Map<String, String> results = new HashMap<>(Map.of("order", "", "change", ""));
             for (int i = 0; i < lines.size(); i++) {

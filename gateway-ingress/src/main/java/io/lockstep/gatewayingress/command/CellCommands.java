@@ -7,7 +7,10 @@ import io.lockstep.commands.RequestCheckpoint;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,15 +28,51 @@ final class CellCommands {
         @Option(names = "--prune", description = "Also stop the strategies that the file no longer lists.")
         boolean prune;
 
+        @Option(
+                names = "--cache",
+                paramLabel = "DIR",
+                description =
+                        "The history cache that warms up portfolio strategies (default: the environment variable LOCKSTEP_HISTORY, or data/history).")
+        @Nullable
+        Path cache;
+
+        @Option(names = "--download", description = "First download the warm-up history that the cache lacks.")
+        boolean download;
+
+        @Option(
+                names = "--history-config",
+                paramLabel = "FILE",
+                description = "The settings that differ from ops/config/history.conf.")
+        @Nullable
+        Path historyConfig;
+
+        private HistorySource history() {
+            final Optional<HistorySource.Provider> provider =
+                    ServiceLoader.load(HistorySource.Provider.class).findFirst();
+            if (provider.isEmpty() && (download || cache != null || historyConfig != null)) {
+                throw new IllegalArgumentException(
+                        "--cache, --download and --history-config need the history module, which this installation lacks");
+            }
+            return provider.map(each -> each.open(
+                            cache,
+                            historyConfig,
+                            download,
+                            text -> spec.commandLine().getErr().println("lockstep command: warning: " + text)))
+                    .orElse(HistorySource.NONE);
+        }
+
         @Override
         public Integer call() {
             final CellConfig cell;
+            final HistorySource history;
             try {
+                history = history();
                 cell = CellConfig.load(parent.cellFile(), List.of());
             } catch (RuntimeException e) {
                 return parent.fail(2, e);
             }
-            return parent.run(commands -> new CellApply(commands.desk(), cell, commands.timeoutNs()).apply(prune));
+            return parent.run(
+                    commands -> new CellApply(commands.desk(), cell, commands.timeoutNs(), history).apply(prune));
         }
     }
 

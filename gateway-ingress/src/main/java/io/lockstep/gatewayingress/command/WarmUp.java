@@ -59,7 +59,7 @@ final class WarmUp {
             lines.add(strategy.name() + " does not trade these until live bars have warmed them up: "
                     + String.join("; ", cold.subList(0, Math.min(MAX_LISTED, cold.size())))
                     + (cold.size() > MAX_LISTED ? "; and " + (cold.size() - MAX_LISTED) + " more" : "")
-                    + ". To supply history: ./lockstep strategy deploy FILE.jar --cell FILE");
+                    + ". To supply history: repeat ./lockstep command apply with --download");
         }
         return lines.stream().map(line -> "\n" + line).toList();
     }

@@ -4,8 +4,6 @@ package io.lockstep.statemachine.hosting;
 final class EpochDays {
     static final long SECONDS = 86_400;
 
-    private static final int SUNDAY = 6;
-
     /** From 1 March of the year 0, which puts each leap day at the end of a year. */
     private static final long DAYS_BEFORE_1970 = 719_468;
 
@@ -43,11 +41,5 @@ final class EpochDays {
     /** 0 is Monday. */
     static int weekday(long day) {
         return Math.floorMod(day + 3, 7);
-    }
-
-    /** The first Sunday on or after a date. */
-    static long sundayFrom(long year, int month, int dayOfMonth) {
-        final long day = firstOf(year, month) + dayOfMonth - 1;
-        return day + SUNDAY - weekday(day);
     }
 }

@@ -22,6 +22,8 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,7 @@ final class HostedPortfolio implements Portfolio {
     private Activity activity = Activity.DECLARING;
 
     // Caches, which a member that starts from a snapshot fills again.
+    private final Map<String, ZoneRule> zones = new TreeMap<>();
     private long checkedVersion = -1;
     private double equity;
     private boolean isEquityCached;
@@ -285,7 +288,9 @@ final class HostedPortfolio implements Portfolio {
     public LocalDateTime now(String zone) {
         final Instant now = now();
         return LocalDateTime.ofInstant(
-                now, ZoneOffset.ofTotalSeconds(ZoneRule.parse(zone).offsetSeconds(now.getEpochSecond())));
+                now,
+                ZoneOffset.ofTotalSeconds(
+                        zones.computeIfAbsent(zone, ZoneRule::parse).offsetSeconds(now.getEpochSecond())));
     }
 
     @Override

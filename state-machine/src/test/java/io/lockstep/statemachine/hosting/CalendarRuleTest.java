@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +21,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,24 +30,47 @@ final class CalendarRuleTest {
     private static final long SECOND_NS = 1_000_000_000L;
     private static final long FROM = Instant.parse("2009-01-01T00:00:00Z").getEpochSecond();
     private static final long TO = Instant.parse("2025-01-01T00:00:00Z").getEpochSecond();
-    private static final List<String> ZONES =
-            ZoneRule.ZONES.keySet().stream().sorted().toList();
+    private static final List<String> ZONES = ZoneTable.names().stream()
+            .filter(ZoneId.getAvailableZoneIds()::contains)
+            .toList();
+
+    @Test
+    void shouldKeepTheTableThatOldLogsDependOn() throws IOException {
+        final CRC32 checksum = new CRC32();
+        try (InputStream table = ZoneTable.class.getResourceAsStream(ZoneTable.RESOURCE)) {
+            checksum.update(table.readAllBytes());
+        }
+        assertThat(checksum.getValue()).isEqualTo(1090854514L);
+        assertThat(ZONES).hasSizeGreaterThan(580);
+        assertThat(CalendarRule.parse("SUN 02:30 America/New_York")
+                        .nextAfter(Instant.parse("2100-03-13T00:00:00Z").getEpochSecond() * SECOND_NS))
+                .isEqualTo(Instant.parse("2100-03-14T07:30:00Z").getEpochSecond() * SECOND_NS);
+    }
 
     @Test
     void shouldChangeTheOffsetAtTheSameSecondAsTheJdk() {
         for (String name : ZONES) {
+            final ZoneRule zone = ZoneRule.parse(name);
             final var rules = ZoneId.of(name).getRules();
-            assertThat(ZoneRule.parse(name).offsetSeconds(FROM))
+            assertThat(zone.offsetSeconds(FROM))
                     .as(name)
                     .isEqualTo(rules.getOffset(Instant.ofEpochSecond(FROM)).getTotalSeconds());
             var change = rules.nextTransition(Instant.ofEpochSecond(FROM));
             for (; change != null && change.toEpochSecond() < TO; change = rules.nextTransition(change.getInstant())) {
-                assertThat(ZoneRule.parse(name).offsetSeconds(change.toEpochSecond() - 1))
+                assertThat(zone.offsetSeconds(change.toEpochSecond() - 1))
                         .as("%s %s", name, change)
                         .isEqualTo(change.getOffsetBefore().getTotalSeconds());
-                assertThat(ZoneRule.parse(name).offsetSeconds(change.toEpochSecond()))
+                assertThat(zone.offsetSeconds(change.toEpochSecond()))
                         .as("%s %s", name, change)
                         .isEqualTo(change.getOffsetAfter().getTotalSeconds());
+                for (LocalDateTime local : List.of(
+                        change.getDateTimeBefore().minusSeconds(1),
+                        change.getDateTimeBefore(),
+                        change.getDateTimeAfter())) {
+                    assertThat(zone.epochSecond(local.toEpochSecond(ZoneOffset.UTC)))
+                            .as("%s %s", name, local)
+                            .isEqualTo(local.atZone(ZoneId.of(name)).toEpochSecond());
+                }
             }
         }
     }
@@ -86,6 +114,8 @@ final class CalendarRuleTest {
         assertThatThrownBy(() -> CalendarRule.parse("daily 09:30")).hasMessageContaining("DAYS HH:MM ZONE");
         assertThatThrownBy(() -> CalendarRule.parse("daily 09:30 EST"))
                 .hasMessageContaining("unknown time zone \"EST\"");
+        assertThatThrownBy(() -> CalendarRule.parse("daily 09:30 sao_paulo"))
+                .hasMessageContaining("such as America/Sao_Paulo");
     }
 
     static Stream<byte[]> texts() {

@@ -97,7 +97,7 @@ public interface Portfolio extends Explainer {
      * Declares an action that runs by the calendar, after any bars that close at the same time. An action that was due several
      * times while the cell was down runs once.
      *
-     * @param when days, time and zone: {@code "daily 00:00 UTC"}, {@code "MON-FRI 09:30 America/New_York"}, {@code "MON,THU 08:00
+     * @param when days, time and an IANA zone or offset: {@code "daily 00:00 UTC"}, {@code "MON-FRI 09:30 America/New_York"}, {@code "MON,THU 08:00
      *     UTC+08:00"}, {@code "day 1 00:00 UTC"} or {@code "last day 16:00 Europe/London"}
      * @param action such as {@code this::rebalance}
      */

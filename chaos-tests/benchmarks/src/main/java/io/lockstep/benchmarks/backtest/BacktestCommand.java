@@ -36,6 +36,13 @@ public final class BacktestCommand implements Callable<Integer> {
             description = "Measured rounds of each backtest (default: 5; 1 with --quick).")
     private @Nullable Integer rounds;
 
+    @Option(
+            names = "--portfolio-days",
+            paramLabel = "N",
+            description =
+                    "Run only the portfolio strategy, on 1 to 3650 days of one-minute candles of 50 instruments, in one round.")
+    private @Nullable Integer portfolioDays;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -47,6 +54,12 @@ public final class BacktestCommand implements Callable<Integer> {
         figures.say("method", "One thread on converted files, including the time to read them; medians.");
         final Path folder = Files.createTempDirectory("lockstep-bench-");
         try {
+            if (portfolioDays != null) {
+                PortfolioBench.run(
+                        figures, folder, Math.clamp(portfolioDays, 1, 3_650) * 1_440, options.orDefault(rounds, 1, 1));
+                figures.print();
+                return 0;
+            }
             final int rows = options.quick() ? 20_000 : 2_000_000;
             final BacktestBench bench = new BacktestBench(folder, rows, options.orDefault(rounds, 5, 1));
             // Candles come first: code that the JIT compiled for ticks would slow them down, and not ta4j.
@@ -57,7 +70,7 @@ public final class BacktestCommand implements Callable<Integer> {
             figures.add("backtest.quotes.bareEngine", bare, "events/s");
             figures.add("backtest.quotes.engineRatio", quotes / bare, "ratio");
             bench.run(figures, "trades", SyntheticFiles.trades(folder, rows));
-            PortfolioBench.run(figures, folder, rows, options.orDefault(rounds, 5, 1));
+            PortfolioBench.run(figures, folder, rows / PortfolioBench.INSTRUMENTS, options.orDefault(rounds, 5, 1));
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }

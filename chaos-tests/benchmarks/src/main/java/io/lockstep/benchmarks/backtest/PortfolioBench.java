@@ -32,7 +32,8 @@ import java.util.Map;
 
 /** Measures a portfolio strategy on one-minute candles of 50 instruments, and on as many candles of one instrument. */
 final class PortfolioBench {
-    private static final int INSTRUMENTS = 50;
+    static final int INSTRUMENTS = 50;
+    private static final int MAX_SINGLE_CANDLES = 2_000_000;
     private static final double MINUTES_PER_YEAR = 525_600;
     private static final long CAPITAL_UNITS = 100_000_000_000_000L;
 
@@ -62,10 +63,17 @@ final class PortfolioBench {
 
     private PortfolioBench() {}
 
-    /** @param candles in all, for each of the two cases */
-    static void run(Figures figures, Path folder, int candles, int rounds) throws IOException {
-        final double single = candlesPerSecond(files(folder, 1, candles), candles, rounds);
-        final double portfolio = candlesPerSecond(files(folder, INSTRUMENTS, candles / INSTRUMENTS), candles, rounds);
+    /** @param minutes of each of the 50 instruments. The single instrument has as many candles as they have together, up to two million */
+    static void run(Figures figures, Path folder, int minutes, int rounds) throws IOException {
+        final int singleMinutes = Math.min(MAX_SINGLE_CANDLES, INSTRUMENTS * minutes);
+        final List<String> one = files(folder, 1, singleMinutes);
+        backtest(one); // warms up the JIT compiler
+        final double single = singleMinutes / seconds(one, rounds);
+        final List<String> all = files(folder, INSTRUMENTS, minutes);
+        if (minutes < MINUTES_PER_YEAR) {
+            backtest(all);
+        }
+        final double portfolio = INSTRUMENTS * minutes / seconds(all, rounds);
         figures.add("backtest.portfolio.singleInstrument", single, "events/s");
         figures.add("backtest.portfolio", portfolio, "events/s");
         figures.add("backtest.portfolio.singleInstrumentRatio", portfolio / single, "ratio");
@@ -88,15 +96,14 @@ final class PortfolioBench {
         return files;
     }
 
-    /** The first round is not measured. */
-    private static double candlesPerSecond(List<String> files, int candles, int rounds) throws IOException {
-        final double[] perSecond = new double[rounds];
-        for (int round = -1; round < rounds; round++) {
+    private static double seconds(List<String> files, int rounds) throws IOException {
+        final double[] seconds = new double[rounds];
+        for (int round = 0; round < rounds; round++) {
             final long beganNs = System.nanoTime();
             backtest(files);
-            perSecond[Math.max(0, round)] = candles * 1e9 / (System.nanoTime() - beganNs);
+            seconds[round] = (System.nanoTime() - beganNs) / 1e9;
         }
-        return Median.of(perSecond);
+        return Median.of(seconds);
     }
 
     private static void backtest(List<String> files) throws IOException {

@@ -13,8 +13,12 @@ public record StrategyInfo(
         String name,
         String kind,
         StrategyState state,
-        String shard,
+        @Doc("The first of its shards") String shard,
         @Doc("The second leg of a pair") @Nullable String otherShard,
+
+        @Doc("All its shards, in the order of its definition")
+        List<String> shards,
+
         List<Parameter> parameters) {
     public record Parameter(
             String name,

@@ -48,6 +48,9 @@ public final class Strategies {
                 slot.state(),
                 names.shard(slot.context().shard().shardId()),
                 other == null ? null : names.shard(other.shardId()),
+                Section.all(slot.shards()).stream()
+                        .map(each -> names.shard(each.shardId()))
+                        .toList(),
                 Section.all(slot.context().parameters()).stream()
                         .map(each -> parameter(slot, each))
                         .toList());

@@ -31,7 +31,7 @@ export function ScopeState({ row }) {
 
 /** @param {{strategy: Api<'Strategy'>}} props */
 export function StrategyState({ strategy }) {
-  const shards = [strategy.shard, strategy.otherShard ?? strategy.shard];
+  const { shards } = strategy;
   const strictest = strategy.state === 'RUNNING' && restriction([`strategy ${strategy.name}`, ...shards.flatMap(around)]);
   return html`<${State} state=${strictest ? strictest.state : strategy.state} />`;
 }

@@ -1,8 +1,8 @@
 package io.lockstep.backtest.bot;
 
+import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Trade;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.ExternalStrategy;
 import io.lockstep.backtest.run.Plan;

@@ -52,7 +52,8 @@ public record CandleChart(String json) implements HtmlView {
         return Base64.getEncoder().encodeToString(library.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String data(Result result, List<Performance.Traded> markets, PriceHistory prices) throws IOException {
+    private static String data(Result result, List<Performance.Traded> markets, PriceHistory prices)
+            throws IOException {
         final StringWriter text = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(text)) {
             json.writeStartArray();

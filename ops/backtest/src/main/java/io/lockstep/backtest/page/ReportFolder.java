@@ -33,9 +33,13 @@ public final class ReportFolder {
         Files.writeString(folder.resolve("result.json"), ResultJson.of(result, command) + "\n");
         Files.write(folder.resolve("trades.csv"), Tables.trades(result).csv().toList());
         Files.write(folder.resolve("fills.csv"), Tables.fills(result).csv().toList());
-        Files.write(folder.resolve("instruments.csv"), Tables.instruments(result).csv().toList());
+        Files.write(
+                folder.resolve("instruments.csv"),
+                Tables.instruments(result).csv().toList());
         Files.write(folder.resolve("exits.csv"), Tables.exits(result).csv().toList());
-        Files.write(folder.resolve("days.csv"), Tables.periods("day", result.days().days()).csv().toList());
+        Files.write(
+                folder.resolve("days.csv"),
+                Tables.periods("day", result.days().days()).csv().toList());
         table(folder.resolve("profit.csv"), profit(result.equity().line()));
         final PriceHistory prices = PriceHistory.read(market, result.fromNs(), result.toNs());
         return Files.writeString(folder.resolve("report.html"), ReportPage.of(result, prices, command));
@@ -51,8 +55,6 @@ public final class ReportFolder {
         table(folder.resolve("search.csv"), rows);
         return Files.writeString(folder.resolve("search.html"), SearchPage.of(search, command));
     }
-
-    
 
     private static List<List<String>> profit(Series line) {
         final List<List<String>> rows = new ArrayList<>();

@@ -20,15 +20,11 @@ public record ReportPage(Result result, @Nullable CandleChart candles, String co
     private static final String CREDITS =
             "The candle chart uses TradingView Lightweight Charts™, © TradingView, Inc., under the Apache License 2.0.";
 
-    
-
     static String of(Result result, PriceHistory prices, String command) throws IOException {
         final ReportPage report = new ReportPage(result, CandleChart.of(result, prices), command);
         return new HtmlPage(report.title(), Words.span(result.fromNs(), result.toNs()), List.of(report), CREDITS)
                 .html();
     }
-
-    
 
     @Override
     public String template() {
@@ -47,8 +43,6 @@ public record ReportPage(Result result, @Nullable CandleChart candles, String co
                 .collect(Collectors.joining(", "));
         return (names.isEmpty() ? "Backtest" : strategies) + " on " + symbols;
     }
-
-    
 
     public HtmlTable parameters() {
         return HtmlTable.of(

@@ -4,12 +4,10 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.Release;
 import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
-import io.lockstep.history.RecentCandles;
 import io.lockstep.history.command.CacheOption;
-import io.lockstep.history.download.Clock;
-import io.lockstep.history.download.HistorySettings;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.JarUpload;
 import io.lockstep.strategies.StrategyJar;
@@ -89,8 +87,8 @@ final class DeployCommand implements Callable<Integer> {
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        final HistorySettings history = HistorySettings.load(
-                historyConfig, cache.folder() == null ? List.of() : List.of("cache=" + cache.folder()));
+        final HistorySource history =
+                new CachedWarmUp.Cache().open(cache.folder(), historyConfig, !isOffline, this::warn);
         StrategyJar.read(jar);
         if (Files.size(jar) > JarUpload.MAX_BYTES) {
             throw new IOException(jar + " is larger than " + (JarUpload.MAX_BYTES >> 20)
@@ -104,10 +102,9 @@ final class DeployCommand implements Callable<Integer> {
         if (cellConfig == null) {
             out.println("All members have the jar. To start or upgrade its strategies, repeat this with --cell FILE.");
         } else {
-            final RecentCandles candles = new RecentCandles(history, isOffline, Clock.SYSTEM, this::warn);
+
             try (OperatorDesk desk = new OperatorDesk(operator)) {
-                out.println(new CellApply(desk, cellConfig, operator.timeoutNs(), new CachedWarmUp(candles, this::warn))
-                        .apply());
+                out.println(new CellApply(desk, cellConfig, operator.timeoutNs(), history).apply());
             }
         }
         out.flush();

@@ -37,7 +37,8 @@ public record Result(
         List<Traded> markets,
         Series buyAndHold,
         List<Setting> parameters,
-        List<String> notes) implements Performance {
+        List<String> notes)
+        implements Performance {
     /** A strategy's parameter. */
     public record Setting(String strategy, String name, String value) {}
 }

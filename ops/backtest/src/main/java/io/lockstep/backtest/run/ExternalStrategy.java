@@ -1,8 +1,8 @@
 package io.lockstep.backtest.run;
 
+import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.result.Result;
-import io.lockstep.backtest.result.Trade;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import java.io.IOException;
 import java.util.function.Consumer;

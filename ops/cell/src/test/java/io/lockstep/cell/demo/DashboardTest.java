@@ -91,6 +91,8 @@ final class DashboardTest {
             shouldNameOneProfitEverywhere(you);
             you.go("report");
             you.awaitText("Reconciliation");
+            you.click("Create statement");
+            you.awaitText("Open the full statement");
             you.look("report");
             assertThat(you.obstacles()).isEmpty();
         }
@@ -264,6 +266,12 @@ final class DashboardTest {
         assertThat(before).contains("\"position\":\"", "\"time\":\"").doesNotContain(shown[0]);
         final String positions = you.ask(at("positions", shown[0]));
         assertThat(sum(positions, "\"profit\"")).as(positions).isEqualByComparingTo(profit);
+        final String statement = "fetch('/v1/statement%s?to=" + shown[0] + "').then((r) => %s)";
+        assertThat(new BigDecimal(you.ask(statement.formatted("", "r.json()).then((r) => r.profit.toFixed(8)"))))
+                .isEqualByComparingTo(profit);
+        assertThat(you.ask(statement.formatted(".csv", "r.text()")))
+                .contains("profit," + profit.stripTrailingZeros().toPlainString());
+        assertThat(you.ask(statement.formatted(".html", "r.text()"))).contains("PnL by strategy", "by hand");
         final String ledger = you.ask(at("ledger", shown[0]));
         final BigDecimal settled = sum(ledger, "\"kind\":\"(?:REALISED|FEES|FUNDING)\"[^}]*\"balance\"");
         assertThat(sum(positions, "\"open\"").subtract(settled)).as(ledger).isEqualByComparingTo(profit);

@@ -1,5 +1,6 @@
 package io.lockstep.events.pnl;
 
+import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Position;
 
@@ -22,10 +23,17 @@ public record Pnl(long realisedUnits, long unrealisedUnits, long feesUnits, long
 
     /** At the mid price; 0 without a price. */
     public static long unrealisedUnits(Shard shard) {
+        return unrealisedUnits(shard, shard.position().units(), shard.position().costUnits());
+    }
+
+    /** The same for any position in the shard's instrument. */
+    public static long unrealisedUnits(Shard shard, long units, long costUnits) {
         final long twiceMidTicks = shard.book().twiceMidTicks();
-        return shard.position().units() == 0 || twiceMidTicks == 0
-                ? 0
-                : shard.position().unrealisedUnits(shard.instrument(), twiceMidTicks / 2);
+        if (units == 0 || twiceMidTicks == 0) {
+            return 0;
+        }
+        final long valueUnits = shard.instrument().valueUnits(twiceMidTicks / 2, units);
+        return valueUnits == Money.OVERFLOW ? Money.OVERFLOW : Money.add(valueUnits, -costUnits);
     }
 
     public Pnl plus(Pnl other) {

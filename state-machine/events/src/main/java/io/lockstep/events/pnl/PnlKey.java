@@ -11,8 +11,4 @@ import java.time.LocalDate;
 public record PnlKey(LocalDate day, String strategy, String shard, int account, String asset) {
     /** Stands for operators' orders in the released output of {@code pnl} and the API. */
     public static final String MANUAL = "by hand";
-
-    PnlKey withAsset(String otherAsset) {
-        return new PnlKey(day, strategy, shard, account, otherAsset);
-    }
 }

@@ -34,6 +34,11 @@ public final class PortfolioFunds {
         }
     }
 
+    /** The strategy's allocation; 0 stands for all the cash of its accounts. */
+    public long capitalUnits() {
+        return capital.get();
+    }
+
     public long equityUnits() {
         long sum = capital.get();
         for (int i = 0; capital.get() == 0 && i < wallets.end(); i++) {

@@ -4,8 +4,9 @@ import { amount, dateTime, exact, label, percent, sign, sourceOf, sum } from '..
 import { html } from '../lib.js';
 import { cell } from '../live.js';
 import { Figure, Panel, Profit } from '../parts.js';
+import { StatementPanel } from './statement.js';
 
-export const channels = { report: 1000, profit: 1000, ledger: 1000, balances: 1000, members: 1000 };
+export const channels = { report: 1000, profit: 1000, ledger: 1000, balances: 1000, members: 1000, strategies: 1000 };
 
 /** @param {number} part @param {number} whole */
 const share = (part, whole) => (whole > 0 ? `${Math.round(percent(String(part), String(whole)))} %` : '–');
@@ -55,6 +56,7 @@ export function Page() {
       <${Figure} label="Fees">${exact(of(asset, 'fees'))}<//>
       <${Figure} label="Funding">${exact(of(asset, 'funding'))}<//>`)}</dl>
     <div class="grid">
+      <${StatementPanel} />
       <${Panel} title="Strategies" value=${report} isEmpty=${report?.data.strategies.length === 0} why="No trades yet." class="w12">
         <${Strategies} rows=${rows} activities=${report?.data.strategies ?? []} /><//>
       ${assets.slice(0, 1).map((asset) => html`<${PnlChart} key=${asset} asset=${asset} />`)}

@@ -16,6 +16,8 @@ const ACTIONS = {
   EXITING: ['FORCE_EXIT', 'STOP'],
 };
 
+const MAX_NAMED_SHARDS = 2;
+
 /** @type {Record<string, string>} */
 const NAMES = { GRACEFUL_EXIT: 'Close and stop', FORCE_EXIT: 'Close at market' };
 
@@ -43,7 +45,9 @@ function Card({ strategy, rows }) {
     ${(earned.length > 0 ? earned : [{ asset: 'no trades yet', profit: '0' }]).map(
       ({ asset, profit }) => html`<p class="big" key=${asset}><${Profit} value=${profit} /> <small>${asset}</small></p>`,
     )}
-    <p class="dim">${strategy.kind} on ${scopeName(strategy.shard)}${strategy.otherShard ? ` and ${scopeName(strategy.otherShard)}` : ''}</p>
+    ${strategy.shards.length > MAX_NAMED_SHARDS
+      ? html`<details class="dim"><summary>${strategy.kind} on ${strategy.shards.length} shards</summary>${strategy.shards.map((each) => scopeName(each)).join('; ')}</details>`
+      : html`<p class="dim">${strategy.kind} on ${strategy.shards.map((each) => scopeName(each)).join(' and ')}</p>`}
     <ul class="lines">${strategy.parameters.map((each) => html`<${Parameter} strategy=${strategy} parameter=${each} />`)}</ul>
     ${may('strategies') && html`<footer>${(ACTIONS[strategy.state] ?? []).map(
       (action) => html`<button class="small ${action === 'START' || action === 'RESUME' ? 'primary' : ''}" onClick=${() =>

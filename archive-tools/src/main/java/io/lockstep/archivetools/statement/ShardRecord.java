@@ -1,0 +1,213 @@
+package io.lockstep.archivetools.statement;
+
+import io.lockstep.archivetools.metrics.ExitType;
+import io.lockstep.archivetools.metrics.Fill;
+import io.lockstep.archivetools.metrics.Trades;
+import io.lockstep.events.pnl.Pnl;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.portfolio.OwnPosition;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The selected PnL and position on one shard. A portfolio strategy has its own position. Any other strategy sees the shard's, from its
+ * own first fill until the shard is flat.
+ */
+final class ShardRecord {
+    static final String CARRIED_IN = "carried in";
+
+    private final Shard shard;
+    private final EngineState state;
+    private final Selection selection;
+
+    private Pnl pnl = Pnl.ZERO;
+    private boolean isActive;
+    private boolean followsShard;
+    private long openingUnits;
+
+    // Since the previous booking: the changes of all strategies, and the selected fees.
+    private Pnl booked = Pnl.ZERO;
+    private long ownFeesUnits;
+
+    // As of the previous booking.
+    private long shardUnits;
+    private long shardCostUnits;
+    private long shardFeesUnits;
+    private long ownUnits;
+    private long ownRealisedUnits;
+
+    ShardRecord(Shard shard, EngineState state, Selection selection) {
+        this.shard = shard;
+        this.state = state;
+        this.selection = selection;
+        followsShard = selection.strategy() == null;
+    }
+
+    /** For a shard that exists when the period begins. */
+    void begin(String lastTrader) {
+        followsShard = selection.hasStrategy(lastTrader)
+                && (followsShard || lots(shard.position().units()) != 0);
+        remember();
+        openingUnits = units();
+        isActive = openingUnits != 0;
+    }
+
+    /** Opens the trade of a position that is open when the period begins. */
+    void carryIn(Trades trades, long nowNs) {
+        carryIn(trades, nowNs, units(), costUnits());
+    }
+
+    private void carryIn(Trades trades, long nowNs, long units, long costUnits) {
+        if (lots(units) != 0) {
+            final long ticks = shard.instrument().ticksOf(Math.abs(costUnits), Math.abs(units));
+            trades.onFill(new Fill(
+                    shard.shardId(),
+                    nowNs,
+                    0,
+                    lots(units),
+                    ticks,
+                    false,
+                    0,
+                    0,
+                    lots(units),
+                    ExitType.SIGNAL,
+                    CARRIED_IN));
+        }
+    }
+
+    /** A change in the settlement asset. */
+    void onChange(Pnl change, boolean isSelected) {
+        booked = booked.plus(change);
+        if (isSelected) {
+            pnl = pnl.plus(change);
+            ownFeesUnits += change.feesUnits();
+            isActive = true;
+        }
+    }
+
+    /**
+     * Passes a booking on to the trades. Their quantities follow the position, which a fee in the base asset reduces.
+     *
+     * @param execution null for funding and for a correction of the ledger
+     * @param isOwn whether the execution belongs to the selection
+     */
+    void onBooking(Trades trades, long nowNs, @Nullable Fill execution, boolean isOwn) {
+        final OwnPosition own = own();
+        isActive |= isOwn;
+        if (own != null) {
+            final long netUnits = own.realisedUnits() - ownRealisedUnits;
+            final long ledgerFees = isOwn ? shard.position().feesUnits() - shardFeesUnits : 0;
+            if (isOwn || ownUnits != 0) {
+                pass(trades, nowNs, execution, ownUnits, netUnits + ledgerFees, ownFeesUnits);
+            }
+        } else {
+            if (isOwn && !followsShard) {
+                followsShard = true;
+                carryIn(trades, nowNs, shardUnits, shardCostUnits);
+            }
+            if (followsShard) {
+                pass(
+                        trades,
+                        nowNs,
+                        execution,
+                        shardUnits,
+                        booked.realisedUnits() + booked.fundingUnits(),
+                        booked.feesUnits());
+                followsShard = selection.strategy() == null || lots(units()) != 0;
+            }
+        }
+        remember();
+    }
+
+    private void pass(
+            Trades trades, long nowNs, @Nullable Fill execution, long unitsBefore, long settledUnits, long feeUnits) {
+        final long lots = lots(units()) - lots(unitsBefore);
+        if (lots == 0) {
+            trades.onFunding(shard.shardId(), settledUnits - feeUnits);
+            return;
+        }
+        isActive = true;
+        trades.onFill(new Fill(
+                shard.shardId(),
+                nowNs,
+                0,
+                lots,
+                execution == null ? midTicks() : execution.priceTicks(),
+                false,
+                feeUnits,
+                settledUnits,
+                lots(units()),
+                execution == null ? ExitType.SIGNAL : execution.exitType(),
+                execution == null ? "correction" : execution.reason()));
+    }
+
+    private void remember() {
+        final OwnPosition own = own();
+        booked = Pnl.ZERO;
+        ownFeesUnits = 0;
+        shardUnits = shard.position().units();
+        shardCostUnits = shard.position().costUnits();
+        shardFeesUnits = shard.position().feesUnits();
+        ownUnits = own == null ? 0 : own.units();
+        ownRealisedUnits = own == null ? 0 : own.realisedUnits();
+    }
+
+    private @Nullable OwnPosition own() {
+        final StrategySlot slot = selection.slot(state);
+        final PortfolioLeg leg = slot == null ? null : shard.owners().find(slot.strategyId());
+        return leg == null ? null : leg.position();
+    }
+
+    /** A remainder below the quantity step cannot be traded, and counts as flat. */
+    private long lots(long units) {
+        final long step = shard.instrument().quantityStepLots();
+        return units / shard.instrument().unitsPerLot() / step * step;
+    }
+
+    /** The selected position, in 10^-8 of its asset. */
+    long units() {
+        final OwnPosition own = own();
+        return own != null ? own.units() : followsShard ? shard.position().units() : 0;
+    }
+
+    private long costUnits() {
+        final OwnPosition own = own();
+        return own != null ? own.costUnits() : followsShard ? shard.position().costUnits() : 0;
+    }
+
+    long openingUnits() {
+        return openingUnits;
+    }
+
+    long unrealisedUnits() {
+        return Pnl.unrealisedUnits(shard, units(), costUnits());
+    }
+
+    long exposureUnits() {
+        return Math.abs(costUnits() + unrealisedUnits());
+    }
+
+    long midTicks() {
+        return shard.book().twiceMidTicks() / 2;
+    }
+
+    /** In this period. */
+    Pnl pnl() {
+        return pnl;
+    }
+
+    /** Whether the selection had a position, a fill or PnL on it. */
+    boolean isActive() {
+        return isActive;
+    }
+
+    boolean isListed() {
+        return isActive || selection.mayTrade(state, shard);
+    }
+
+    Shard shard() {
+        return shard;
+    }
+}
