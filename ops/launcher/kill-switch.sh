@@ -20,7 +20,7 @@ kill_at_once() {
 
 # Sets `scope` and `members`. Fails on arguments that it does not understand, and leaves those to the JVM.
 read_kill() {
-    local config='' setting=''
+    local config='' setting='' text
     while [[ ${1:-} = --* ]]; do
         [[ $1 != --*=* ]] || set -- "${1%%=*}" "${1#*=}" "${@:2}"
         case "$1 ${2:-}" in
@@ -31,6 +31,7 @@ read_kill() {
         esac
         shift 2 || return 1
     done
+    [ -n "$config" ] || ! { read_text "${deployment:-}" && [[ $text = *deployment* ]]; } || config=$deployment
     [ "${1:-}" = kill ] && read_scope "${@:2}" && read_members "$setting" "$config"
 }
 

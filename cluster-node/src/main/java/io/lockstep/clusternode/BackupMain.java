@@ -76,7 +76,7 @@ public final class BackupMain implements Callable<Integer> {
         }
         settings.set("data-dir", to);
         return settings.run((file, all) -> {
-            final NodeConfig config = NodeConfig.load(file, all);
+            final NodeConfig config = NodeConfig.loadForBackup(file, all);
             if (config.backup() == null) {
                 throw new IllegalArgumentException(
                         "--follow needs its own address, such as --set backup=127.0.0.1:20030. Give the members the"

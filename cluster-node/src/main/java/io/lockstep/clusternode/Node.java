@@ -25,6 +25,7 @@ import io.lockstep.clusternode.peers.PeerMonitor;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.clusternode.storage.LogLengths;
+import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.PatientAeron;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.RuntimeDirectory;
@@ -119,6 +120,7 @@ public final class Node implements AutoCloseable {
 
             peers = new PeerMonitor(config, state, principals, data);
             opened.push(peers);
+            peers.awaitAllPeers(surroundings::isStopping);
             marks = new LogEndMarkers(data.path());
             marks.onStart(LogEndMarkers.bootId(), config.durability() == NodeConfig.Durability.FORCED)
                     .ifPresent(reason -> state.logLoss().arm(marks, reason));
@@ -235,7 +237,7 @@ public final class Node implements AutoCloseable {
                 .consensusChannel("aeron:udp?term-length=64k")
                 .replicationChannel("aeron:udp?endpoint=" + host + ":0")
                 .clusterClock(clock)
-                .appVersion(Levels.NEWEST)
+                .appVersion(Levels.NEWEST | (peers.createsCell() ? CellIdentity.FOLLOWS_FIRST_TERM : 0))
                 .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
                 .leaderHeartbeatTimeoutNs(config.leaderHeartbeatTimeoutNs())
                 .leaderHeartbeatIntervalNs(config.leaderHeartbeatIntervalNs())

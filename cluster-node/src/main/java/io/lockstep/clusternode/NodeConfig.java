@@ -8,9 +8,12 @@ import io.lockstep.clusternode.config.MemberAddresses;
 import io.lockstep.clusternode.config.ThreadMode;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.process.secrets.Secrets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -20,12 +23,14 @@ import org.jspecify.annotations.Nullable;
  * A member's settings; {@code ops/config/node.conf} says what each means. Durations are in nanoseconds, lengths in bytes.
  *
  * @param backup null where none follows the cell
+ * @param createBefore null if the cell that {@code cellIdentity} names already exists
  */
 public record NodeConfig(
         int id,
         MemberAddresses members,
         MemberAddresses.@Nullable Address backup,
         long cellIdentity,
+        @Nullable Instant createBefore,
         Path dataDir,
         PrincipalsSource principals,
         String strategies,
@@ -108,7 +113,15 @@ public record NodeConfig(
 
     /** @throws IllegalArgumentException or a ConfigException that says what is wrong */
     public static NodeConfig load(@Nullable Path file, List<String> settings) {
-        final Config config = ConfigFiles.load("node", file, settings);
+        return of(ConfigFiles.load("node", file, settings));
+    }
+
+    /** As {@link #load}, with the addresses that a deployment gives its backup. */
+    public static NodeConfig loadForBackup(@Nullable Path file, List<String> settings) {
+        return of(ConfigFiles.loadFor(ProcessKind.BACKUP, file, settings));
+    }
+
+    private static NodeConfig of(Config config) {
         final IdleMode idle = word(config, "idle", "backoff, sleep or spin", IdleMode::parse);
         final String backup = config.getString("backup");
         return new NodeConfig(
@@ -116,6 +129,7 @@ public record NodeConfig(
                 MemberAddresses.parse(config.getStringList("members")),
                 backup.isEmpty() ? null : MemberAddresses.Address.parse("backup", backup),
                 CellIdentity.parse(config.getString("cell-identity")),
+                Deployment.parseCreateBefore(config.getString("create-before")),
                 Path.of(config.getString("data-dir")),
                 PrincipalsSource.of(config, Secrets.of(config)),
                 config.getString("strategies"),

@@ -29,6 +29,11 @@ public interface NodeEnvironment {
         return new FreeSpace(dataDir, warnBelow);
     }
 
+    /** Whether the process was asked to stop. It ends a wait for other members. */
+    default boolean isStopping() {
+        return false;
+    }
+
     default ClusterClock clock() {
         return new NodeClock();
     }

@@ -1,5 +1,7 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.clusternode.backup.MemberReplacement;
+import io.lockstep.clusternode.peers.EmptyMemberException;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.SettingsOptions;
@@ -8,8 +10,10 @@ import io.lockstep.statemachine.wire.DivergenceException;
 import io.lockstep.strategies.MissingStrategyError;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +37,7 @@ import picocli.CommandLine.Option;
         })
 public final class NodeMain implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMain.class);
+    private static final Duration REPLACEMENT_TIMEOUT = Duration.ofSeconds(60);
 
     @Mixin
     private final SettingsOptions settings = new SettingsOptions();
@@ -40,7 +45,7 @@ public final class NodeMain implements Callable<Integer> {
     @Option(
             names = "--id",
             paramLabel = "N",
-            description = "This member's number: 0, 1 or 2 (default: the setting id, which is 0).")
+            description = "This member's number: 0, 1 or 2 (default: the deployment's member on this machine, else 0).")
     private @Nullable Integer id;
 
     @Option(
@@ -48,6 +53,12 @@ public final class NodeMain implements Callable<Integer> {
             paramLabel = "DIR",
             description = "Directory for its log and snapshots; same as --set data-dir=DIR (default: data/node-N).")
     private @Nullable Path dataDir;
+
+    @Option(
+            names = "--replace-if-empty",
+            description = "If the member has lost its data, first fetch a verified copy from the other members, as"
+                    + " replace --fetch does. Use it only where a volume cannot be left unmounted, as on Kubernetes.")
+    private boolean replacesIfEmpty;
 
     public static void main(String[] args) {
         System.exit(new CommandLine(new NodeMain()).execute(args));
@@ -63,9 +74,29 @@ public final class NodeMain implements Callable<Integer> {
         });
     }
 
-    private static int run(NodeConfig config) {
-        try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier();
-                Member member = new Member(config)) {
+    private Member start(NodeConfig config, NodeEnvironment environment) throws IOException {
+        try {
+            return new Member(config, environment);
+        } catch (EmptyMemberException e) {
+            if (!replacesIfEmpty) {
+                throw e;
+            }
+            LOG.warn("the data directory {} is empty: fetching a copy from the other members", config.dataDir());
+            new MemberReplacement(config, REPLACEMENT_TIMEOUT, LOG::info).carryOut(null, true);
+            return new Member(config, environment);
+        }
+    }
+
+    private int run(NodeConfig config) {
+        final AtomicBoolean isStopping = new AtomicBoolean();
+        final NodeEnvironment environment = new NodeEnvironment() {
+            @Override
+            public boolean isStopping() {
+                return isStopping.get();
+            }
+        };
+        try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier(() -> isStopping.set(true));
+                Member member = start(config, environment)) {
             final Thread watch = new Thread(() -> signalWhenStopped(member, barrier), "member-watch");
             watch.setDaemon(true);
             watch.start();

@@ -32,6 +32,7 @@ public final class NodeState {
     private volatile boolean caughtUp;
     private volatile long cellIdentity = CellIdentity.NONE;
     private volatile boolean awaitsFirstTerm;
+    private volatile boolean awaitsChosenIdentity;
     private volatile boolean terminated;
     private volatile @Nullable Throwable failure;
 
@@ -103,7 +104,18 @@ public final class NodeState {
 
     public void identified(long identity) {
         cellIdentity = identity;
+        awaitsChosenIdentity = false;
         awaitsFirstTerm = false;
+    }
+
+    /** The first term has begun, and the first session must bring the identity that was chosen in advance. */
+    public void awaitChosenIdentity() {
+        awaitsChosenIdentity = true;
+        awaitsFirstTerm = false;
+    }
+
+    public boolean awaitsChosenIdentity() {
+        return awaitsChosenIdentity;
     }
 
     public long cellIdentity() {

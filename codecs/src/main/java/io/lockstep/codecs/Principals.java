@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,7 @@ public final class Principals {
     private Principals() {}
 
     /**
-     * Reads the file.
+     * Reads a file, or all files of a directory whose names consist of letters, digits and hyphens.
      *
      * @throws IOException that says what is wrong with it, and never shows a secret
      */
@@ -62,21 +63,39 @@ public final class Principals {
                     + ": copy it from another member, or for a new cell make one with" + " ./lockstep principals "
                     + file);
         }
-        SecretFiles.requirePrivate(file, "600");
-        return parse(lines(file), file.toString());
+        final Principals principals = new Principals();
+        for (final Path each : Files.isDirectory(file) ? filesIn(file) : List.of(file)) {
+            SecretFiles.requirePrivate(each, "600");
+            principals.addAll(lines(each), each.toString());
+        }
+        return principals;
+    }
+
+    private static List<Path> filesIn(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            // An editor's backup file would keep a revoked secret valid.
+            return files.filter(file -> String.valueOf(file.getFileName()).matches("[\\w-]+"))
+                    .filter(Files::isRegularFile)
+                    .sorted()
+                    .toList();
+        }
     }
 
     /** @param origin where the lines come from, for errors */
     public static Principals parse(List<String> lines, String origin) throws IOException {
         final Principals principals = new Principals();
+        principals.addAll(lines, origin);
+        return principals;
+    }
+
+    private void addAll(List<String> lines, String origin) throws IOException {
         int lineNumber = 0;
         for (String line : lines) {
             lineNumber++;
             if (!line.isBlank() && !line.startsWith("#")) {
-                principals.add(line.strip().split("\\s+"), origin + " line " + lineNumber);
+                add(line.strip().split("\\s+"), origin + " line " + lineNumber);
             }
         }
-        return principals;
     }
 
     private static List<String> lines(Path file) throws IOException {
@@ -148,8 +167,8 @@ public final class Principals {
 
     /** Whether the file has the secret of a principal that was encoded with its fingerprint. */
     public boolean accepts(byte[] encodedPrincipal) {
-        return all().stream()
-                .anyMatch(principal -> Arrays.equals(principal.encodedWithFingerprint(), encodedPrincipal));
+        final byte[] encoded = CellIdentity.removeFrom(encodedPrincipal);
+        return all().stream().anyMatch(principal -> Arrays.equals(principal.encodedWithFingerprint(), encoded));
     }
 
     public static boolean hasFingerprint(byte[] encodedPrincipal) {

@@ -30,7 +30,7 @@ public final class GatewayMain implements Callable<Integer> {
     @Option(
             names = "--id",
             paramLabel = "N",
-            description = "This gateway's number (default: the setting id, which is 1).")
+            description = "This gateway's number (default: the deployment's gateway on this machine, else 1).")
     private @Nullable Integer id;
 
     @Option(

@@ -86,7 +86,7 @@ public final class MemberAccess {
 
         @Override
         public long cellIdentity() {
-            return state.cellIdentity();
+            return state.awaitsChosenIdentity() ? config.cellIdentity() : state.cellIdentity();
         }
     }
 
@@ -99,6 +99,9 @@ public final class MemberAccess {
         /** These bytes enter the log, and members below behaviour level 6 would read a fingerprint as part of the name. */
         @Override
         public byte[] encode(Principals.Principal principal) {
+            if (state.awaitsChosenIdentity()) {
+                return CellIdentity.appendTo(principal.encodedWithFingerprint(), config.cellIdentity());
+            }
             return cellIdentity() == CellIdentity.NONE ? principal.encoded() : principal.encodedWithFingerprint();
         }
 

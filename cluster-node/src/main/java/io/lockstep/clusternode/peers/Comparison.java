@@ -32,7 +32,7 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
                             + " cell: check that every volume is mounted, and the setting members. This member's data is unchanged");
         }
         for (Profile peer : peers.values()) {
-            if (!isJoined && !own.hasLog() && peer.hasLog() && peer.hasSeen(own.id())) {
+            if (!isJoined && provesLostLog(peer)) {
                 return Optional.of(emptyDirectory(own.id(), "member " + peer.id() + " has the cell's log"));
             }
         }
@@ -44,6 +44,23 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
                     + " Copy the file from one of them");
         }
         return Optional.empty();
+    }
+
+    /** Whether this member has had the cell's log, and now has none. */
+    boolean hasLostItsLog() {
+        return peers.values().stream().anyMatch(peer -> provesLostLog(peer) && !own.isOfAnotherCellThan(peer));
+    }
+
+    private boolean provesLostLog(Profile peer) {
+        return !own.hasLog() && peer.hasLog() && peer.hasSeen(own.id());
+    }
+
+    /** The addresses of the peers that did not respond. */
+    List<String> silent() {
+        return IntStream.range(0, own.members().size())
+                .filter(id -> id != own.id() && !peers.containsKey(id))
+                .mapToObj(own.members()::get)
+                .toList();
     }
 
     /** @param evidence how it is known that the cell exists */
@@ -88,11 +105,7 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
             return String.join("; ", differences());
         }
         if (peers.size() + 1 < majority()) {
-            final List<String> silent = IntStream.range(0, own.members().size())
-                    .filter(id -> id != own.id() && !peers.containsKey(id))
-                    .mapToObj(own.members()::get)
-                    .toList();
-            return "no majority is reachable: " + silent
+            return "no majority is reachable: " + silent()
                     + " do not respond. Start them, or check the setting members and" + " that the firewall allows UDP";
         }
         return "a majority responds and has the same settings, so this member is probably replaying or fetching the log. If"

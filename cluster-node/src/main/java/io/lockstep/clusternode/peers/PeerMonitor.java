@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public final class PeerMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
     private static final long FIRST_JOINING_WARNING_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long JOINING_WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long PEER_POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long ALL_MEMBERS = -1;
 
     private final NodeConfig config;
@@ -42,6 +45,7 @@ public final class PeerMonitor implements AutoCloseable {
     private final PrincipalsFile principals;
     private final DataDirectory data;
     private final CellPin pin;
+    private final boolean createsCell;
     private final Path membersSeenFile;
     private final @Nullable ProfilePort port;
     private final ErrorLines errors =
@@ -63,20 +67,65 @@ public final class PeerMonitor implements AutoCloseable {
         this.data = data;
         hasLog = isLogPresent();
         pin = CellPin.storedIn(data.path(), config.cellIdentity());
-        if (!hasLog && pin.identity() != CellIdentity.NONE) {
-            throw new IOException(Comparison.emptyDirectory(
-                    config.id(), "cell-identity names the existing cell " + CellIdentity.format(pin.identity())));
+        createsCell = !hasLog && pin.identity() != CellIdentity.NONE;
+        if (createsCell) {
+            requireCreationAllowed();
         }
         membersSeenFile = data.path().resolve("members-seen");
         membersSeen = readMembersSeen();
-        final String refusal = compare().refusal(false).orElse(null);
-        if (refusal != null) {
-            throw new IOException(refusal);
-        }
+        requireAdmission(compare());
         if (!hasLog) {
             ForcedLog.write(membersSeenFile, Long.toString(membersSeen));
         }
         port = openPort();
+    }
+
+    private void requireCreationAllowed() throws EmptyMemberException {
+        final Instant deadline = config.createBefore();
+        final String identity = CellIdentity.format(pin.identity());
+        if (deadline == null || Files.exists(data.path().resolve(CellPin.FILE_NAME))) {
+            throw new EmptyMemberException(
+                    Comparison.emptyDirectory(config.id(), "cell-identity names the existing cell " + identity));
+        }
+        if (Instant.now().isAfter(deadline)) {
+            throw new EmptyMemberException(Comparison.emptyDirectory(
+                            config.id(), "the cell " + identity + " could be created only before " + deadline)
+                    + ". If the cell has never run, set create-before to a future time");
+        }
+    }
+
+    private void requireAdmission(Comparison comparison) throws IOException {
+        final String refusal = comparison.refusal(false).orElse(null);
+        if (refusal != null) {
+            throw comparison.hasLostItsLog() ? new EmptyMemberException(refusal) : new IOException(refusal);
+        }
+    }
+
+    /** A member that is down may hold the log of this very cell, which an empty majority must not create again. */
+    public void awaitAllPeers(BooleanSupplier isStopping) throws IOException {
+        long warningNs = System.nanoTime() + FIRST_JOINING_WARNING_NS;
+        while (createsCell) {
+            final Comparison comparison = compare();
+            requireAdmission(comparison);
+            if (comparison.silent().isEmpty()) {
+                return;
+            }
+            if (isStopping.getAsBoolean()) {
+                throw new IOException("stopped while waiting for the members " + comparison.silent());
+            }
+            if (System.nanoTime() - warningNs > 0) {
+                warningNs = System.nanoTime() + JOINING_WARNING_INTERVAL_NS;
+                LOG.warn(
+                        "a new cell is created only when all members run, and {} do not respond. Start them, or check that the firewall allows UDP",
+                        comparison.silent());
+            }
+            LockSupport.parkNanos(PEER_POLL_NS);
+        }
+    }
+
+    /** Whether this member has started on an empty directory, to create the cell with the configured identity. */
+    public boolean createsCell() {
+        return createsCell;
     }
 
     /** A log without this file was copied, or written by an older build: its cell is established. */

@@ -90,6 +90,9 @@ public final class EngineService implements ClusteredService {
         input(timestamp, () -> {
             heartbeat.begin();
             host().onSessionOpened(cluster().logPosition(), timestamp, session.id(), session.encodedPrincipal());
+            if (nodeState.awaitsChosenIdentity()) {
+                identifyCell(timestamp);
+            }
         });
     }
 
@@ -143,7 +146,11 @@ public final class EngineService implements ClusteredService {
 
     private void identifyCell(long timestamp) {
         host().identifyCell(timestamp);
-        nodeState.identified(host().cellIdentity());
+        if (host().awaitsChosenIdentity()) {
+            nodeState.awaitChosenIdentity();
+        } else {
+            nodeState.identified(host().cellIdentity());
+        }
     }
 
     private void closeRevokedSessions(long timestamp) {

@@ -6,19 +6,23 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
-import java.nio.file.Files;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.DerivedSettings;
+import io.lockstep.process.deployment.ProcessKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process's settings: the annotated file under {@code ops/config} holds every setting and its default, a file of the
- * user's may set some of them otherwise, and {@code --set path=value} has the last word.
+ * Loads a process's settings. From lowest to highest precedence: the defaults in {@code ops/config}, the values derived from a
+ * deployment, the user's file, and {@code --set path=value}.
  */
 public final class ConfigFiles {
     private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\{\\??([^}]+)}");
@@ -26,35 +30,87 @@ public final class ConfigFiles {
     private ConfigFiles() {}
 
     /**
-     * Reads the settings of one process.
+     * Loads one section.
      *
-     * @param name of the annotated file and of the object in it, "node" say
-     * @param file the user's; null is none
-     * @param settings each {@code path=value}, the path without the leading name
-     * @throws ConfigException that says what is wrong and where
+     * @param name of the section and of its file in {@code ops/config}, such as "node"
+     * @param file the user's; null for none
+     * @param settings each {@code path=value}, the path without the section's name
+     * @throws RuntimeException that names the invalid setting
      */
     public static Config load(String name, @Nullable Path file, List<String> settings) {
-        final Config defaults = ConfigFactory.parseResources(
-                ConfigFiles.class.getClassLoader(),
-                "io/lockstep/config/" + name + ".conf",
-                ConfigParseOptions.defaults().setAllowMissing(false));
-        Config ours = ConfigFactory.empty();
-        if (file != null) {
-            if (!Files.isReadable(file)) {
-                throw new ConfigException.Generic("cannot read the configuration file " + file);
-            }
-            ours = parse(file);
+        final ProcessKind kind = Stream.of(ProcessKind.values())
+                .filter(each -> each.section().equals(name))
+                .findFirst()
+                .orElse(null);
+        return load(name, kind, file, settings);
+    }
+
+    /** As {@link #load}, for a process that shares its section with another kind. */
+    public static Config loadFor(ProcessKind kind, @Nullable Path file, List<String> settings) {
+        return load(kind.section(), kind, file, settings);
+    }
+
+    private static Config load(String name, @Nullable ProcessKind kind, @Nullable Path file, List<String> settings) {
+        final SettingsFile parsed =
+                file == null ? new SettingsFile(ConfigFactory.empty(), List.of()) : SettingsFile.read(file);
+        final Config explicit = explicit(name, parsed, settings);
+        final Config defaults = defaults(name);
+        final Config underived = explicit.withFallback(defaults).resolve().getConfig(name);
+        if (file == null || !parsed.isDeployment() || name.equals(Deployment.SECTION)) {
+            return underived;
         }
-        ours = parse(name, settings).withFallback(ours);
+        final Config derived = new DerivedSettings(
+                        Deployment.load(file), underived, path -> isSet(explicit, name + "." + path))
+                .of(name, kind);
+        return explicit.withFallback(derived.atKey(name))
+                .withFallback(defaults)
+                .resolve()
+                .getConfig(name);
+    }
+
+    /** @throws ConfigException if a section of the file has an unknown setting */
+    public static void requireKnownSettings(String name, SettingsFile file) {
+        explicit(name, file, List.of());
+    }
+
+    private static Config explicit(String name, SettingsFile file, List<String> settings) {
+        final Config overrides = parse(name, settings);
+        final Config explicit = overrides.withFallback(file.forSection(name));
         final List<String> unknown = new ArrayList<>();
-        findUnknown("", ours.root(), defaults.root(), unknown);
+        findUnknown("", explicit.root(), defaults(name).root(), unknown);
+        unknown.remove(Deployment.SECTION);
         if (!unknown.isEmpty()) {
-            unknown.removeAll(referenced(ours));
+            unknown.removeAll(referenced(overrides.withFallback(file.content())));
         }
         if (!unknown.isEmpty()) {
             throw new ConfigException.Generic("unknown settings " + unknown + ": see ops/config/" + name + ".conf");
         }
-        return ours.withFallback(defaults).resolve().getConfig(name);
+        return explicit;
+    }
+
+    /** An optional substitution of an undefined variable sets nothing. */
+    private static boolean isSet(Config explicit, String path) {
+        try {
+            return explicit.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true))
+                    .hasPath(path);
+        } catch (ConfigException.NotResolved _) {
+            return true;
+        }
+    }
+
+    static boolean isSection(String name) {
+        return name.matches("[a-z]+") && ConfigFiles.class.getClassLoader().getResource(resource(name)) != null;
+    }
+
+    private static Config defaults(String name) {
+        return ConfigFactory.parseResources(
+                ConfigFiles.class.getClassLoader(),
+                resource(name),
+                ConfigParseOptions.defaults().setAllowMissing(false));
+    }
+
+    private static String resource(String name) {
+        return "io/lockstep/config/" + name + ".conf";
     }
 
     /** The paths that substitutions refer to, with their parents. Such helper keys are in use, so they are no typing errors. */
@@ -70,14 +126,6 @@ public final class ConfigFiles {
                     }
                 });
         return paths;
-    }
-
-    private static Config parse(Path file) {
-        try {
-            return ConfigFactory.parseFile(file.toFile());
-        } catch (StackOverflowError e) {
-            throw new ConfigException.Generic("brackets are nested too deeply in " + file, e);
-        }
     }
 
     /** A length in bytes that is less than 2 GiB. @throws ConfigException that names it where it is more */
@@ -112,7 +160,9 @@ public final class ConfigFiles {
             final ConfigValue standard = defaults.get(entry.getKey());
             if (standard == null) {
                 unknown.add(name);
-            } else if (entry.getValue() instanceof ConfigObject object && standard instanceof ConfigObject standards) {
+            } else if (entry.getValue() instanceof ConfigObject object
+                    && standard instanceof ConfigObject standards
+                    && !standards.isEmpty()) { // an empty default is a map with keys of the user's choice
                 findUnknown(name, object, standards, unknown);
             }
         }

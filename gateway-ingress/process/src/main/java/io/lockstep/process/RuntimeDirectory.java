@@ -160,7 +160,8 @@ public final class RuntimeDirectory implements AutoCloseable {
         return disk;
     }
 
-    private static void removeLeftovers(Path parent) {
+    /** Synchronised, because two threads of one JVM cannot both try to lock a file. */
+    private static synchronized void removeLeftovers(Path parent) {
         try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(parent, PREFIX + "*")) {
             for (Path leftover : leftovers) {
                 if (!OWN.contains(leftover)

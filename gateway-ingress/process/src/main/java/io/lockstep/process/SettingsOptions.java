@@ -1,5 +1,7 @@
 package io.lockstep.process;
 
+import io.lockstep.process.status.ProcessInfo;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.ArrayList;
@@ -10,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options by which every process takes its settings, {@code --config} and {@code --set}; and how it begins with them. */
+/** The options {@code --config} and {@code --set} of every process. */
 public final class SettingsOptions {
     /** Makes a process ready to run. */
     @FunctionalInterface
@@ -30,7 +32,8 @@ public final class SettingsOptions {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "A file with the settings that differ from the defaults.")
+            description =
+                    "The deployment file (default: lockstep.conf), or a file with the settings that differ from the defaults.")
     private @Nullable Path file;
 
     @Option(names = "--set", paramLabel = "PATH=VALUE", description = "Changes one setting; may be repeated.")
@@ -39,29 +42,42 @@ public final class SettingsOptions {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
-    /** Has the last word on a setting: it has an option of its own, which is null where it was not given. */
+    /** Overrides a setting with the value of its own option, unless that is null. */
     public void set(String path, @Nullable Object value) {
         if (value != null) {
             add(path + "=" + value);
         }
     }
 
-    /** Has the last word on a setting: {@code path=value}. */
+    /** Overrides a setting: {@code path=value}. */
     public void add(String setting) {
         settings.add(setting);
     }
 
-    /** @return the process's exit code; 2 where the settings are wrong, after saying how */
+    /** @return the process's exit code; 2 after printing why the settings are invalid */
     public int run(Preparation preparation) {
         cacheHostNamesBriefly();
         final IntSupplier process;
         try {
-            process = preparation.prepare(file, settings);
+            final Path chosen = SettingsFile.orDefault(file);
+            if (chosen != null && Files.isReadable(chosen)) {
+                inspect(chosen);
+            }
+            process = preparation.prepare(chosen, settings);
         } catch (RuntimeException e) {
             System.err.println((command == null ? "lockstep" : command.name()) + ": " + e.getMessage());
             return WRONG_SETTINGS;
         }
         return process.getAsInt();
+    }
+
+    private static void inspect(Path chosen) {
+        final SettingsFile parsed = SettingsFile.read(chosen);
+        parsed.missingIncludes()
+                .forEach(name -> System.err.println("warning: " + SettingsFile.missingIncludeMessage(chosen, name)));
+        if (parsed.isDeployment()) {
+            ProcessInfo.startedWith(parsed.checksums());
+        }
     }
 
     /** A restarted container returns under its name at a new address. The JVM reads these properties at its first lookup. */

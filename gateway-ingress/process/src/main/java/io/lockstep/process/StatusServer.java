@@ -3,6 +3,7 @@ package io.lockstep.process;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.lockstep.process.status.ProcessInfo;
 import io.lockstep.process.status.StatusJson;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.exporter.common.TextFormat;
@@ -62,6 +63,9 @@ public final class StatusServer implements AutoCloseable {
                 "/metrics", exchange -> answer(exchange, 200, TextFormat.CONTENT_TYPE_004, text(registry)));
         server.createContext(
                 "/status", exchange -> answer(exchange, 200, "application/json", StatusJson.write(status.get())));
+        server.createContext(
+                ProcessInfo.ROUTE,
+                exchange -> answer(exchange, 200, "application/json", StatusJson.write(ProcessInfo.now())));
         server.createContext("/health", exchange -> {
             final boolean healthy = isAlive.getAsBoolean() && isHealthy.get();
             final String more = warning.get();

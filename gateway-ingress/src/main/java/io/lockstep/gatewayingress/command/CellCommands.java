@@ -28,6 +28,9 @@ final class CellCommands {
         @Option(names = "--prune", description = "Also stop the strategies that the file no longer lists.")
         boolean prune;
 
+        @Option(names = "--if-new", description = "Do nothing if the cell already has shards.")
+        boolean ifNew;
+
         @Option(
                 names = "--cache",
                 paramLabel = "DIR",
@@ -72,7 +75,9 @@ final class CellCommands {
                 return parent.fail(2, e);
             }
             return parent.run(
-                    commands -> new CellApply(commands.desk(), cell, commands.timeoutNs(), history).apply(prune));
+                    commands -> ifNew && !commands.directory().shards().isEmpty()
+                            ? "the cell already has shards: nothing was applied"
+                            : new CellApply(commands.desk(), cell, commands.timeoutNs(), history).apply(prune));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.process.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,14 +74,15 @@ public final class CommandMain {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "A file with the settings that differ from ops/config/operator.conf.")
+            description =
+                    "The deployment file (default: lockstep.conf), or a file with the settings that differ from ops/config/operator.conf.")
     private @Nullable Path config;
 
     @Option(
             names = "--cell",
             paramLabel = "FILE",
             description =
-                    "For apply: a file with the settings that differ from ops/config/cell.conf. Other commands query the cell.")
+                    "For apply: a file with the settings that differ from ops/config/cell.conf (default: the deployment file). Other commands query the cell.")
     private @Nullable Path cell;
 
     @Option(
@@ -112,7 +114,12 @@ public final class CommandMain {
 
     @Nullable
     Path cellFile() {
-        return cell;
+        return cell == null ? deploymentFile() : cell;
+    }
+
+    @Nullable
+    Path deploymentFile() {
+        return SettingsFile.ifDeployment(SettingsFile.orDefault(config));
     }
 
     Connector connector() {
@@ -128,7 +135,7 @@ public final class CommandMain {
     int withConfig(ToIntFunction<OperatorConfig> command) {
         final OperatorConfig operatorConfig;
         try {
-            operatorConfig = OperatorConfig.load(config, settings);
+            operatorConfig = OperatorConfig.load(SettingsFile.orDefault(config), settings);
         } catch (RuntimeException e) {
             return fail(2, e);
         }

@@ -5,9 +5,13 @@ import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +26,7 @@ final class Kill {
     private final PrintWriter out;
     private final PrintWriter err;
     private final LocalGateways gateways;
+    private @Nullable Path deploymentFile;
 
     Kill(OperatorConfig config, CommandMain.Connector connector, PrintWriter out, PrintWriter err) {
         this.config = config;
@@ -29,6 +34,12 @@ final class Kill {
         this.out = out;
         this.err = err;
         gateways = new LocalGateways(new MemberAddresses(config.cluster().members(), InetAddress::getAllByName));
+    }
+
+    /** A deployment names the gateways, which a person's own secret file does not. */
+    Kill withDeployment(@Nullable Path file) {
+        deploymentFile = file;
+        return this;
     }
 
     /** @return the exit code: 0 if the halt is in the log */
@@ -98,6 +109,11 @@ final class Kill {
     }
 
     private List<String> gatewayPrincipals() {
+        if (deploymentFile != null) {
+            return Deployment.load(deploymentFile).all(ProcessKind.GATEWAY).stream()
+                    .map(DeployedProcess::name)
+                    .toList();
+        }
         final List<String> names = new ArrayList<>();
         try {
             final Principals principals = config.principals().read();

@@ -39,6 +39,7 @@ final class RiskCommands {
                             parent.connector(),
                             spec.commandLine().getOut(),
                             spec.commandLine().getErr())
+                    .withDeployment(parent.deploymentFile())
                     .run(new HaltTrading(scope.shard, scope.account(), scope.strategy)));
         }
     }

@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.feed;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.process.SettingsFile;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
 import java.nio.file.Path;
@@ -34,10 +35,17 @@ public final class FeedMain implements Callable<Integer> {
     private final SettingsOptions settings = new SettingsOptions();
 
     @Option(
+            names = "--id",
+            paramLabel = "N",
+            description =
+                    "This feed's number; same as --set source-id=N (default: the deployment's feed on this machine, else 1).")
+    private @Nullable Integer id;
+
+    @Option(
             names = "--cell",
             paramLabel = "FILE",
             description =
-                    "The cell file (default: ops/config/cell.conf). Instruments that are added to it are published without a restart.")
+                    "The cell file (default: the deployment file, else ops/config/cell.conf). Instruments that are added to it are published without a restart.")
     private @Nullable Path cell;
 
     @Option(
@@ -62,10 +70,12 @@ public final class FeedMain implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        settings.set("source-id", id);
         settings.set("source", source);
         settings.set("speed", speed);
         return settings.run((file, all) -> {
             final FeedConfig config = FeedConfig.load(file, all);
+            cell = cell == null ? SettingsFile.ifDeployment(file) : cell;
             final List<InstrumentKey> keys = instruments();
             return () -> WorkLoop.run(
                     "feed", () -> new FeedProcess(config, keys, cell == null ? () -> keys : this::instruments));

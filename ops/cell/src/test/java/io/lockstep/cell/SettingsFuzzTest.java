@@ -9,6 +9,7 @@ import io.lockstep.gatewayegress.GatewayConfig;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.feed.FeedConfig;
+import io.lockstep.process.deployment.Deployment;
 import io.lockstep.venue.VenueConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +33,7 @@ final class SettingsFuzzTest {
 
     static Stream<byte[]> shipped() throws IOException {
         final Stream.Builder<byte[]> files = Stream.builder();
-        for (final String name : List.of("cell", "feed", "gateway", "node", "operator", "venue")) {
+        for (final String name : List.of("cell", "deployment", "feed", "gateway", "node", "operator", "venue")) {
             final String text = Files.readString(SHIPPED.resolve(name + ".conf"));
             files.add((name.charAt(0) + text.replaceAll("(?m)^ *#.*\n", "")).getBytes(StandardCharsets.UTF_8));
         }
@@ -55,6 +56,7 @@ final class SettingsFuzzTest {
 
     private static Record load(char whose, Path file) {
         return switch (whose) {
+            case 'd' -> Deployment.load(file);
             case 'f' -> FeedConfig.load(file, List.of());
             case 'g' -> GatewayConfig.load(file, List.of());
             case 'n' -> NodeConfig.load(file, List.of());

@@ -23,7 +23,18 @@ final class ReferencePagesTest {
     private static final Path OPS = Path.of(System.getProperty("lockstep.root", ".."), "ops");
     private static final int WIDTH = 120;
     private static final List<String> SETTINGS = List.of(
-            "node", "feed", "gateway", "edge", "connect", "operator", "record", "history", "venue", "live", "vault");
+            "deployment",
+            "node",
+            "feed",
+            "gateway",
+            "edge",
+            "connect",
+            "operator",
+            "record",
+            "history",
+            "venue",
+            "live",
+            "vault");
 
     private final StringBuilder page = new StringBuilder();
 

@@ -37,6 +37,7 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
     private long inputCount;
     private long checkpointIndex;
     private long cellIdentity = CellIdentity.NONE;
+    private boolean awaitsChosenIdentity;
     private boolean checkpointRequested;
 
     public EngineHost(
@@ -59,12 +60,17 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
 
     @Override
     public void onNewTerm(int leaderMemberId, int newestLevel) {
-        engine.onNewTerm(leaderMemberId, newestLevel, inputCount == 0);
+        awaitsChosenIdentity |= inputCount == 0 && (newestLevel & CellIdentity.FOLLOWS_FIRST_TERM) != 0;
+        engine.onNewTerm(leaderMemberId, newestLevel & ~CellIdentity.FOLLOWS_FIRST_TERM, inputCount == 0);
     }
 
     @Override
     public void onSessionOpened(long newPosition, long timeNs, long sessionId, byte[] encodedPrincipal) {
         final var role = Principals.role(encodedPrincipal);
+        if (awaitsChosenIdentity) {
+            awaitsChosenIdentity = false;
+            cellIdentity = cellIdentity == CellIdentity.NONE ? CellIdentity.in(encodedPrincipal) : cellIdentity;
+        }
         position = newPosition;
         engine.onTime(timeNs);
         if (role != null) {
@@ -101,9 +107,16 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
 
     /** Members call this at each term and timer entry. The first such entry at level 6 gives the cell its identity. */
     public void identifyCell(long timeNs) {
-        if (cellIdentity == CellIdentity.NONE && state.levels().has(Behaviour.CELL_IDENTITY)) {
+        if (cellIdentity == CellIdentity.NONE
+                && !awaitsChosenIdentity
+                && state.levels().has(Behaviour.CELL_IDENTITY)) {
             cellIdentity = CellIdentity.at(timeNs);
         }
+    }
+
+    /** Whether the next session brings the identity: see {@link CellIdentity#FOLLOWS_FIRST_TERM}. */
+    public boolean awaitsChosenIdentity() {
+        return awaitsChosenIdentity;
     }
 
     public long cellIdentity() {

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** Binds a process to one cell: the configured one, else the one stored in its data directory, else the first one it connects to. */
 public final class CellPin {
     private static final Logger LOG = LoggerFactory.getLogger(CellPin.class);
-    private static final String FILE_NAME = "cell-identity";
+    public static final String FILE_NAME = "cell-identity";
 
     private final @Nullable Path file;
     private final boolean isConfigured;

@@ -8,6 +8,7 @@ import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
 import io.lockstep.history.command.CacheOption;
+import io.lockstep.process.SettingsFile;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.JarUpload;
 import io.lockstep.strategies.StrategyJar;
@@ -82,7 +83,7 @@ final class DeployCommand implements Callable<Integer> {
         final OperatorConfig operator;
         final CellConfig cellConfig;
         try {
-            operator = OperatorConfig.load(config, settings);
+            operator = OperatorConfig.load(SettingsFile.orDefault(config), settings);
             cellConfig = cell == null ? null : CellConfig.load(cell, List.of());
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(e.getMessage(), e);

@@ -1,0 +1,185 @@
+package io.lockstep.process.deployment;
+
+import com.typesafe.config.Config;
+import io.lockstep.codecs.CellIdentity;
+import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.HostPort;
+import io.lockstep.process.SettingsFile;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The section {@code deployment} of a settings file, which {@code ops/config/deployment.conf} documents. Paths are absolute.
+ *
+ * @param createBefore null if the cell already exists
+ * @param secrets a directory, or a secret reference
+ * @param processes in the order in which they start
+ */
+public record Deployment(
+        Path file,
+        String name,
+        long cellIdentity,
+        @Nullable Instant createBefore,
+        Path dataDir,
+        String secrets,
+        String strategies,
+        String zookeeper,
+        List<DeployedProcess> processes) {
+    public static final String SECTION = "deployment";
+
+    /** A gateway's source id is ten times its id, and that of operators is 200. */
+    private static final int MAX_GATEWAY_ID = 19;
+
+    private static final int MAX_FEED_ID = 9;
+    private static final int MAX_PORT = 65_535;
+    private static final Pattern SECRET_REFERENCE = Pattern.compile("(file|env|vault):.*");
+
+    public Deployment {
+        if (!name.matches("[a-z0-9][a-z0-9-]{0,62}")) {
+            throw new IllegalArgumentException(
+                    "deployment.name must be 1 to 63 lower-case letters, digits and hyphens, but is \"" + name + "\"");
+        }
+        final long members = processes.stream()
+                .filter(process -> process.kind() == ProcessKind.MEMBER)
+                .count();
+        if (members % 2 == 0) {
+            throw new IllegalArgumentException(
+                    "deployment.members must list an odd number of addresses, usually 3, but lists " + members);
+        }
+        requireDistinctPorts(processes);
+    }
+
+    /** @throws RuntimeException that names the invalid setting */
+    public static Deployment load(Path file) {
+        if (!SettingsFile.read(file).isDeployment()) {
+            throw new IllegalArgumentException(
+                    file + " has no section \"deployment\". Create a deployment file with ./lockstep init");
+        }
+        final Config config = ConfigFiles.load(SECTION, file, List.of());
+        final Path absolute = file.toAbsolutePath().normalize();
+        final Path dataDir =
+                absolute.resolveSibling(config.getString("data-dir")).normalize();
+        final String secrets = config.getString("secrets");
+        final String strategies = config.getString("strategies");
+        return new Deployment(
+                absolute,
+                config.getString("name"),
+                CellIdentity.parse(config.getString("cell-identity")),
+                parseCreateBefore(config.getString("create-before")),
+                dataDir,
+                SECRET_REFERENCE.matcher(secrets).matches()
+                        ? secrets
+                        : absolute.resolveSibling(secrets).toString(),
+                (strategies.isEmpty() ? dataDir.resolve("strategies") : absolute.resolveSibling(strategies)).toString(),
+                config.getString("zookeeper"),
+                processes(config));
+    }
+
+    /** Null for an empty text. */
+    public static @Nullable Instant parseCreateBefore(String text) {
+        try {
+            return text.isEmpty() ? null : Instant.parse(text);
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException(
+                    "create-before must be a time such as \"2030-01-31T12:00:00Z\", but is \"" + text + "\"", e);
+        }
+    }
+
+    private static List<DeployedProcess> processes(Config config) {
+        final List<DeployedProcess> all = new ArrayList<>();
+        all.addAll(listed(config, "members", ProcessKind.MEMBER, 0));
+        all.addAll(single(config, "paper-venue", ProcessKind.VENUE));
+        all.addAll(numbered(config, "feeds", ProcessKind.FEED, MAX_FEED_ID));
+        all.addAll(numbered(config, "gateways", ProcessKind.GATEWAY, MAX_GATEWAY_ID));
+        all.addAll(single(config, "backup", ProcessKind.BACKUP));
+        all.addAll(single(config, "edge", ProcessKind.EDGE));
+        all.addAll(listed(config, "connectors", ProcessKind.CONNECT, 1));
+        return List.copyOf(all);
+    }
+
+    private static List<DeployedProcess> listed(Config config, String path, ProcessKind kind, int firstId) {
+        final List<String> addresses = config.getStringList(path);
+        return IntStream.range(0, addresses.size())
+                .mapToObj(index -> parse(path, kind, firstId + index, addresses.get(index)))
+                .toList();
+    }
+
+    private static List<DeployedProcess> single(Config config, String path, ProcessKind kind) {
+        final String address = config.getString(path);
+        return address.isEmpty() ? List.of() : List.of(parse(path, kind, 0, address));
+    }
+
+    private static List<DeployedProcess> numbered(Config config, String path, ProcessKind kind, int maxId) {
+        final List<DeployedProcess> all = new ArrayList<>();
+        config.getObject(path).forEach((id, address) -> {
+            if (!id.matches("[1-9][0-9]?") || Integer.parseInt(id) > maxId) {
+                throw new IllegalArgumentException(
+                        "the ids in deployment." + path + " must be 1 to " + maxId + ", but one is \"" + id + "\"");
+            }
+            all.add(parse(path + "." + id, kind, Integer.parseInt(id), String.valueOf(address.unwrapped())));
+        });
+        all.sort(Comparator.comparingInt(DeployedProcess::id));
+        return all;
+    }
+
+    private static DeployedProcess parse(String path, ProcessKind kind, int id, String text) {
+        final String setting = SECTION + "." + path;
+        final DeployedProcess process = new DeployedProcess(kind, id, HostPort.parse(setting, text));
+        if (process.address().port() == 0 || process.ports().getLast() > MAX_PORT) {
+            throw new IllegalArgumentException(setting + " is " + text + ", but all ports of " + process.name()
+                    + " must be between 1 and " + MAX_PORT);
+        }
+        if (process.host().equals("0.0.0.0") || process.host().equals("[::]")) {
+            throw new IllegalArgumentException(setting + " is " + text
+                    + ", but must be the address at which other processes reach " + process.name());
+        }
+        return process;
+    }
+
+    private static void requireDistinctPorts(List<DeployedProcess> processes) {
+        final Map<HostPort, DeployedProcess> users = new HashMap<>();
+        for (final DeployedProcess process : processes) {
+            for (final int port : process.ports()) {
+                final HostPort address = new HostPort(process.host(), port);
+                final DeployedProcess other = users.put(address, process);
+                if (other != null) {
+                    throw new IllegalArgumentException(other.name() + " and " + process.name() + " both use " + address
+                            + ": move one of them. Members and the backup use ten ports each");
+                }
+            }
+        }
+    }
+
+    public List<DeployedProcess> all(ProcessKind kind) {
+        return processes.stream().filter(process -> process.kind() == kind).toList();
+    }
+
+    /** The processes whose host is this machine. */
+    public List<DeployedProcess> local() {
+        return processes.stream().filter(DeployedProcess::isLocal).toList();
+    }
+
+    public List<String> hosts() {
+        return processes.stream().map(DeployedProcess::host).distinct().toList();
+    }
+
+    /** Empty if the secrets are given by a reference. */
+    public Optional<Path> secretsDirectory() {
+        return SECRET_REFERENCE.matcher(secrets).matches() ? Optional.empty() : Optional.of(Path.of(secrets));
+    }
+
+    /** The directory that a process writes to. */
+    public Path dataDirOf(DeployedProcess process) {
+        return dataDir.resolve(process.kind() == ProcessKind.MEMBER ? "node-" + process.id() : process.name());
+    }
+}

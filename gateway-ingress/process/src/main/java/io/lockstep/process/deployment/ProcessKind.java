@@ -1,0 +1,52 @@
+package io.lockstep.process.deployment;
+
+import java.util.Locale;
+
+/** The kinds of process that a deployment lists, in the order in which they start. */
+public enum ProcessKind {
+    MEMBER("node", "node", 6),
+    VENUE("venue-simulator", "venue", 2),
+    FEED("feed", "feed", 0),
+    GATEWAY("gateway", "gateway", 0),
+    BACKUP("backup", "node", 6),
+    EDGE("edge", "edge", 0),
+    CONNECT("connect", "connect", 0);
+
+    private final String command;
+    private final String section;
+    private final int statusPortOffset;
+
+    ProcessKind(String command, String section, int statusPortOffset) {
+        this.command = command;
+        this.section = section;
+        this.statusPortOffset = statusPortOffset;
+    }
+
+    /** The subcommand that runs it. */
+    public String command() {
+        return command;
+    }
+
+    /** The section of a settings file that it reads. */
+    public String section() {
+        return section;
+    }
+
+    int statusPortOffset() {
+        return statusPortOffset;
+    }
+
+    /** Whether its command takes {@code --id}. */
+    public boolean hasIdOption() {
+        return this == MEMBER || this == FEED || this == GATEWAY;
+    }
+
+    /** Whether it uses the nine ports after its own. */
+    public boolean usesPortBlock() {
+        return this == MEMBER || this == BACKUP;
+    }
+
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,29 @@
+package io.lockstep.process.status;
+
+import io.lockstep.codecs.Release;
+import io.lockstep.process.ProcessClock;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * {@code /info} of every process: what {@code doctor} and {@code upgrade} compare between machines.
+ *
+ * @param instance differs for each start of the process
+ * @param timeMicros by the process's own clock, since 1970
+ * @param settings the checksum of each section of its deployment file as it was at the start; empty without such a file
+ */
+public record ProcessInfo(String version, String instance, long timeMicros, Map<String, String> settings) {
+    public static final String ROUTE = "/info";
+
+    private static final String INSTANCE = ProcessHandle.current().pid() + "-" + ProcessClock.epochMs();
+    private static volatile Map<String, String> startSettings = Map.of();
+
+    public static void startedWith(Map<String, String> checksums) {
+        startSettings = checksums;
+    }
+
+    public static ProcessInfo now() {
+        return new ProcessInfo(
+                Release.VERSION, INSTANCE, TimeUnit.NANOSECONDS.toMicros(ProcessClock.epochNs()), startSettings);
+    }
+}

@@ -1,0 +1,56 @@
+package io.lockstep.cell.deploy;
+
+import com.typesafe.config.ConfigException;
+import io.lockstep.codecs.FileErrors;
+import io.lockstep.process.SettingsFile;
+import io.lockstep.process.deployment.Deployment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** A command that works on a deployment file. Invalid settings end it with exit code 2, and other errors with 1. */
+@SuppressWarnings("NullAway.Init")
+public abstract class DeploymentCommand implements Callable<Integer> {
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "The deployment file (default: $LOCKSTEP_CONFIG, ./lockstep.conf or /etc/lockstep/lockstep.conf).")
+    private @Nullable Path file;
+
+    @Spec
+    private CommandSpec spec;
+
+    /** @return the exit code */
+    protected abstract int run() throws IOException;
+
+    @Override
+    public final Integer call() {
+        try {
+            return run();
+        } catch (ConfigException | IllegalArgumentException e) {
+            spec.commandLine().getErr().println(spec.name() + ": " + e.getMessage());
+            return 2;
+        } catch (IOException e) {
+            spec.commandLine().getErr().println(spec.name() + ": " + FileErrors.text(e));
+            return 1;
+        }
+    }
+
+    protected final Deployment deployment() {
+        final Path found = SettingsFile.orDefault(file);
+        if (found == null) {
+            throw new IllegalArgumentException("there is no deployment file. Create lockstep.conf with ./lockstep init,"
+                    + " or name one with --config FILE or LOCKSTEP_CONFIG");
+        }
+        return Deployment.load(found);
+    }
+
+    protected final void print(String line) {
+        spec.commandLine().getOut().println(line);
+    }
+}

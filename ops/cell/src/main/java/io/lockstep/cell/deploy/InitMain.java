@@ -1,0 +1,218 @@
+package io.lockstep.cell.deploy;
+
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigUtil;
+import io.lockstep.codecs.CellIdentity;
+import io.lockstep.codecs.FileErrors;
+import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.Release;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ./lockstep init}: writes a deployment file and its secrets. */
+@Command(
+        name = "lockstep init",
+        mixinStandardHelpOptions = true,
+        version = Release.NAME,
+        description = "Creates lockstep.conf for a new cell on the paper venue, with the cell's identity, and a secret"
+                + " file for each process and person. It overwrites nothing.",
+        footer = {
+            "",
+            "Examples:",
+            "  ./lockstep init",
+            "  ./lockstep init cell --name prod --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --operators alice,bob",
+            "",
+            "Exit codes: 0 created, 2 invalid options, or the files exist or cannot be written.",
+            "More: ops/docs/deployment.md"
+        })
+@SuppressWarnings("NullAway.Init")
+public final class InitMain implements Callable<Integer> {
+    private static final Duration CREATION_WINDOW = Duration.ofDays(1);
+
+    @Parameters(paramLabel = "DIR", arity = "0..1", description = "Where to write (default: the current directory).")
+    private Path directory = Path.of("");
+
+    @Option(names = "--name", paramLabel = "NAME", description = "The cell's name (default: ${DEFAULT-VALUE}).")
+    private String name = "lockstep";
+
+    @Option(
+            names = "--hosts",
+            split = ",",
+            paramLabel = "HOST",
+            description = "One, three or five machines, by address or host name (default: 127.0.0.1).")
+    private List<String> hosts = List.of("127.0.0.1");
+
+    @Option(
+            names = "--base-port",
+            paramLabel = "PORT",
+            description =
+                    "The first of the " + Layout.PORTS + " ports that the cell may use (default: ${DEFAULT-VALUE}).")
+    private int basePort = 20_000;
+
+    @Option(
+            names = "--operators",
+            split = ",",
+            paramLabel = "NAME",
+            description = "People who get their own secret, operator-NAME, besides operator and operator-2.")
+    private List<String> operators = List.of();
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description =
+                    "Where processes store their data; a relative path starts at the deployment file (default: ${DEFAULT-VALUE}).")
+    private String dataDir = "data";
+
+    @Option(
+            names = "--cell",
+            paramLabel = "FILE",
+            description =
+                    "Your instruments, limits and strategies, which are copied into the deployment file (default: those of ops/config/cell.conf).")
+    private @Nullable Path cell;
+
+    @Option(
+            names = "--zookeeper",
+            paramLabel = "HOST:PORT",
+            description = "Your ZooKeeper servers, separated by commas (default: none).")
+    private String zookeeper = "";
+
+    @Spec
+    private CommandSpec spec;
+
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new InitMain()).execute(args));
+    }
+
+    @Override
+    public Integer call() {
+        try {
+            printNextSteps(create(directory.resolve("lockstep.conf"), directory.resolve("secrets")));
+            return 0;
+        } catch (IOException e) {
+            spec.commandLine().getErr().println("lockstep init: " + FileErrors.text(e));
+        } catch (ConfigException | IllegalArgumentException e) {
+            spec.commandLine().getErr().println("lockstep init: " + e.getMessage());
+        }
+        return 2;
+    }
+
+    private Deployment create(Path file, Path secrets) throws IOException {
+        for (final Path path : List.of(file, secrets)) {
+            if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+                throw new IOException(
+                        path + " already exists, and a running cell may depend on it. Choose another directory");
+            }
+        }
+        final List<String> people = people();
+        final String text = text();
+        Files.createDirectories(directory.toAbsolutePath());
+        Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
+        final Deployment deployment;
+        try {
+            deployment = Deployment.load(file);
+            CellConfig.load(file, List.of());
+        } catch (RuntimeException e) {
+            Files.delete(file);
+            throw e;
+        }
+        Files.createDirectory(
+                secrets, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        final List<String> principals = new ArrayList<>(people);
+        deployment.processes().stream()
+                .filter(process -> process.kind().hasIdOption())
+                .forEach(process -> principals.add(process.name()));
+        principals.add("reader");
+        for (final String principal : principals) {
+            Principals.create(secrets.resolve(principal), List.of(principal));
+        }
+        return deployment;
+    }
+
+    private List<String> people() {
+        final Set<String> people = new LinkedHashSet<>(List.of("operator", "operator-2"));
+        for (final String person : operators) {
+            if (!person.matches("[A-Za-z0-9_-]{1,23}")) {
+                throw new IllegalArgumentException(
+                        "--operators takes names of 1 to 23 letters, digits and hyphens, but one is \"" + person
+                                + "\"");
+            }
+            people.add(person.startsWith("operator-") ? person : "operator-" + person);
+        }
+        return List.copyOf(people);
+    }
+
+    private String text() throws IOException {
+        final long identity = new SecureRandom().nextLong() | 1; // never CellIdentity.NONE
+        return """
+                # This file describes the whole cell, and is the same on every machine. Its settings: ops/config/deployment.conf.
+                deployment {
+                  name = %s
+                  cell-identity = "%s"
+
+                  # Members on empty data directories may create the cell until this time, and refuse to start afterwards.
+                  create-before = "%s"
+
+                  data-dir = %s
+                  secrets = "secrets"
+
+                %s
+                  zookeeper = %s
+                }
+
+                # Any other setting goes into its process's section: ops/docs/settings.md.
+                # node.durability = forced
+
+                %s""".formatted(
+                        ConfigUtil.quoteString(name),
+                        CellIdentity.format(identity),
+                        Instant.now().plus(CREATION_WINDOW).truncatedTo(ChronoUnit.SECONDS),
+                        ConfigUtil.quoteString(dataDir),
+                        new Layout(hosts, basePort).text().indent(2).stripTrailing(),
+                        ConfigUtil.quoteString(zookeeper),
+                        cell == null
+                                ? "# Instruments, limits and strategies are those of ops/config/cell.conf, unless you add a section cell { … }.\n"
+                                : Files.readString(cell));
+    }
+
+    private void printNextSteps(Deployment deployment) {
+        final PrintWriter out = spec.commandLine().getOut();
+        out.println("created " + deployment.file() + " and " + deployment.secrets());
+        for (final String host : deployment.hosts()) {
+            out.println("  " + host + ": "
+                    + deployment.processes().stream()
+                            .filter(process -> process.host().equals(host))
+                            .map(DeployedProcess::name)
+                            .collect(Collectors.joining(", ")));
+        }
+        final String up = "./lockstep up" + (directory.toString().isEmpty() ? "" : " --config " + deployment.file());
+        out.println(
+                hosts.size() == 1
+                        ? "Start the cell within 24 hours: " + up
+                        : "Copy both to each machine, keeping their permissions. Within 24 hours, run on each: " + up);
+    }
+}

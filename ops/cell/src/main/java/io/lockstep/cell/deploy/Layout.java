@@ -1,0 +1,60 @@
+package io.lockstep.cell.deploy;
+
+import io.lockstep.process.HostPort;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Where {@code init} places each process. On several machines, gateways and feeds are doubled, so that any one machine may fail. */
+record Layout(List<String> hosts, int basePort) {
+    static final int PORTS = 200;
+
+    private static final int MEMBER_PORTS = 10;
+    private static final int VENUE = 100;
+    private static final int FEED = 101;
+    private static final int GATEWAY = 110;
+    private static final int EDGE = 130;
+
+    Layout {
+        hosts = hosts.stream().map(String::strip).map(HostPort::bracketed).toList();
+        if (!Set.of(1, 3, 5).contains(hosts.size()) || Set.copyOf(hosts).size() < hosts.size()) {
+            throw new IllegalArgumentException("--hosts takes one, three or five different machines, but got " + hosts);
+        }
+        for (final String host : hosts) {
+            if (!host.matches("[\\w.-]+|\\[[0-9A-Fa-f]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*]")) {
+                throw new IllegalArgumentException("--hosts takes addresses or host names without a port, but one is \""
+                        + host.replaceAll("[\\[\\]]", "") + "\". Use --base-port for other ports");
+            }
+        }
+        if (basePort < 1 || basePort > 65_536 - PORTS) {
+            throw new IllegalArgumentException("--base-port must be 1 to " + (65_536 - PORTS) + ", but is " + basePort);
+        }
+    }
+
+    /** The lines of the section {@code deployment} that hold addresses. */
+    String text() {
+        final boolean isOneMachine = hosts.size() == 1;
+        final String members = IntStream.range(0, Math.max(3, hosts.size()))
+                .mapToObj(id -> isOneMachine ? address(0, id * MEMBER_PORTS) : address(id, 0))
+                .collect(Collectors.joining(", "));
+        return """
+                members = [%s]
+                gateways { 1 = %s%s }
+                feeds { 1 = %s%s }
+                paper-venue = %s
+                edge = %s
+                """.formatted(
+                        members,
+                        address(0, GATEWAY),
+                        isOneMachine ? "" : ", 2 = " + address(1, GATEWAY),
+                        address(2, FEED),
+                        isOneMachine ? "" : ", 2 = " + address(1, FEED),
+                        address(2, VENUE),
+                        address(0, EDGE));
+    }
+
+    private String address(int machine, int portOffset) {
+        return "\"" + hosts.get(machine % hosts.size()) + ":" + (basePort + portOffset) + "\"";
+    }
+}

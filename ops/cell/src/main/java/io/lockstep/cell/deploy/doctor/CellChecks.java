@@ -1,0 +1,223 @@
+package io.lockstep.cell.deploy.doctor;
+
+import io.lockstep.cell.deploy.Shell;
+import io.lockstep.cell.deploy.status.Health;
+import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.clusternode.config.MemberAddresses;
+import io.lockstep.clusternode.peers.Profile;
+import io.lockstep.clusternode.peers.ProfilePort;
+import io.lockstep.codecs.CellIdentity;
+import io.lockstep.codecs.Principals;
+import io.lockstep.process.SettingsFile;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.status.ProcessInfo;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares this machine's clock, deployment file and secrets with those of the running processes. */
+final class CellChecks {
+    private static final String CLOCKS = "clocks";
+    private static final String PROCESSES = "processes";
+    private static final String MISMATCH = "consistency";
+
+    /** An order's deadline is one second after its commit, by the leader's clock. */
+    private static final long WARN_OFFSET_MS = 100;
+
+    private static final long FAIL_OFFSET_MS = 500;
+    private static final int CLOCK_SAMPLES = 3;
+
+    /** @param offsetMs how far its clock is certainly ahead of this machine's, allowing for the round trip */
+    record Observation(
+            DeployedProcess process,
+            Health health,
+            @Nullable ProcessInfo info,
+            long offsetMs,
+            @Nullable Profile profile) {
+        static Observation of(DeployedProcess process, StatusClient client) {
+            final Health health = client.health(process);
+            ProcessInfo info = null;
+            long atLeast = Long.MIN_VALUE;
+            long atMost = Long.MAX_VALUE;
+            for (int i = 0; i < CLOCK_SAMPLES && health.state() != Health.State.DOWN; i++) {
+                final long beforeMs = System.currentTimeMillis();
+                final ProcessInfo sample = client.info(process).orElse(null);
+                if (sample != null) {
+                    info = sample;
+                    final long remoteMs = TimeUnit.MICROSECONDS.toMillis(sample.timeMicros());
+                    atLeast = Math.max(atLeast, remoteMs - System.currentTimeMillis());
+                    atMost = Math.min(atMost, remoteMs - beforeMs);
+                }
+            }
+            return new Observation(
+                    process, health, info, atLeast > 0 ? atLeast : Math.min(0, atMost), profileOf(process));
+        }
+
+        private static @Nullable Profile profileOf(DeployedProcess process) {
+            if (process.kind() != ProcessKind.MEMBER) {
+                return null;
+            }
+            final int port = new MemberAddresses.Address(
+                            process.host(), process.address().port())
+                    .profilePort();
+            return ProfilePort.request(new InetSocketAddress(process.host(), port));
+        }
+
+        boolean isRunning() {
+            return health.state() != Health.State.DOWN || profile != null;
+        }
+    }
+
+    private final Deployment deployment;
+    private final List<Observation> observations;
+    private final Findings findings;
+
+    CellChecks(Deployment deployment, List<Observation> observations, Findings findings) {
+        this.deployment = deployment;
+        this.observations = observations;
+        this.findings = findings;
+    }
+
+    void processes() {
+        if (observations.stream()
+                .allMatch(each -> !each.isRunning() || each.health().state() == Health.State.UNKNOWN)) {
+            findings.otherwiseOk(PROCESSES, "none responds. Start them with ./lockstep up");
+            return;
+        }
+        observations.forEach(this::process);
+        findings.otherwiseOk(PROCESSES, "all are ready");
+    }
+
+    private void process(Observation seen) {
+        final String name = seen.process().name();
+        final String host = seen.process().host();
+        if (seen.health().state() == Health.State.DOWN) {
+            findings.warn(
+                    PROCESSES,
+                    name + " does not respond at " + seen.process().status(),
+                    seen.profile() == null
+                            ? "run ./lockstep up on " + host + ", and allow that TCP port in the firewall"
+                            : "it runs, so start the members that it waits for, or allow that TCP port in the firewall");
+        } else if (seen.health().state() == Health.State.NOT_READY) {
+            findings.warn(
+                    PROCESSES, name + " is not ready", "read its log on " + host + ", which names what it waits for");
+        }
+        if (seen.process().kind() == ProcessKind.MEMBER && seen.isRunning() && seen.profile() == null) {
+            findings.fail(
+                    PROCESSES,
+                    name + " responds over TCP, but not over UDP",
+                    "allow all UDP between the cell's machines");
+        }
+        seen.health()
+                .warnings()
+                .forEach(warning ->
+                        findings.warn(PROCESSES, name + " reports: " + warning, "run ./lockstep doctor on " + host));
+    }
+
+    void clocks(Shell shell) {
+        final String remedy =
+                "synchronise both machines with NTP, then restart the process: it keeps the clock offset that it started with";
+        for (final Observation seen : observations) {
+            final long offset = Math.abs(seen.offsetMs());
+            final String message = "the clock of " + seen.process().name() + " is " + offset + " ms "
+                    + (seen.offsetMs() > 0 ? "ahead of" : "behind") + " this machine's";
+            if (offset >= FAIL_OFFSET_MS) {
+                findings.fail(CLOCKS, message, remedy);
+            } else if (offset >= WARN_OFFSET_MS) {
+                findings.warn(CLOCKS, message, remedy);
+            }
+        }
+        if (deployment.hosts().size() > 1 && isUnsynchronised(shell)) {
+            findings.warn(
+                    CLOCKS, "this machine's clock is not synchronised", "timedatectl set-ntp true, or install chrony");
+        }
+        final long compared =
+                observations.stream().filter(seen -> seen.info() != null).count();
+        findings.otherwiseOk(
+                CLOCKS,
+                compared == 0
+                        ? "no running process to compare with"
+                        : compared + " processes are within " + WARN_OFFSET_MS + " ms of this machine");
+    }
+
+    /** False where the machine has no systemd to report it. */
+    private static boolean isUnsynchronised(Shell shell) {
+        try {
+            return shell.require(List.of("timedatectl", "show", "--property=NTPSynchronized", "--value"))
+                    .strip()
+                    .equals("no");
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    void consistency(List<Principals.Principal> secrets) {
+        final Map<String, String> own = SettingsFile.read(deployment.file()).checksums();
+        final Set<String> versions = new TreeSet<>();
+        for (final Observation seen : observations) {
+            if (seen.info() != null) {
+                versions.add(seen.info().version());
+                compareSettings(seen.process(), seen.info().settings(), own);
+            }
+            if (seen.profile() != null) {
+                compareMember(seen.process(), seen.profile(), secrets);
+            }
+        }
+        if (versions.size() > 1) {
+            findings.warn(
+                    MISMATCH, "the processes run the versions " + versions, "finish the upgrade: ./lockstep upgrade");
+        }
+        findings.otherwiseOk(
+                MISMATCH,
+                versions.isEmpty()
+                        ? "no running process to compare with"
+                        : "the running processes have these settings and secrets");
+    }
+
+    private void compareSettings(DeployedProcess process, Map<String, String> running, Map<String, String> own) {
+        final List<String> differing = Stream.of(
+                        Deployment.SECTION, process.kind().section())
+                .filter(section -> !Objects.equals(running.get(section), own.get(section)))
+                .toList();
+        if (!differing.isEmpty()) {
+            findings.warn(
+                    MISMATCH,
+                    process.name() + " was started with other settings in " + String.join(" and ", differing),
+                    "put the same file on every machine, then restart the processes with ./lockstep upgrade");
+        }
+    }
+
+    private void compareMember(DeployedProcess member, Profile profile, List<Principals.Principal> secrets) {
+        final long identity = deployment.cellIdentity();
+        if (identity != CellIdentity.NONE
+                && profile.cellIdentity() != CellIdentity.NONE
+                && profile.cellIdentity() != identity) {
+            findings.fail(
+                    MISMATCH,
+                    member.name() + " belongs to the cell " + CellIdentity.format(profile.cellIdentity()) + ", not to "
+                            + CellIdentity.format(identity),
+                    "run init only once, and copy its file and secrets to the other machines. A second cell needs other ports");
+        }
+        final List<String> rejected = secrets.stream()
+                .filter(secret -> !profile.secrets().contains(secret.fingerprint()))
+                .map(Principals.Principal::name)
+                .distinct()
+                .toList();
+        if (!rejected.isEmpty()) {
+            findings.fail(
+                    MISMATCH,
+                    member.name() + " does not accept this machine's secrets for " + String.join(", ", rejected),
+                    "make these files equal on this machine and on " + member.host()
+                            + "; members reload them within a second");
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.lockstep.cell.deploy.doctor;
+
+import io.lockstep.cell.deploy.Shell;
+import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.codecs.Principals;
+import io.lockstep.process.deployment.Deployment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs the checks. None of them changes anything. */
+public final class Doctor {
+    private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+
+    private Doctor() {}
+
+    /** Checks only the deployment file. */
+    public static Findings settings(Deployment deployment) {
+        final Findings findings = new Findings();
+        new FileChecks(deployment, findings).settings();
+        return findings;
+    }
+
+    /** @param includesCell whether to compare with the running processes, or to check only what a start needs */
+    public static Findings examine(Deployment deployment, boolean includesCell) throws IOException {
+        final Findings findings = new Findings();
+        final FileChecks files = new FileChecks(deployment, findings);
+        files.settings();
+        files.addresses();
+        final List<Principals.Principal> secrets = files.secrets();
+        final List<CellChecks.Observation> observations;
+        try (StatusClient client = new StatusClient(deployment)) {
+            observations = client
+                    .forAll(process -> includesCell || process.isLocal()
+                            ? Optional.of(CellChecks.Observation.of(process, client))
+                            : Optional.<CellChecks.Observation>empty())
+                    .stream()
+                    .flatMap(Optional::stream)
+                    .toList();
+        }
+        if (!deployment.local().isEmpty()) {
+            final MachineChecks machine = new MachineChecks(findings);
+            machine.ports(observations.stream()
+                    .filter(seen -> seen.process().isLocal() && !seen.isRunning())
+                    .map(CellChecks.Observation::process)
+                    .toList());
+            machine.disk(deployment.dataDir());
+            machine.sharedMemory(SHARED_MEMORY);
+        }
+        if (includesCell) {
+            final CellChecks cell = new CellChecks(deployment, observations, findings);
+            cell.processes();
+            cell.clocks(Shell.withTimeout(Duration.ofSeconds(5)));
+            cell.consistency(secrets);
+        }
+        return findings;
+    }
+}

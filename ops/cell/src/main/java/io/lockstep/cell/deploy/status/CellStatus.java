@@ -1,0 +1,141 @@
+package io.lockstep.cell.deploy.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.archivetools.text.TextTable;
+import io.lockstep.codecs.CellIdentity;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of all processes of a deployment, as {@code status --json} prints it.
+ *
+ * @param ready whether no process is down or not ready
+ * @param leader null if there is none
+ * @param restrictions the scopes that are halted or reduce-only, with the cause
+ */
+public record CellStatus(
+        String name,
+        String cellIdentity,
+        boolean ready,
+        @Nullable String leader,
+        List<String> restrictions,
+        List<Row> processes) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern RESTRICTION =
+            Pattern.compile("(?m)^lockstep_trading_restriction\\{scope=\"(.*?)\",state=\"(.*?)\",cause=\"(.*?)\"");
+
+    /** @param status the process's own {@code /status}; null if it does not respond */
+    public record Row(
+            String name,
+            String kind,
+            String address,
+            Health.State state,
+            String summary,
+            List<String> warnings,
+            @Nullable JsonNode status) {}
+
+    public static CellStatus query(Deployment deployment, StatusClient client) {
+        final List<Row> rows = client.forAll(process -> row(process, client));
+        final Optional<Row> leader = rows.stream()
+                .filter(row -> field(row, "role").equals("LEADER"))
+                .max(Comparator.comparingLong(row -> Long.parseLong(field(row, "leadershipTerm"))));
+        final String metrics = leader.flatMap(
+                        row -> client.body(deployment.processes().get(rows.indexOf(row)), "/metrics"))
+                .orElse("");
+        return new CellStatus(
+                deployment.name(),
+                leader.map(row -> field(row, "cellIdentity")).orElse(CellIdentity.format(deployment.cellIdentity())),
+                leader.isPresent() && rows.stream().noneMatch(row -> row.state().isFaulty()),
+                leader.map(Row::name).orElse(null),
+                RESTRICTION
+                        .matcher(metrics)
+                        .results()
+                        .map(match -> match.group(1) + " is " + match.group(2) + " (" + match.group(3) + ")")
+                        .toList(),
+                rows);
+    }
+
+    private static String field(Row row, String name) {
+        return row.status() == null ? "" : row.status().path(name).asText();
+    }
+
+    private static Row row(DeployedProcess process, StatusClient client) {
+        final Health health = client.health(process);
+        final JsonNode status = health.state() == Health.State.DOWN || process.kind() == ProcessKind.EDGE
+                ? null
+                : client.body(process, "/status").map(CellStatus::parse).orElse(null);
+        final String withoutStatus = health.state() == Health.State.UNKNOWN ? "listens only on its own machine" : "";
+        return new Row(
+                process.name(),
+                process.kind().label(),
+                process.status().toString(),
+                health.state(),
+                status == null ? withoutStatus : summary(process.kind(), status),
+                health.warnings(),
+                status);
+    }
+
+    private static JsonNode parse(String json) {
+        try {
+            return JSON.readTree(json);
+        } catch (IOException _) {
+            return JSON.createObjectNode();
+        }
+    }
+
+    private static String summary(ProcessKind kind, JsonNode status) {
+        return switch (kind) {
+            case MEMBER ->
+                "%s, term %s, position %s, %s open orders"
+                        .formatted(
+                                status.path("role").asText(),
+                                status.path("leadershipTerm"),
+                                status.path("position"),
+                                status.path("openOrders"));
+            case BACKUP -> "position " + status.path("position");
+            case GATEWAY ->
+                "trades %d of %d accounts, %s orders sent, %d in doubt"
+                        .formatted(
+                                count(status.path("accounts"), "trading", "true"),
+                                status.path("accounts").size(),
+                                status.path("ordersSent"),
+                                status.path("accounts").findValues("inDoubt").stream()
+                                        .mapToInt(JsonNode::asInt)
+                                        .sum());
+            case FEED ->
+                count(status.path("books"), "phase", "SYNCED") + " of "
+                        + status.path("books").size() + " books in sync";
+            case CONNECT -> String.join(", ", status.path("connectors").findValuesAsText("name"));
+            case VENUE, EDGE -> "";
+        };
+    }
+
+    private static long count(JsonNode list, String field, String value) {
+        return list.findValuesAsText(field).stream().filter(value::equals).count();
+    }
+
+    public void print(Consumer<String> lines) {
+        lines.accept("cell " + name + (cellIdentity.isEmpty() ? "" : " (" + cellIdentity + ")") + ": "
+                + (ready ? "ready" : "NOT READY") + (leader == null ? ", no leader" : ", " + leader + " leads"));
+        final List<List<String>> table = new ArrayList<>(List.of(List.of("PROCESS", "ADDRESS", "STATE", "DETAILS")));
+        processes.forEach(row -> table.add(List.of(
+                row.name(),
+                row.address(),
+                row.state().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                row.summary())));
+        TextTable.write(table, table.getFirst().size(), lines);
+        restrictions.forEach(restriction -> lines.accept("trading: " + restriction));
+        processes.forEach(row -> row.warnings().forEach(warning -> lines.accept(row.name() + ": " + warning)));
+    }
+}

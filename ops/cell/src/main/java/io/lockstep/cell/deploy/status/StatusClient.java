@@ -1,0 +1,119 @@
+package io.lockstep.cell.deploy.status;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigObject;
+import io.lockstep.process.SettingsFile;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.status.ProcessInfo;
+import io.lockstep.process.status.StatusJson;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+
+/** Reads the status ports of a deployment's processes. */
+public final class StatusClient implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final int OK = 200;
+
+    private final Deployment deployment;
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(TIMEOUT)
+            .build();
+
+    public StatusClient(Deployment deployment) {
+        this.deployment = deployment;
+    }
+
+    /** Empty if the process does not respond. */
+    public Optional<HttpResponse<String>> request(DeployedProcess process, String path) {
+        try {
+            return Optional.of(http.send(
+                    HttpRequest.newBuilder(URI.create("http://" + process.status() + path))
+                            .timeout(TIMEOUT)
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString()));
+        } catch (IOException | IllegalArgumentException _) {
+            return Optional.empty();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    /** Empty unless the response has status 200. */
+    public Optional<String> body(DeployedProcess process, String path) {
+        return request(process, path)
+                .filter(response -> response.statusCode() == OK)
+                .map(HttpResponse::body);
+    }
+
+    /** Empty for the edge, and for a process that is down or runs an older release. */
+    public Optional<ProcessInfo> info(DeployedProcess process) {
+        return process.kind() == ProcessKind.EDGE
+                ? Optional.empty()
+                : body(process, ProcessInfo.ROUTE).flatMap(json -> StatusJson.read(json, ProcessInfo.class));
+    }
+
+    public Health health(DeployedProcess process) {
+        if (process.kind() == ProcessKind.EDGE) {
+            return new Health(edgeState(process), List.of());
+        }
+        return request(process, "/health")
+                .map(response -> new Health(
+                        response.statusCode() == OK ? Health.State.READY : Health.State.NOT_READY,
+                        response.body().lines().skip(1).toList()))
+                .orElseGet(() -> new Health(Health.State.DOWN, List.of()));
+    }
+
+    /** The edge has no status port, and without TLS it listens only on its own machine. */
+    private Health.State edgeState(DeployedProcess edge) {
+        if (accepts(edge.host(), edge.address().port())
+                || (edge.isLocal() && accepts("127.0.0.1", edge.address().port()))) {
+            return Health.State.READY;
+        }
+        return edge.isLocal() || hasEdgeCertificate() ? Health.State.DOWN : Health.State.UNKNOWN;
+    }
+
+    private boolean hasEdgeCertificate() {
+        final Config file = SettingsFile.read(deployment.file()).content();
+        return file.root().get("edge") instanceof ConfigObject edge && edge.containsKey("certificate");
+    }
+
+    private static boolean accepts(String host, int port) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), (int) TIMEOUT.toMillis());
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Applies a query to all processes concurrently, so that unreachable ones cost one timeout together. */
+    public <T> List<T> forAll(Function<DeployedProcess, T> query) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            final List<CompletableFuture<T>> results = deployment.processes().stream()
+                    .map(process -> CompletableFuture.supplyAsync(() -> query.apply(process), threads))
+                    .toList();
+            return results.stream().map(CompletableFuture::join).toList();
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

@@ -1,0 +1,53 @@
+package io.lockstep.cell.deploy.up;
+
+import io.lockstep.cell.ChildProcess;
+import io.lockstep.cli.LockstepMain;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The command lines that start a deployment's processes. */
+public record Launcher(Deployment deployment) {
+    /** The launcher script, so that a restart runs the version that is installed then. Without one, as in an IDE, this JVM's build. */
+    private static List<String> lockstep(List<String> arguments) {
+        final String home = System.getProperty("lockstep.home", "");
+        if (home.isEmpty()) {
+            return ChildProcess.command("-Xmx512m", LockstepMain.class.getName(), arguments);
+        }
+        final Path packaged = Path.of(home, "bin", "lockstep");
+        final Path script = Files.exists(packaged) ? packaged : Path.of(home, "lockstep");
+        return Stream.concat(Stream.of(script.toString()), arguments.stream()).toList();
+    }
+
+    List<String> of(DeployedProcess process) {
+        final List<String> arguments = new ArrayList<>(
+                List.of(process.kind().command(), "--config", deployment.file().toString()));
+        arguments.addAll(
+                switch (process.kind()) {
+                    case MEMBER, FEED, GATEWAY -> List.of("--id", Integer.toString(process.id()));
+                    case BACKUP ->
+                        List.of(
+                                "--follow",
+                                "--to",
+                                deployment.dataDirOf(process).toString());
+                    case CONNECT ->
+                        List.of("--set", "http-port=" + process.status().port());
+                    case VENUE, EDGE -> List.<String>of();
+                });
+        return lockstep(arguments);
+    }
+
+    List<String> applyIfNew() {
+        return lockstep(List.of("command", "--config", deployment.file().toString(), "apply", "--if-new"));
+    }
+
+    /** Relative paths in the processes' own sections start here. */
+    Path workingDirectory() {
+        return Objects.requireNonNull(deployment.file().getParent());
+    }
+}

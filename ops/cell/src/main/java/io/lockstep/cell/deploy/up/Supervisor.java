@@ -1,0 +1,82 @@
+package io.lockstep.cell.deploy.up;
+
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Runs this machine's processes as children, and stops them in an order that lets gateways cancel their orders. */
+final class Supervisor implements AutoCloseable {
+    private static final long MAX_LOG_LENGTH = 64 << 20;
+
+    /** In its own session, a child does not receive the terminal's Ctrl-C before its turn. */
+    private static final Path SETSID = Path.of("/usr/bin/setsid");
+
+    private final FileChannel lock;
+    private final Map<DeployedProcess, SupervisedProcess> children = new LinkedHashMap<>();
+
+    Supervisor(Launcher launcher, Consumer<String> lines) throws IOException {
+        final Deployment deployment = launcher.deployment();
+        final Path run = Files.createDirectories(PidFile.directory(deployment));
+        final Path logs = Files.createDirectories(deployment.dataDir().resolve("logs"));
+        Files.setPosixFilePermissions(
+                logs, PosixFilePermissions.fromString("rwx------")); // the edge logs sign-in links
+        lock = FileChannel.open(run.resolve("up.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (lock.tryLock() == null) {
+            lock.close();
+            throw new IOException(
+                    "./lockstep up is already running for " + deployment.dataDir() + ": see ./lockstep status");
+        }
+        for (final DeployedProcess process : deployment.local()) {
+            final List<String> command = new ArrayList<>(launcher.of(process));
+            if (Files.isExecutable(SETSID)) {
+                command.addFirst(SETSID.toString());
+            }
+            children.put(
+                    process,
+                    new SupervisedProcess(
+                            new ProcessBuilder(command)
+                                    .directory(launcher.workingDirectory().toFile()),
+                            PidFile.of(deployment, process),
+                            new LogFile(logs.resolve(process.name() + ".log"), MAX_LOG_LENGTH),
+                            line -> lines.accept("%-9s | %s".formatted(process.name(), line))));
+        }
+    }
+
+    /** @return false if no process is left to run */
+    boolean poll() {
+        children.values().forEach(child -> child.poll(System.nanoTime()));
+        return !children.values().stream().allMatch(SupervisedProcess::hasGivenUp);
+    }
+
+    @Override
+    public void close() throws IOException {
+        stop(kind -> kind == ProcessKind.GATEWAY);
+        stop(kind -> kind != ProcessKind.GATEWAY && kind != ProcessKind.MEMBER);
+        stop(kind -> kind == ProcessKind.MEMBER);
+        lock.close();
+    }
+
+    private void stop(Predicate<ProcessKind> kinds) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            children.forEach((process, child) -> {
+                if (kinds.test(process.kind())) {
+                    threads.execute(child::stop);
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.lockstep.cell.deploy.up;
+
+import io.lockstep.cell.deploy.Shell;
+import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Installs and starts one systemd service for each process of this machine. */
+public final class SystemdUnits {
+    @SuppressWarnings("InlineFormatString") // it would hide the method that fills it in
+    private static final String TEMPLATE = """
+            # Written by lockstep up --systemd, which overwrites it. For your own changes: systemctl edit %s
+            [Unit]
+            Description=Lockstep %s
+            # A process keeps the clock offset that it starts with. Units stop in reverse order, so gateways can cancel their orders.
+            After=network-online.target time-sync.target%s
+            Wants=network-online.target time-sync.target
+            StartLimitIntervalSec=0
+
+            [Service]
+            User=%s
+            WorkingDirectory=%s
+            ExecStart=%s
+            Restart=always
+            RestartSec=3
+            # Exit code 2 means invalid settings, and 143 a stop by SIGTERM.
+            RestartPreventExitStatus=2
+            SuccessExitStatus=143
+            NoNewPrivileges=yes
+            ProtectSystem=strict
+            ProtectHome=read-only
+            PrivateTmp=yes
+            ReadWritePaths=%s /dev/shm
+            LimitNOFILE=65536
+
+            [Install]
+            WantedBy=multi-user.target
+            """;
+
+    private final Launcher launcher;
+    private final Deployment deployment;
+    private final String user;
+
+    SystemdUnits(Launcher launcher, String user) {
+        this.launcher = launcher;
+        this.user = user;
+        deployment = launcher.deployment();
+    }
+
+    public static String name(DeployedProcess process) {
+        return "lockstep-" + process.name() + ".service";
+    }
+
+    String text(DeployedProcess process) {
+        final String earlier = deployment.local().stream()
+                .filter(other -> other.kind().compareTo(process.kind()) < 0)
+                .map(other -> " " + name(other))
+                .collect(Collectors.joining());
+        final String coldDir = ConfigFiles.loadFor(ProcessKind.BACKUP, deployment.file(), List.of())
+                .getString("retain.cold-dir");
+        return TEMPLATE.formatted(
+                name(process),
+                process.name(),
+                earlier,
+                user,
+                launcher.workingDirectory().toString().replace("%", "%%"),
+                launcher.of(process).stream()
+                        .map(word -> quote(word).replace("$", "$$"))
+                        .collect(Collectors.joining(" ")),
+                quote(deployment.dataDir().toString())
+                        + (coldDir.isEmpty()
+                                ? ""
+                                : " " + quote("-" + launcher.workingDirectory().resolve(coldDir))));
+    }
+
+    private static String quote(String word) {
+        return word.matches("[\\w./=:-]+")
+                ? word
+                : "\"" + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("%", "%%") + "\"";
+    }
+
+    /** A service that already runs keeps running, with its previous settings. */
+    void install(Path unitDirectory, Shell shell, Consumer<String> lines) throws IOException {
+        final UserPrincipal owner = owner();
+        if (!Files.isWritable(unitDirectory)) {
+            throw new IOException(
+                    "cannot write to " + unitDirectory + ": run this command as root, on a machine with systemd");
+        }
+        final List<Path> owned = new ArrayList<>(List.of(Files.createDirectories(deployment.dataDir())));
+        deployment.secretsDirectory().ifPresent(owned::add);
+        for (final Path directory : owned) {
+            if (!Files.getOwner(directory).equals(owner)) {
+                shell.require(List.of("chown", "-R", user, directory.toString()));
+                lines.accept(directory + " now belongs to the user " + user);
+            }
+        }
+        final List<String> enable = new ArrayList<>(List.of("systemctl", "enable", "--now"));
+        for (final DeployedProcess process : deployment.local()) {
+            lines.accept("wrote " + Files.writeString(unitDirectory.resolve(name(process)), text(process)));
+            enable.add(name(process));
+        }
+        shell.require(List.of("systemctl", "daemon-reload"));
+        shell.require(enable);
+        lines.accept("the services are enabled and started. Their logs: journalctl -u 'lockstep-*'");
+    }
+
+    private UserPrincipal owner() throws IOException {
+        try {
+            return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(user);
+        } catch (UserPrincipalNotFoundException e) {
+            throw new IOException(
+                    "there is no user " + user + ": run useradd --system " + user + ", or name another with --user", e);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.lockstep.cell.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.codecs.Principals;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.process.deployment.Deployment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class InitMainTest {
+    @TempDir
+    private Path directory;
+
+    private Cli init(String options) {
+        return Cli.run(new InitMain(), (directory + " " + options).split(" ", -1));
+    }
+
+    @Test
+    void shouldPlaceProcessesSoThatAnyMachineMayFail() throws IOException {
+        assertThat(init("--hosts 192.0.2.1,192.0.2.2,2001:db8::3 --operators alice")
+                        .expect(0))
+                .contains(
+                        "192.0.2.1: member-0, gateway-1, edge",
+                        "192.0.2.2: member-1, feed-2, gateway-2",
+                        "[2001:db8::3]: member-2, venue, feed-1");
+
+        final Deployment deployment = Deployment.load(directory.resolve("lockstep.conf"));
+        assertThat(deployment.cellIdentity()).isNotZero();
+        assertThat(deployment.createBefore()).isAfter(Instant.now());
+        final Path secrets = directory.resolve("secrets");
+        assertThat(Principals.read(secrets).names())
+                .containsExactlyInAnyOrder(secrets.toFile().list())
+                .hasSize(11);
+        assertThat(Principals.read(secrets.resolve("operator-alice")).names()).containsExactly("operator-alice");
+    }
+
+    @Test
+    void shouldOverwriteNothing() throws IOException {
+        init("--name first").expect(0);
+
+        assertThat(init("--name second").expect(2)).contains("lockstep.conf already exists");
+        assertThat(Deployment.load(directory.resolve("lockstep.conf")).name()).isEqualTo("first");
+    }
+
+    @Test
+    void shouldTakeTheUsersCell() {
+        final Path cell = Path.of(System.getProperty("lockstep.root", ".."), "ops/config/cell-spot-perp.conf");
+        init("--cell " + cell).expect(0);
+
+        assertThat(CellConfig.instruments(directory.resolve("lockstep.conf"))).isEqualTo(CellConfig.instruments(cell));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --hosts a,b           | one, three or five different machines
+            --hosts a,a,b         | one, three or five different machines
+            --hosts 10.0.0.1:9000 | without a port, but one is "10.0.0.1:9000"
+            --operators ../x      | but one is "../x"
+            --name Prod           | but is "Prod"
+            --base-port 65500     | must be 1 to 65336
+            --cell none.conf      | none.conf does not exist
+            """)
+    void shouldLeaveNothingAfterAMistake(String options, String message) {
+        assertThat(init(options).expect(2)).contains(message);
+        assertThat(directory).isEmptyDirectory();
+    }
+}
