@@ -30,6 +30,7 @@
     <module>gateway-egress/edge</module>
     <module>gateway-egress/connect</module>
     <module>ops/backtest</module>
+    <module>ops/bots</module>
     <module>ops/cli</module>
     <module>ops/cell</module>
     <module>chaos-tests</module>
@@ -133,6 +134,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>history</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>backtest</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>bots</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>edge</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>

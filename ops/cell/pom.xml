@@ -29,6 +29,8 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>edge</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>backtest</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>bots</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>python</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>history</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>

@@ -99,6 +99,7 @@ public final class Observer implements AutoCloseable {
     private final Listener listener;
     private final String aeronDirectory;
     private final Supplier<Replay> replays;
+    private final IdleStrategy idle;
     private final Thread thread;
 
     /** Held while the engine is changed. Fair, so that whoever asks waits for a few entries and not for the end of the log. */
@@ -123,6 +124,19 @@ public final class Observer implements AutoCloseable {
             OutputSink sink,
             EngineHost.CheckpointListener checkpoints,
             Listener listener) {
+        this(source, aeronDirectory, strategies, sink, checkpoints, listener, new SleepingMillisIdleStrategy(SLEEP_MS));
+    }
+
+    /** @param idle how the observer waits for the next entry */
+    public Observer(
+            ObservedLog source,
+            String aeronDirectory,
+            StrategyFactory strategies,
+            OutputSink sink,
+            EngineHost.CheckpointListener checkpoints,
+            Listener listener,
+            IdleStrategy idle) {
+        this.idle = idle;
         cluster = source.cluster();
         cell = CellPin.inMemory(cluster.cellIdentity());
         this.source = source;
@@ -268,7 +282,6 @@ public final class Observer implements AutoCloseable {
     }
 
     private void follow(LogTail tail) {
-        final IdleStrategy idle = new SleepingMillisIdleStrategy(SLEEP_MS);
         boolean isCaughtUp = false;
         long lastEntryNs = System.nanoTime();
         while (running) {

@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.command;
 import io.lockstep.codecs.log.HistorySuppliedEncoder;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.commands.cell.Directory;
+import io.lockstep.statemachine.engine.bot.BotKind;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -59,7 +60,9 @@ final class WarmUp {
             lines.add(strategy.name() + " does not trade these until live bars have warmed them up: "
                     + String.join("; ", cold.subList(0, Math.min(MAX_LISTED, cold.size())))
                     + (cold.size() > MAX_LISTED ? "; and " + (cold.size() - MAX_LISTED) + " more" : "")
-                    + ". To supply history: repeat ./lockstep command apply with --download");
+                    + (BotKind.isBot(strategy.kind())
+                            ? ""
+                            : ". To supply history: repeat ./lockstep command apply with --download"));
         }
         return lines.stream().map(line -> "\n" + line).toList();
     }

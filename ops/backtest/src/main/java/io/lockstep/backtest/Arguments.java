@@ -23,6 +23,13 @@ final class Arguments {
     final BotArguments bot = new BotArguments();
 
     @Option(
+            names = "--worker",
+            paramLabel = "FILE.py",
+            description = "Run the calculations that the strategy requests with the functions of this Python file.")
+    @Nullable
+    Path worker;
+
+    @Option(
             names = "--source",
             arity = "1..*",
             paramLabel = "PATH",

@@ -3,6 +3,7 @@ package io.lockstep.backtest;
 import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.archivetools.grid.Cores;
 import io.lockstep.archivetools.grid.Grid;
+import io.lockstep.backtest.cell.BacktestWorkers;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.page.ReportFolder;
 import io.lockstep.backtest.report.ResultJson;
@@ -112,6 +113,17 @@ public final class BacktestMain implements Callable<Integer> {
         final PastMarket market =
                 arguments.bot.open(arguments, () -> cached.open(arguments, span, reading.options(), this::warn));
         final Plan plan = Setup.plan(arguments, grid.fixed(), market, this::warn);
+        if (arguments.worker == null) {
+            return run(market, plan, searchOptions, span);
+        }
+        final int size = searchOptions == null ? 1 : Cores.threads(searchOptions.sample(), Search.BYTES_EACH);
+        try (BacktestWorkers workers = new BacktestWorkers(arguments.worker, size, this::warn)) {
+            return run(market, plan.with(workers.serving(plan.strategies())), searchOptions, span);
+        }
+    }
+
+    private int run(PastMarket market, Plan plan, Search.@Nullable Options searchOptions, Backtest.Span span)
+            throws IOException {
         if (searchOptions != null) {
             return search(market, plan, searchOptions, span);
         }

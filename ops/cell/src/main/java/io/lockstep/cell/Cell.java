@@ -193,10 +193,15 @@ public final class Cell implements AutoCloseable {
         return own != null && !own.isFolder()
                 ? own.kinds()
                 : new StrategyFolder(
-                        own == null ? "strategies" : own.jar().toString(),
+                        strategyJars(),
                         KeptStrategies.besideArchive(
                                 directory.resolve("observer").resolve("archive")),
                         _ -> {}); // the members log jars that they cannot use
+    }
+
+    /** The setting {@code strategies} for a process that replays this cell's log. */
+    public String strategyJars() {
+        return own == null ? "strategies" : own.jar().toString();
     }
 
     public Path directory() {

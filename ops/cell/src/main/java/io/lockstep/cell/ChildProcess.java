@@ -6,6 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +100,16 @@ public final class ChildProcess implements PausableProcess {
     @Override
     public boolean isAlive() {
         return process != null && process.isAlive();
+    }
+
+    /** It must have ended. */
+    public int exitCode() {
+        return Objects.requireNonNull(process).exitValue();
+    }
+
+    /** The processes that it has started. */
+    public List<ProcessHandle> children() {
+        return process == null ? List.of() : process.children().toList();
     }
 
     /** kill -9, and waits until it is gone. */

@@ -98,6 +98,9 @@ public final class TradingCell implements AutoCloseable {
         default HistorySource history(CellObserver observer) {
             return HistorySource.NONE;
         }
+
+        /** The cell's configuration is in the log. */
+        default void onConfigured(Commands commands, HistorySource history) throws IOException {}
     }
 
     /**
@@ -131,7 +134,9 @@ public final class TradingCell implements AutoCloseable {
                     driver.aeronDirectoryName());
             ledger = new LedgerTail(cell.ledger(), observer::cause);
             if (!watcher.configures()) {
-                new CellApply(desk, config, PATIENCE_NS, watcher.history(observer)).apply();
+                final HistorySource history = watcher.history(observer);
+                new CellApply(desk, config, PATIENCE_NS, history).apply();
+                watcher.onConfigured(commands(), history);
             }
             final long untilNs = System.nanoTime() + FIRST_ORDER_NS;
             await(

@@ -69,7 +69,8 @@ public final class PaperCell implements Cell {
     /** @throws IOException where the cell's settings are refused, with the reason */
     public PaperCell(long startNs, Settings settings, StrategyFactory strategies) throws IOException {
         final Makers makers = new Makers(strategies);
-        log = new VirtualLog(startNs, makers);
+        log = new VirtualLog(
+                startNs, makers, strategies instanceof BacktestWorkers.Strategies served ? served.workers() : null);
         venue = PaperVenue.unwritten(
                 startNs, new Listings(settings.instruments), settings.fees, settings.latency, settings.startUnits);
         venueDesk = venue.backtestControls();

@@ -44,16 +44,23 @@ final class VirtualLog implements OutputSink {
     private final EngineHost host;
     private final Engine engine;
     private @Nullable EventTap tap;
+    private final @Nullable VirtualCalculations calculations;
     private long outputCount;
     private int saidBytes;
     private long position;
     private long nowNs;
 
     VirtualLog(long nowNs, StrategyFactory strategies) {
+        this(nowNs, strategies, null);
+    }
+
+    /** @param workers run the calculations that strategies request; without them, the requests time out */
+    VirtualLog(long nowNs, StrategyFactory strategies, @Nullable BacktestWorkers workers) {
         this.nowNs = nowNs;
         host = new EngineHost(strategies, this, new HashGuard(-1), (_, _, _) -> {});
         host.onNewTerm(0, Levels.NEWEST);
         engine = host.engine();
+        calculations = workers == null ? null : new VirtualCalculations(workers, this);
     }
 
     /** From here on somebody is told what the engine says. */
@@ -136,12 +143,16 @@ final class VirtualLog implements OutputSink {
     /** When the engine is told the time because a timer or a bar is due; {@link Long#MAX_VALUE} is never. */
     long nextDeadlineNs() {
         final long dueNs = engine.nextDueNs();
-        return dueNs == Long.MAX_VALUE ? dueNs : Math.ceilDiv(dueNs, HEARTBEAT_NS) * HEARTBEAT_NS;
+        final long tickNs = dueNs == Long.MAX_VALUE ? dueNs : Math.ceilDiv(dueNs, HEARTBEAT_NS) * HEARTBEAT_NS;
+        return calculations == null ? tickNs : Math.min(tickNs, calculations.nextDueNs());
     }
 
     void tick() {
         beginDirectInput();
         deliver();
+        if (calculations != null) {
+            calculations.answerDue();
+        }
     }
 
     EngineState state() {
@@ -156,6 +167,9 @@ final class VirtualLog implements OutputSink {
     public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
         if (tap != null) {
             tap.onOutput(sessionId, buffer, offset, length);
+        }
+        if (calculations != null) {
+            calculations.onOutput(buffer, offset);
         }
         header.wrap(buffer, offset);
         if (header.templateId() >= FIRST_OF_ORDERS) {

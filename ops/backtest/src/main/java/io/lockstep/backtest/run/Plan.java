@@ -28,4 +28,8 @@ public record Plan(
         all.putAll(more);
         return new Plan(cell, all, strategies, fees, latency, capitalUnits);
     }
+
+    public Plan with(StrategyFactory otherStrategies) {
+        return new Plan(cell, parameters, otherStrategies, fees, latency, capitalUnits);
+    }
 }

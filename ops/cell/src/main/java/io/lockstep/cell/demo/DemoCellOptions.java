@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -45,7 +46,7 @@ final class DemoCellOptions {
             split = ",",
             paramLabel = "SYMBOL",
             description =
-                    "With --strategy-jar: the instruments, as SOLUSDT or SOLUSDT.usdm (default: five on spot for a portfolio"
+                    "With --strategy-jar or --bot: the instruments, as SOLUSDT or SOLUSDT.usdm (default: those of the bot, five on spot for a portfolio"
                             + " strategy, otherwise BTCUSDT).")
     private List<String> symbols = new ArrayList<>();
 
@@ -71,8 +72,9 @@ final class DemoCellOptions {
      * @param cell null leaves the named cell file unchanged
      * @param cellLimits values by the names of {@code --limit}
      */
-    record Choice(@Nullable CellConfig cell, List<String> venueSettings, Map<String, String> cellLimits) {
-        static final Choice DEFAULT = new Choice(null, List.of(), Map.of());
+    record Choice(
+            @Nullable CellConfig cell, List<String> venueSettings, Map<String, String> cellLimits, DemoPython python) {
+        static final Choice DEFAULT = new Choice(null, List.of(), Map.of(), DemoPython.NONE);
     }
 
     boolean hasFile() {
@@ -80,36 +82,30 @@ final class DemoCellOptions {
     }
 
     /** @param named the cell that the other options select */
-    Choice choose(CellConfig named, @Nullable OwnStrategies own) {
-        if (!symbols.isEmpty() && (own == null || file != null)) {
-            throw new IllegalArgumentException(
-                    own == null ? "--symbols needs --strategy-jar" : "--symbols and --cell cannot be combined");
-        }
-        limits.keySet().stream()
-                .filter(name -> !CELL_LIMITS.contains(name) && !SHARD_LIMITS.contains(name))
-                .findAny()
-                .ifPresent(name -> {
-                    throw new IllegalArgumentException(
-                            "--limit must be one of " + SHARD_LIMITS + " or " + CELL_LIMITS + ", but is " + name);
-                });
+    Choice choose(CellConfig named, @Nullable OwnStrategies own, DemoPython python) {
+        final DemoPython.Bot bot = python.bot();
         final Exchange exchange =
                 VenueRegistry.exchange(named.instruments().getFirst().venue());
-        if (!symbols.isEmpty() && !exchange.equals(VenueRegistry.DEFAULT)) {
-            throw new IllegalArgumentException(
-                    "--symbols is not available at " + exchange.title() + ": name the instruments with --cell");
-        }
+        check(own != null || bot != null, exchange);
         final boolean isGenerated = file == null
-                && own != null
                 && exchange.equals(VenueRegistry.DEFAULT)
-                && (!symbols.isEmpty() || own.hasPortfolio());
+                && (bot != null || (own != null && (!symbols.isEmpty() || own.hasPortfolio())));
         final String usdt = capital == null && isGenerated ? PORTFOLIO_CAPITAL : capital;
         final BigDecimal amount = usdt == null ? null : number("--capital", usdt.replaceFirst("(?i) ?USDT$", ""));
+        final List<String> declared =
+                bot == null ? List.of() : bot.definition().spec().symbols();
+        final List<String> names = Stream.of(symbols, declared, PORTFOLIO_SYMBOLS)
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElseThrow();
+        final CellConfig standard =
+                bot == null ? named : new CellConfig(named.instruments(), named.shards(), List.of());
         final CellConfig cell = isGenerated
                 ? generate(
-                        symbols.isEmpty() ? PORTFOLIO_SYMBOLS : symbols,
+                        names,
                         Objects.requireNonNull(amount),
                         named.shards().getFirst().limits())
-                : file == null ? named : CellConfig.load(file, List.of());
+                : file == null ? standard : CellConfig.load(file, List.of());
         final Map<String, String> cellLimits = new TreeMap<>(limits);
         cellLimits.keySet().retainAll(CELL_LIMITS);
         cellLimits.replaceAll((name, value) -> number("--limit " + name, value).toPlainString());
@@ -120,7 +116,26 @@ final class DemoCellOptions {
                 amount == null
                         ? List.of()
                         : List.of("balances.USDT=" + amount.toPlainString(), "balances.BTC=0", "balances.ETH=0"),
-                cellLimits);
+                cellLimits,
+                python);
+    }
+
+    private void check(boolean hasOwnCode, Exchange exchange) {
+        if (!symbols.isEmpty() && (!hasOwnCode || file != null)) {
+            throw new IllegalArgumentException(
+                    hasOwnCode ? "--symbols and --cell cannot be combined" : "--symbols needs --strategy-jar or --bot");
+        }
+        limits.keySet().stream()
+                .filter(name -> !CELL_LIMITS.contains(name) && !SHARD_LIMITS.contains(name))
+                .findAny()
+                .ifPresent(name -> {
+                    throw new IllegalArgumentException(
+                            "--limit must be one of " + SHARD_LIMITS + " or " + CELL_LIMITS + ", but is " + name);
+                });
+        if (!symbols.isEmpty() && !exchange.equals(VenueRegistry.DEFAULT)) {
+            throw new IllegalArgumentException(
+                    "--symbols is not available at " + exchange.title() + ": name the instruments with --cell");
+        }
     }
 
     /** Spot and perpetuals have one account each. An order may be worth twice the capital, and quantities are not limited. */

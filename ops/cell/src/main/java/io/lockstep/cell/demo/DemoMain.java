@@ -83,7 +83,7 @@ public final class DemoMain implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "NAME=VALUE",
-            description = "With --strategy-jar: sets a parameter, as in cell.conf; may be repeated.")
+            description = "With --strategy-jar or --bot: sets a parameter, as in cell.conf; may be repeated.")
     private Map<String, String> parameters = new LinkedHashMap<>();
 
     @Option(
@@ -143,6 +143,9 @@ public final class DemoMain implements Callable<Integer> {
     private final DemoCellOptions cellOptions = new DemoCellOptions();
 
     @Mixin
+    private final DemoPython.Options python = new DemoPython.Options();
+
+    @Mixin
     private final CacheOption cache = new CacheOption();
 
     public static void main(String[] args) {
@@ -173,16 +176,18 @@ public final class DemoMain implements Callable<Integer> {
         if (isHeadless && duration == null) {
             throw new IOException("a headless demo needs a duration: add --for 60s, for example");
         }
-        if (strategyJar == null ? !parameters.isEmpty() : strategy != null) {
-            throw new IOException(
-                    strategyJar == null
-                            ? "--set needs --strategy-jar"
-                            : "--strategy and --strategy-jar cannot be combined");
+        if (python.hasBot() && (strategy != null || strategyJar != null)) {
+            throw new IOException("--bot cannot be combined with --strategy or --strategy-jar");
+        } else if (strategy != null && strategyJar != null) {
+            throw new IOException("--strategy and --strategy-jar cannot be combined");
+        } else if (!parameters.isEmpty() && strategyJar == null && !python.hasBot()) {
+            throw new IOException("--set needs --strategy-jar or --bot");
         }
         if (strategy != null && cellOptions.hasFile()) {
             throw new IOException("--strategy and --cell cannot be combined");
         }
         final OwnStrategies own = strategyJar == null ? null : OwnStrategies.of(strategyJar, parameters);
+        final DemoPython pythonCode = python.load(parameters, own != null);
         final Path directory = dataDir == null ? Files.createTempDirectory("lockstep-demo-") : dataDir;
         if (Files.exists(directory)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
@@ -192,7 +197,7 @@ public final class DemoMain implements Callable<Integer> {
             }
         }
         final DemoCellOptions.Choice choice =
-                cellOptions.choose(CellFiles.load(cellName(own), Files.createDirectories(directory)), own);
+                cellOptions.choose(CellFiles.load(cellName(own), Files.createDirectories(directory)), own, pythonCode);
         return new DemoOptions(
                 DemoCellOptions.source(source, choice.cell()),
                 cellName(own),
@@ -216,7 +221,9 @@ public final class DemoMain implements Callable<Integer> {
         if (!exchange.equals(VenueRegistry.DEFAULT)) {
             return exchange.name();
         }
-        return strategy == null && own == null && !cellOptions.hasFile() ? DemoOptions.DEMO_CELL : strategy;
+        return strategy == null && own == null && !python.hasBot() && !cellOptions.hasFile()
+                ? DemoOptions.DEMO_CELL
+                : strategy;
     }
 
     /** The exchange whose protocol the paper venue uses. Any but the default has its own cell-NAME.conf. */

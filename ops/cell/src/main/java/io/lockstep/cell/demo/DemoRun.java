@@ -8,11 +8,13 @@ import io.lockstep.cell.CellObserver;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.CellView;
+import io.lockstep.cell.PythonService;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.history.RecentCandles;
 import io.lockstep.history.download.Clock;
@@ -49,6 +51,7 @@ final class DemoRun implements AutoCloseable {
     private final ArrayDeque<Duration> leaderKills;
     private final ArrayDeque<Duration> gatewayKills;
     private final List<Restart> restarts = new ArrayList<>();
+    private final List<PythonService> python = new ArrayList<>();
     private final ArrayDeque<String> events = new ArrayDeque<>();
     private final RejectionReporter rejections = new RejectionReporter(this::say);
     private final RateMeter inputRate = new RateMeter();
@@ -99,6 +102,11 @@ final class DemoRun implements AutoCloseable {
         }
 
         @Override
+        public void onConfigured(Commands commands, HistorySource history) throws IOException {
+            python.addAll(options.choice().python().start(cell, commands, history, DemoRun.this::say));
+        }
+
+        @Override
         public HistorySource history(CellObserver observer) {
             final Path cache = options.historyCache();
             final HistorySettings settings =
@@ -128,7 +136,7 @@ final class DemoRun implements AutoCloseable {
         return Double.NaN;
     }
 
-    /** For {@code --config} of {@code command} and {@code strategy deploy}. */
+    /** For {@code --config} of {@code command}, {@code strategy deploy} and {@code bot run}. */
     private void writeOperatorSettings() throws IOException {
         Files.writeString(
                 cell.directory().resolve("operator.conf"),
@@ -136,7 +144,8 @@ final class DemoRun implements AutoCloseable {
                         + cell.address().members().stream()
                                 .map(ConfigUtil::quoteString)
                                 .toList() + "\n  principals = "
-                        + ConfigUtil.quoteString(cell.principals().toString()) + "\n}\n");
+                        + ConfigUtil.quoteString(cell.principals().toString()) + "\n  strategies = "
+                        + ConfigUtil.quoteString(cell.strategyJars()) + "\n}\n");
     }
 
     private void limitLosses() throws IOException {
@@ -190,6 +199,9 @@ final class DemoRun implements AutoCloseable {
     /** One round: what is due is done. */
     void poll() throws IOException {
         trading.poll();
+        for (final PythonService service : python) {
+            service.poll();
+        }
         forgetTheWarmUp();
         if (isDue(leaderKills)) {
             killLeader();
@@ -288,12 +300,14 @@ final class DemoRun implements AutoCloseable {
 
     /** Stops everything in good order. */
     CellReport finish() throws IOException {
+        python.forEach(PythonService::close);
         restartWhatIsDue(Long.MAX_VALUE);
         return trading.finish();
     }
 
     @Override
     public void close() {
+        python.forEach(PythonService::close);
         edge.close();
         trading.close();
     }

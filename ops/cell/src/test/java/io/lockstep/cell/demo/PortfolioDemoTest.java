@@ -201,7 +201,7 @@ final class PortfolioDemoTest {
         assertThat(options("--seed 2").choice()).isEqualTo(DemoCellOptions.Choice.DEFAULT);
         assertThatThrownBy(() -> options("--limit speed=1")).hasMessageContaining("max-order-notional");
         assertThatThrownBy(() -> options("--capital 0")).hasMessageContaining("must be a positive number");
-        assertThatThrownBy(() -> options("--symbols BTCUSDT")).hasMessage("--symbols needs --strategy-jar");
+        assertThatThrownBy(() -> options("--symbols BTCUSDT")).hasMessage("--symbols needs --strategy-jar or --bot");
     }
 
     @Test

@@ -7,6 +7,9 @@ public interface DecisionPart {
     /** The value of {@link #checkpointBytes} that keeps the previous checkpoint. */
     int SAME_CHECKPOINT = -1;
 
+    /** In all messages of one decision. */
+    int MAX_INTENTS = 1_000;
+
     int strategyId();
 
     long epoch();

@@ -4,8 +4,6 @@ import io.lockstep.statemachine.engine.portfolio.StateBlocks;
 
 /** Collects the messages of a decision, so that a process that dies between two of them leaves no trace. */
 final class StagedDecision {
-    static final int MAX_INTENTS = 1_000;
-
     private static final IntentKind[] KINDS = IntentKind.values();
 
     private static final int INTENT_COUNT = 0;
@@ -23,14 +21,14 @@ final class StagedDecision {
 
     StagedDecision(StateBlocks blocks) {
         counts = blocks.declare("the size of the bot's staged decision", 2);
-        intents = blocks.declare("the bot's staged intents", FIELDS * MAX_INTENTS);
+        intents = blocks.declare("the bot's staged intents", FIELDS * DecisionPart.MAX_INTENTS);
         words = blocks.declare("the bot's staged checkpoint", BotCheckpoint.MAX_WORDS);
     }
 
     /** @throws IllegalArgumentException if the decision becomes too large */
     void add(DecisionPart part) {
-        if (size() + part.intentCount() > MAX_INTENTS || wordCount() + part.wordCount() > words.length) {
-            throw new IllegalArgumentException("a bot's decision can have " + MAX_INTENTS
+        if (size() + part.intentCount() > DecisionPart.MAX_INTENTS || wordCount() + part.wordCount() > words.length) {
+            throw new IllegalArgumentException("a bot's decision can have " + DecisionPart.MAX_INTENTS
                     + " intents and a checkpoint of " + BotCheckpoint.MAX_BYTES
                     + " bytes: place fewer orders in one callback, or keep less state");
         }

@@ -1,0 +1,122 @@
+package io.lockstep.gatewayingress.command;
+
+import io.lockstep.commands.ControlStrategy;
+import io.lockstep.commands.DefineStrategy;
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.bot.BotKind;
+import io.lockstep.statemachine.engine.strategy.StrategyAction;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Defines a bot as a strategy of a running cell, under its name, and prepares it for trading. */
+public final class BotRegistry {
+    /** Leaves the lower ids to the cell file. */
+    private static final int FIRST_ID = 100;
+
+    private static final int MAX_KIND_LENGTH = 32;
+    private static final int MAX_TRIES = 5;
+
+    private final Commands commands;
+
+    public BotRegistry(Commands commands) {
+        this.commands = commands;
+    }
+
+    /** @param accounts empty for all */
+    public List<Directory.Shard> shards(List<Integer> accounts) throws IOException {
+        final List<Directory.Shard> shards = commands.directory().shards().stream()
+                .filter(shard -> accounts.isEmpty() || accounts.contains(shard.accountId()))
+                .toList();
+        if (shards.isEmpty()) {
+            throw new IOException("the cell has no shard" + (accounts.isEmpty() ? "" : " on the accounts " + accounts)
+                    + ": add one to the cell file, and run ./lockstep command apply");
+        }
+        return shards;
+    }
+
+    public static String names(List<Directory.Shard> shards) {
+        return shards.stream().map(Directory.Shard::name).collect(Collectors.joining(", "));
+    }
+
+    /**
+     * Returns null if no strategy has this name.
+     *
+     * @throws IOException if a strategy that is not a bot has it
+     */
+    public Directory.@Nullable Strategy find(String name) throws IOException {
+        final Directory directory = commands.query(queries -> {
+            queries.forgetDirectory();
+            return queries.directory();
+        });
+        if (directory.level() < Behaviour.BOTS_AND_CALCULATIONS.level()) {
+            throw new IOException("bots need behaviour level " + Behaviour.BOTS_AND_CALCULATIONS.level()
+                    + ", but the cell is at " + directory.level() + ": run ./lockstep command upgrade");
+        }
+        final Directory.Strategy known = directory.strategies().stream()
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElse(null);
+        if (known != null && !BotKind.isBot(known.kind())) {
+            throw new IOException("the cell's strategy " + known.name() + " is a " + known.kind()
+                    + ", not a bot: choose another name with --name");
+        }
+        return known;
+    }
+
+    /** Defines the bot, or gives an existing one these time frames and shards. A new one is stopped. */
+    public CellConfig.Strategy define(String name, String kind, List<Directory.Shard> shards) throws IOException {
+        if (kind.length() > MAX_KIND_LENGTH) {
+            throw new IOException("the bot's time frames must fit into " + MAX_KIND_LENGTH + " characters, but are "
+                    + kind + ": use fewer, or give them the same warm-up");
+        }
+        final List<Integer> shardIds = shards.stream().map(Directory.Shard::id).toList();
+        final String shardList = shardIds.stream().map(String::valueOf).collect(Collectors.joining(","));
+        for (int tries = 1; ; tries++) {
+            final Directory.Strategy known = find(name);
+            final int id = known == null ? freeId() : known.id();
+            final String exactName = known == null ? name : known.name();
+            try {
+                commands.execute(new DefineStrategy(Integer.toString(id), exactName, kind, shardList, null));
+                return new CellConfig.Strategy(id, exactName, kind, shardIds, true, Map.of());
+            } catch (RejectedCommandException e) {
+                if (e.reason() == RejectReason.UNKNOWN_STRATEGY) {
+                    throw new IOException(
+                            "a bot's instruments must be spot or linear contracts that settle in one asset, but are "
+                                    + names(shards) + ": list its symbols",
+                            e);
+                } else if (e.reason() != RejectReason.CONFLICTING_DEFINITION || tries == MAX_TRIES) {
+                    throw e; // otherwise another new bot has just taken the id
+                }
+            }
+        }
+    }
+
+    private int freeId() throws IOException {
+        int id = FIRST_ID;
+        while (commands.directory().findStrategy(id) != null) {
+            id++;
+        }
+        return id;
+    }
+
+    public void set(CellConfig.Strategy bot, String parameter, String value) throws IOException {
+        commands.set(commands.directory().strategyReference(bot.id()), parameter, value);
+    }
+
+    /** Writes the history that the bot lacks into the log, and returns lines for the user. */
+    public List<String> warmUp(CellConfig.Strategy bot, HistorySource history) throws IOException {
+        return new WarmUp(commands, history)
+                .supply(bot).stream().map(String::strip).toList();
+    }
+
+    /** Does nothing unless the strategy is stopped or faulted. */
+    public void start(CellConfig.Strategy bot) throws IOException {
+        commands.executeIfApplicable(
+                new ControlStrategy(commands.directory().strategyReference(bot.id()), StrategyAction.START));
+    }
+}

@@ -1,0 +1,196 @@
+package io.lockstep.bots.run;
+
+import io.lockstep.codecs.log.DecisionEnd;
+import io.lockstep.gatewayegress.observer.Observer;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.python.BotEvents;
+import io.lockstep.python.BotException;
+import io.lockstep.python.BotProcess;
+import io.lockstep.python.BotResponse;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.bot.BotStrategy;
+import io.lockstep.statemachine.engine.bot.DecisionPart;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.wire.EngineHost;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a bot on a replica of the engine. After each log entry beyond the bot's checkpoint it passes that entry's events to Python, and
+ * sends the response as a decision. Heartbeats come from the same thread and need a response from Python, so they stop when either hangs.
+ */
+final class BotFollower implements Observer.Listener {
+    private static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The surroundings of a follower. */
+    interface Host {
+        /** May wait for room. */
+        void send(Decision decision);
+
+        void print(String line);
+
+        void stop(BotStopped reason);
+
+        boolean isStopping();
+
+        long nanoTime();
+    }
+
+    private final BotProcess python;
+    private final CellConfig.Strategy definition;
+    private final Map<Integer, Long> params;
+    private final LeaseClient.Grant grant;
+    private final Host host;
+    private final DecisionCollector collector;
+
+    private @Nullable Attached attached;
+    private long entryPosition;
+    private long entryTimeNs;
+    private long heartbeatDueNs;
+
+    /** Python has responded to all events up to here. Guarded by this, like the collector. */
+    private long processedPosition;
+
+    private boolean hasEnded;
+
+    private record Attached(BotStrategy bot, BotEvents events, EventRelay relay) {}
+
+    BotFollower(
+            BotProcess python,
+            CellConfig.Strategy definition,
+            Map<Integer, Long> params,
+            LeaseClient.Grant grant,
+            Host host) {
+        this.python = python;
+        this.definition = definition;
+        this.params = params;
+        this.grant = grant;
+        this.host = host;
+        collector = new DecisionCollector(definition.shardIds(), host::print);
+        processedPosition = grant.position();
+        heartbeatDueNs = host.nanoTime();
+    }
+
+    @Override
+    public void onEntry(EngineHost engine, long position, long timeNs) {
+        entryPosition = position;
+        entryTimeNs = timeNs;
+        final StrategySlot slot = engine.state().strategies().find(definition.id());
+        final BotStrategy bot = BotStrategy.of(slot);
+        if (attached != null && bot != attached.bot()) {
+            end(DecisionEnd.COMMIT);
+            host.stop(new BotStopped(
+                    BotStopped.LOST, "the bot was redefined, or the log has a gap: start the bot again"));
+        } else if (attached == null && position > grant.position() && slot != null && bot != null && isOurs(slot)) {
+            attach(bot, engine.state());
+        }
+    }
+
+    /** Entries from before a change of the time frames or symbols do not fit this class, and are skipped. */
+    private boolean isOurs(StrategySlot slot) {
+        final Slots<Shard> shards = slot.shards();
+        return slot.kind().equals(definition.kind())
+                && IntStream.range(0, shards.end())
+                        .mapToObj(i -> shards.get(i).shardId())
+                        .toList()
+                        .equals(definition.shardIds());
+    }
+
+    private void attach(BotStrategy bot, EngineState state) {
+        final BotEvents events = new BotEvents(python.spec(), bot.portfolio());
+        events.restore(grant.checkpoint());
+        params.forEach(events::param);
+        final EventRelay relay = new EventRelay(events, state, host::print);
+        if (isRunning(bot, state)) {
+            relay.resume();
+        }
+        bot.listen(relay);
+        attached = new Attached(bot, events, relay);
+    }
+
+    private boolean isRunning(BotStrategy bot, EngineState state) {
+        return bot.isStarted() && state.strategies().mayPropose(definition.id());
+    }
+
+    @Override
+    public void onApplied(EngineHost engine) {
+        if (host.isStopping()) {
+            return;
+        }
+        final boolean isHeartbeatDue = host.nanoTime() - heartbeatDueNs >= 0;
+        BotResponse response = null;
+        try {
+            if (attached != null && entryTimeNs >= collector.wakeNs() && isRunning(attached.bot(), engine.state())) {
+                attached.relay().onTimerDue();
+            }
+            if (attached != null && (isHeartbeatDue || attached.events().hasCallbacks())) {
+                attached.events().checkpoint();
+                python.send(attached.events().take());
+                response = python.receive();
+            }
+            commit(response, isHeartbeatDue);
+        } catch (BotException e) {
+            onPythonFailed(e);
+        }
+    }
+
+    private synchronized void commit(@Nullable BotResponse response, boolean isHeartbeatDue) throws BotException {
+        if (hasEnded) {
+            return;
+        } else if (response != null) {
+            collector.beginResponse();
+            response.deliver(collector);
+        }
+        if (collector.intentCount() > DecisionPart.MAX_INTENTS) {
+            throw new BotException(definition.name() + " made " + collector.intentCount()
+                    + " orders, targets and exits in one event, but " + DecisionPart.MAX_INTENTS + " are allowed");
+        }
+        processedPosition = Math.max(processedPosition, entryPosition);
+        if (collector.intentCount() > 0 || isHeartbeatDue) {
+            heartbeatDueNs = host.nanoTime() + HEARTBEAT_NS;
+            host.send(collector.take(processedPosition, entryTimeNs, DecisionEnd.COMMIT));
+        }
+    }
+
+    /**
+     * An error in the bot's code faults the strategy, and its event is not repeated. If Python was killed, nothing is sent: a successor
+     * repeats the events since the last decision, and keeps the resting orders if it comes in time.
+     */
+    private synchronized void onPythonFailed(BotException failure) {
+        final boolean isBotsError = failure.getCause() == null;
+        if (isBotsError && !hasEnded) {
+            host.send(collector.takeWithoutIntents(entryPosition, entryTimeNs, DecisionEnd.FAULT));
+        }
+        hasEnded |= isBotsError || !host.isStopping();
+        host.stop(new BotStopped(
+                isBotsError ? BotStopped.BOT_ERROR : BotStopped.LOST, String.valueOf(failure.getMessage())));
+    }
+
+    /** Sends the last decision, with the latest checkpoint. May be called on any thread, also while Python works. */
+    synchronized void end(DecisionEnd how) {
+        if (!hasEnded) {
+            hasEnded = true;
+            host.send(collector.takeWithoutIntents(processedPosition, 0, how));
+        }
+    }
+
+    @Override
+    public void onGap(long from, long to) {
+        host.print("the log no longer has the positions " + from + " to " + to + ", so the bot misses their events");
+    }
+
+    @Override
+    public void onCaughtUp(EngineHost engine) {}
+
+    @Override
+    public void onNewTerm(long position, long timeNs, long termId, int leaderMemberId) {}
+
+    @Override
+    public void onFailure(Throwable failure) {
+        host.stop(new BotStopped(BotStopped.LOST, "cannot replay the log: " + failure));
+    }
+}

@@ -1,0 +1,131 @@
+package io.lockstep.bots.run;
+
+import io.lockstep.codecs.ReasonText;
+import io.lockstep.codecs.log.DecisionEnd;
+import io.lockstep.codecs.log.IntentKind;
+import io.lockstep.python.BotIntents;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Collects Python's responses until they are sent as one decision. */
+final class DecisionCollector implements BotIntents {
+    private static final int MAX_REASONS = 100;
+
+    private final List<Integer> shardIds;
+    private final Consumer<String> output;
+    private final List<Decision.Intent> intents = new ArrayList<>();
+    private final List<Decision.Reason> reasons = new ArrayList<>();
+    private boolean isNewResponse;
+    private byte @Nullable [] checkpoint;
+    private long wakeNs = Long.MAX_VALUE;
+
+    /**
+     * @param shardIds by leg
+     * @param output receives the bot's log lines
+     */
+    DecisionCollector(List<Integer> shardIds, Consumer<String> output) {
+        this.shardIds = shardIds;
+        this.output = output;
+    }
+
+    /** Of the responses without intents, only the latest reasons reach the log, with the next heartbeat. */
+    void beginResponse() {
+        isNewResponse = true;
+    }
+
+    int intentCount() {
+        return intents.size();
+    }
+
+    long wakeNs() {
+        return wakeNs;
+    }
+
+    Decision take(long position, long timeNs, DecisionEnd end) {
+        if (isNewResponse && !intents.isEmpty()) {
+            reasons.clear(); // they explain an earlier event
+        }
+        final Decision decision =
+                new Decision(position, timeNs, List.copyOf(intents), List.copyOf(reasons), checkpoint, end);
+        intents.clear();
+        reasons.clear();
+        checkpoint = null;
+        return decision;
+    }
+
+    /** For a last decision. The checkpoint of a response is dropped with its intents, because it assumes them. */
+    Decision takeWithoutIntents(long position, long timeNs, DecisionEnd end) {
+        if (!intents.isEmpty()) {
+            intents.clear();
+            checkpoint = null;
+        }
+        return take(position, timeNs, end);
+    }
+
+    private void add(IntentKind kind, int leg, long value) {
+        intents.add(new Decision.Intent(kind, shardIds.get(leg), value, 0, 0));
+    }
+
+    @Override
+    public void target(int leg, Target.Kind kind, long value) {
+        add(kind == Target.Kind.WEIGHT ? IntentKind.TARGET_WEIGHT : IntentKind.TARGET_LOTS, leg, value);
+    }
+
+    @Override
+    public void exit(int leg, ExitKind kind, long level) {
+        add(IntentKind.valueOf(kind.name()), leg, level);
+    }
+
+    @Override
+    public void limit(int leg, long key, Side side, long lots, long ticks) {
+        intents.add(new Decision.Intent(
+                side == Side.BUY ? IntentKind.BUY_LIMIT : IntentKind.SELL_LIMIT, shardIds.get(leg), lots, ticks, key));
+    }
+
+    @Override
+    public void cancel(long key) {
+        intents.add(new Decision.Intent(IntentKind.CANCEL, Shard.NONE, 0, 0, key));
+    }
+
+    @Override
+    public void cancelAll(int leg) {
+        add(IntentKind.CANCEL_ALL, leg, 0);
+    }
+
+    @Override
+    public void because(int leg, String name, double value) {
+        explain(leg, name, value);
+    }
+
+    @Override
+    public void log(int leg, String text) {
+        output.accept(ReasonText.oneLine(text));
+        explain(leg, text, null);
+    }
+
+    private void explain(int leg, String label, @Nullable Double value) {
+        if (isNewResponse) {
+            isNewResponse = false;
+            reasons.clear();
+        }
+        if (reasons.size() < MAX_REASONS) {
+            reasons.add(new Decision.Reason(leg == NO_LEG ? Shard.NONE : shardIds.get(leg), label, value));
+        }
+    }
+
+    @Override
+    public void wakeAt(long timeNs) {
+        wakeNs = timeNs;
+    }
+
+    @Override
+    public void checkpoint(byte[] state) {
+        checkpoint = state;
+    }
+}

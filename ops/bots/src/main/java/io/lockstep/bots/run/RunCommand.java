@@ -1,0 +1,163 @@
+package io.lockstep.bots.run;
+
+import com.typesafe.config.ConfigException;
+import io.lockstep.backtest.project.CachedWarmUp;
+import io.lockstep.codecs.Release;
+import io.lockstep.gatewayingress.command.OperatorConfig;
+import io.lockstep.history.RecentCandles;
+import io.lockstep.history.command.CacheOption;
+import io.lockstep.history.download.Clock;
+import io.lockstep.history.download.HistorySettings;
+import io.lockstep.process.ConfigFiles;
+import io.lockstep.python.BotProcess;
+import io.lockstep.python.BotSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.concurrent.ShutdownSignalBarrier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ./lockstep bot run}. */
+@Command(
+        name = "run",
+        mixinStandardHelpOptions = true,
+        version = Release.NAME,
+        header = "Runs a Python bot on a running cell, until it is stopped (SIGTERM, Ctrl-C).",
+        description = {
+            "Registers the bot as a strategy, warms it up from the history cache, and starts it. After a crash it continues from its"
+                    + " checkpoint in the log. A second copy stands by. Needs the role OPERATOR."
+        },
+        footer = {
+            "",
+            "Example: lockstep bot run cross.py --set fast=20 --set capital=5000",
+            "",
+            "Exit codes: 0 stopped on request, 1 an error in the bot's code, 2 it could not start, 3 fenced by another copy,"
+                    + " 4 Python or the connection was lost."
+        })
+public final class RunCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "FILE.py", description = "The bot. FILE.py:CLASS selects one of several.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description =
+                    "The bot's name in the cell, which its position and state belong to (default: from its class).")
+    private @Nullable String name;
+
+    @Option(
+            names = "--set",
+            paramLabel = "NAME=VALUE",
+            description =
+                    "A parameter of the bot; capital, maxSignalAgeNs or heartbeatTimeoutNs; or else a setting of ops/config/operator.conf. May be repeated.")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    @Option(names = "--param", paramLabel = "NAME=VALUE", description = "Like --set, but never a setting.")
+    private Map<String, String> parameters = new LinkedHashMap<>();
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "The settings that differ from ops/config/operator.conf.")
+    private @Nullable Path config;
+
+    @Option(
+            names = "--account",
+            split = ",",
+            paramLabel = "N",
+            description = "Trade only on these accounts (default: any).")
+    private List<Integer> accounts = new ArrayList<>();
+
+    @Option(
+            names = "--timeframe",
+            paramLabel = "DURATION",
+            description = "Replace the bot's time frame, such as 1h by 5s, to try it out.")
+    private @Nullable String timeframe;
+
+    @Option(names = "--keep-stopped", description = "Do not start a strategy that an operator has stopped.")
+    private boolean keepsStopped;
+
+    @Option(
+            names = "--offline",
+            description = "Warm up from the history cache as it is, without downloading what it lacks.")
+    private boolean isOffline;
+
+    @Mixin
+    private final CacheOption cache = new CacheOption();
+
+    @Option(
+            names = "--history-config",
+            paramLabel = "FILE",
+            description = "The settings that differ from ops/config/history.conf.")
+    private @Nullable Path historyConfig;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec command;
+
+    @Override
+    public Integer call() {
+        final CompletableFuture<BotStopped> end = new CompletableFuture<>();
+        // The barrier keeps the JVM alive until the lease has been released.
+        try (ShutdownSignalBarrier _ =
+                new ShutdownSignalBarrier(() -> end.complete(new BotStopped(BotStopped.ON_REQUEST, "stopped")))) {
+            return run(end);
+        }
+    }
+
+    private int run(CompletableFuture<BotStopped> end) {
+        try (BotProcess python = BotProcess.start(file)) {
+            final BotDefinition definition = BotDefinition.of(python.spec(), name, timeframe);
+            new BotSession(python, definition, options(python.spec()), this::print, end).run();
+            return BotStopped.ON_REQUEST;
+        } catch (BotStopped e) {
+            return e.exitCode() == BotStopped.ON_REQUEST ? e.exitCode() : report(e.getMessage(), e.exitCode());
+        } catch (IOException | IllegalArgumentException | ConfigException e) {
+            return report(e.getMessage(), BotStopped.CANNOT_START);
+        }
+    }
+
+    private BotSession.Options options(BotSpec spec) {
+        final BotSettings values = BotSettings.of(spec, parameters, settings);
+        final String jars;
+        try {
+            jars = ConfigFiles.load("operator", config, values.operatorSettings())
+                    .getString("strategies");
+        } catch (ConfigException e) {
+            final String hint =
+                    values.operatorSettings().isEmpty() ? "" : ". The bot's parameters are " + BotSettings.names(spec);
+            throw new IllegalArgumentException(e.getMessage() + hint, e);
+        }
+        final HistorySettings history = HistorySettings.load(
+                historyConfig, cache.folder() == null ? List.of() : List.of("cache=" + cache.folder()));
+        return new BotSession.Options(
+                OperatorConfig.load(config, values.operatorSettings()),
+                jars,
+                values,
+                accounts,
+                new CachedWarmUp(new RecentCandles(history, isOffline, Clock.SYSTEM, this::print), this::print),
+                keepsStopped);
+    }
+
+    private void print(String line) {
+        command.commandLine().getOut().println(line);
+        command.commandLine().getOut().flush();
+    }
+
+    private int report(@Nullable String message, int exitCode) {
+        command.commandLine().getErr().println(command.qualifiedName() + ": " + message);
+        command.commandLine().getErr().flush();
+        return exitCode;
+    }
+}
