@@ -38,7 +38,7 @@ class Instrument:
 
     def price(self, ticks: int) -> Amount:
         """Converts the engine's ticks to a price."""
-        return Amount(f"{ticks}E{self.price_exponent}")
+        return amount(ticks, self.price_exponent)
 
     def quantity(self, lots: int) -> Amount:
         """Converts the engine's lots to a quantity of the base asset."""

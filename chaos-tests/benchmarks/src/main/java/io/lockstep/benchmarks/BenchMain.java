@@ -10,6 +10,7 @@ import io.lockstep.benchmarks.connect.ConnectCommand;
 import io.lockstep.benchmarks.data.DataCommand;
 import io.lockstep.benchmarks.data.FeedCommand;
 import io.lockstep.benchmarks.engine.EngineCommand;
+import io.lockstep.benchmarks.python.PythonCommand;
 import io.lockstep.benchmarks.replay.ReplayCommand;
 import io.lockstep.benchmarks.venue.GatewayCommand;
 import io.lockstep.benchmarks.venue.VenueCommand;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Command;
             DurabilityCommand.class,
             DataCommand.class,
             BacktestCommand.class,
+            PythonCommand.class,
             FeedCommand.class,
             ConnectCommand.class
         },

@@ -1,7 +1,9 @@
 package io.lockstep.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lockstep.python.Python;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
@@ -32,6 +34,17 @@ final class BenchSmokeTest {
         assertThat(figures.get("engine.snapshot.writeMillis")).isPositive();
         assertThat(figures.get("engine.snapshot.loadMillis")).isPositive();
         assertThat(figures.get("engine.snapshot.heapMegabytes")).isBetween(1.0, 512.0);
+    }
+
+    @Test
+    @Timeout(value = 180, unit = TimeUnit.SECONDS)
+    void shouldMeasurePython() {
+        assumeTrue(
+                System.getenv("LOCKSTEP_REQUIRE_SERVICES") != null || Python.isAvailable(), "needs Python with NumPy");
+
+        assertThat(run("python", "--quick", "--json"))
+                .containsKeys("python.backtest", "python.backtest.bareLoop", "python.backtest.bareLoopRatio")
+                .allSatisfy((name, figure) -> assertThat(figure).isPositive());
     }
 
     @Test
