@@ -55,7 +55,8 @@ final class BotProcessTest {
             assertThat(select(spec, "ETHUSDT spot", "ETHUSDT swap", "BTCUSDT swap", "BTCUSDT spot"))
                     .containsExactly("BTCUSDT spot", "ETHUSDT swap");
             assertThatThrownBy(() -> select(spec, "BTCUSDT swap", "ETHUSDT spot"))
-                    .hasMessageEndingWith("idle.py:5: unknown symbol ETHUSDT.usdm: use one of BTCUSDT.usdm, ETHUSDT.spot");
+                    .hasMessageEndingWith(
+                            "idle.py:5: unknown symbol ETHUSDT.usdm: use one of BTCUSDT.usdm, ETHUSDT.spot");
         }
     }
 

@@ -66,7 +66,8 @@ final class BotBacktestBench {
                 logPrice = 0.9999 * logPrice + 0.005 * random.nextGaussian();
                 final long close = Math.round(4_000_000 * Math.exp(logPrice));
                 out.write(FIRST_OPEN_MS + i * HOUR_MS + ",");
-                for (final long cents : new long[] {open, Math.max(open, close) + 500, Math.min(open, close) - 500, close}) {
+                for (final long cents :
+                        new long[] {open, Math.max(open, close) + 500, Math.min(open, close) - 500, close}) {
                     out.write(BigDecimal.valueOf(cents, 2) + ",");
                 }
                 out.write(BigDecimal.valueOf(100_000_000 + random.nextInt(100_000_000), 5) + "\n");
