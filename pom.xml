@@ -106,6 +106,7 @@
 
     <!-- Most tests are too short for the optimising compiler to pay off. A module whose tests compute for long overrides this. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <test.timeout>2 m</test.timeout>
     <rewrite>false</rewrite>
     <!-- What tests print is in target/surefire-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -348,8 +349,8 @@
           <argLine>${lockstep.jvm} -XX:+UseSerialGC -Xmx1g ${test.jit}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
-            <junit.jupiter.execution.timeout.default>2 m</junit.jupiter.execution.timeout.default>
-            <!-- for classes that say so: their tests wait most of the time -->
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+            <!-- Only for classes with @Execution(CONCURRENT), whose tests mostly wait. -->
             <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
             <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
             <junit.jupiter.execution.parallel.config.fixed.parallelism>4</junit.jupiter.execution.parallel.config.fixed.parallelism>

@@ -8,6 +8,11 @@
   <name>Lockstep chaos tests</name>
   <description>Whole cells in containers, attacked; histories of what was asked and answered; the repository's own rules.</description>
 
+  <properties>
+    <!-- A test is a sequence of waits that each have a limit, on cores that the simulation's tests use too. -->
+    <test.timeout>5 m</test.timeout>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>

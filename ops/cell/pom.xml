@@ -12,6 +12,8 @@
     <!-- A cell's tests mostly wait for the market, so two run at a time. In this order the browser tests do not overlap for long. -->
     <forkCount>2</forkCount>
     <surefire.runOrder>alphabetical</surefire.runOrder>
+    <!-- A test is a sequence of waits that each have a limit, on cores that another cell uses too. -->
+    <test.timeout>5 m</test.timeout>
   </properties>
 
   <dependencies>

@@ -51,7 +51,7 @@ public final class Handshake {
             mac.update(name.getBytes(StandardCharsets.US_ASCII));
             return mac.doFinal(Arrays.copyOf(challenge, CHALLENGE_LENGTH));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + ALGORITHM, e);
+            throw new IllegalStateException("this JDK lacks " + ALGORITHM, e);
         }
     }
 }

@@ -34,7 +34,7 @@ record VenueAddresses(Map<String, VenueHosts> live, Map<String, VenueHosts> test
     VenueHosts get(String name, Environment environment) {
         final VenueHosts hosts = (environment == Environment.LIVE ? live : testnet).get(name);
         if (hosts == null) {
-            throw new IllegalArgumentException("the setting hosts has no entry " + name);
+            throw new IllegalArgumentException("the setting hosts needs an entry for " + name);
         }
         return hosts;
     }

@@ -51,7 +51,7 @@ final class DayFiles implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a record tells its own components", e);
+            throw new IllegalStateException("cannot read the components of an export record", e);
         }
     }
 

@@ -71,7 +71,7 @@ public final class LogPointParser implements ITypeConverter<LogPoint> {
     private static LogPoint time(@Nullable LocalDate day, String text) {
         final Matcher time = TIME.matcher(text);
         if (!time.matches()) {
-            throw new DateTimeException("no time");
+            throw new DateTimeException("the time is empty");
         }
         final String zone = time.group(2);
         return new LogPoint.Time(

@@ -73,7 +73,7 @@ final class Watched {
         }
     }
 
-    /** Of one instant's signals, the comparison that failed last counts, with the instrument that came nearest. */
+    /** Among the signals of one instant, reports the last failed comparison, for the instrument closest to its threshold. */
     void signalled(String place, Signal signal, long nowNs) {
         beginReasons(nowNs);
         final Relation relation = signal.relation();

@@ -92,7 +92,7 @@ public final class WhyNot implements Watcher, RiskTrace, SignalTrace {
 
     private Playhead at() {
         if (playhead == null) {
-            throw new IllegalStateException("nothing is replayed");
+            throw new IllegalStateException("no replay is in progress");
         }
         return playhead;
     }

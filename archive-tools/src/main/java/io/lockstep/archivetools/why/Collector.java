@@ -67,7 +67,7 @@ final class Collector implements Watcher, RiskTrace, SignalTrace {
 
     private Playhead at() {
         if (playhead == null) {
-            throw new IllegalStateException("nothing is replayed");
+            throw new IllegalStateException("no replay is in progress");
         }
         return playhead;
     }

@@ -58,7 +58,7 @@ record Mutation(String className, String method, Change change) {
         final AtomicInteger planted = new AtomicInteger();
         final byte[] changed = file.transformClass(model, transform(planted));
         if (planted.get() == 0) {
-            throw new IllegalStateException("nowhere to plant " + this);
+            throw new IllegalStateException("no code matches the planted defect " + this);
         }
         return changed;
     }

@@ -71,13 +71,13 @@ record Trace(long seed, Knobs knobs) {
             }
             return new Trace(seed, new Knobs(Knobs.of(seed).world(), attackMs, isLossy, venueFaults, faults, broken));
         } catch (IllegalArgumentException e) {
-            throw new IOException("not a trace: " + e.getMessage(), e);
+            throw new IOException("invalid trace file: " + e.getMessage(), e);
         }
     }
 
     private static void require(boolean isSo, String what) throws IOException {
         if (!isSo) {
-            throw new IOException("not a trace: " + what);
+            throw new IOException("invalid trace file: " + what);
         }
     }
 

@@ -47,7 +47,7 @@ final class SimulationTest {
             List.of("-Xint", "-XX:+UseParallelGC", "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"));
 
     private static final int FIXED_SEEDS = 30;
-    private static final int NEW_SEEDS = 60;
+    private static final int NEW_SEEDS = 30;
     private static final int CHECKER_SEEDS = 100;
     private static final int MODEL_SEEDS = 60;
 

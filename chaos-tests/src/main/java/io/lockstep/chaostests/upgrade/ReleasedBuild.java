@@ -61,7 +61,7 @@ public final class ReleasedBuild {
         try {
             if (!process.waitFor(PATIENCE_MIN, TimeUnit.MINUTES)) {
                 process.destroyForcibly();
-                throw new IOException(String.join(" ", command) + " does not end");
+                throw new IOException(String.join(" ", command) + " did not exit within the timeout");
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();

@@ -32,7 +32,7 @@ final class OldestOrder {
             final Story story = Why.open(cell.directory(), member, List.of())
                     .order(ClientOrderId.parse(name).orderId());
             if (story == null) {
-                throw new IOException("its log has none");
+                throw new IOException("the log has no order");
             } else if (!story.isWhole()) {
                 throw new IOException(String.join("; ", story.holes()));
             }

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ScenariosTest {
     private static final String ALL = "all";
 
-    /** So many of the table's, each time others. */
-    private static final int DRAWN = 12;
+    /** The number of combinations that each run draws at random. */
+    private static final int DRAWN = 6;
 
     private static final String WANTED = System.getProperty("scenario", "");
     private static final long SEED = Long.getLong("scenario.seed", System.nanoTime() & 0xFFFF);

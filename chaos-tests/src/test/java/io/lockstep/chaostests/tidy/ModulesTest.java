@@ -115,6 +115,28 @@ final class ModulesTest {
     }
 
     @Test
+    void shouldAppearInTheDiagramAboveTheirDependencies() throws IOException {
+        final List<List<String>> rows = Files.readAllLines(ROOT.resolve("ops/docs/architecture.md")).stream()
+                .dropWhile(line -> !line.startsWith("Each module depends only on"))
+                .skip(2)
+                .takeWhile(line -> !line.isBlank())
+                .map(line -> List.of(line.strip().split(", ")))
+                .toList();
+        for (final String module : modules()) {
+            final String name = module.substring(module.lastIndexOf('/') + 1);
+            assertThat(rows).as("the row of %s", name).anyMatch(row -> row.contains(name));
+            final List<String> below = rows.stream()
+                    .dropWhile(row -> !row.contains(name))
+                    .skip(1)
+                    .flatMap(List::stream)
+                    .toList();
+            assertThat(Stream.of(uses(module).strip().split(" ")).skip(1))
+                    .as("the dependencies of %s", name)
+                    .allMatch(below::contains);
+        }
+    }
+
+    @Test
     void shouldStandInTheArchitecture() throws IOException {
         assertThat(Files.readString(ROOT.resolve("ops/docs/architecture.md")))
                 .contains(modules().stream()

@@ -34,7 +34,7 @@ final class DriverTurns implements Agent {
     @Override
     public int doWork() {
         if (driver.isClosed()) {
-            throw new AgentTerminationException("the media driver has ended");
+            throw new AgentTerminationException("the media driver has stopped");
         }
         asked++;
         return asked > ASKED_IN_A_TURN ? driver.invoke() : 0;

@@ -22,16 +22,16 @@ final class FetchedCopy {
      *
      * @param to does not exist yet
      * @param leader the copy has at least what this had committed
-     * @param patience while nothing comes
+     * @param timeout how long the copy may make no progress
      * @throws IOException with why not; the caller removes what is left
      */
     static void make(
-            NodeConfig config, Path to, PeerStatusClient.Status leader, Duration patience, Consumer<String> progress)
+            NodeConfig config, Path to, PeerStatusClient.Status leader, Duration timeout, Consumer<String> progress)
             throws IOException {
         try (DataDirectory data = new DataDirectory(to)) {
             final CopyMonitor watch = new CopyMonitor(config, data, false);
             try (LiveCopy _ = new LiveCopy(config, config.members().get(config.id()), data, watch)) {
-                await(watch, leader, patience, progress);
+                await(watch, leader, timeout, progress);
             } catch (RuntimeException e) {
                 throw new IOException("cannot start the copy: " + e, e);
             }
@@ -39,7 +39,7 @@ final class FetchedCopy {
     }
 
     private static void await(
-            CopyMonitor watch, PeerStatusClient.Status leader, Duration patience, Consumer<String> progress)
+            CopyMonitor watch, PeerStatusClient.Status leader, Duration timeout, Consumer<String> progress)
             throws IOException {
         long position = 0;
         long grownNs = System.nanoTime();
@@ -52,7 +52,7 @@ final class FetchedCopy {
                 position = watch.position();
                 grownNs = nowNs;
             }
-            if (nowNs - grownNs > patience.toNanos()) {
+            if (nowNs - grownNs > timeout.toNanos()) {
                 throw new IOException(
                         position < goal
                                 ? watch.trouble()

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 public final class MemberReplacement {
     private final NodeConfig config;
     private final PeerStatusClient others;
-    private final Duration patience;
+    private final Duration timeout;
     private final Consumer<String> progress;
 
-    /** @param patience with other members that are not well */
-    public MemberReplacement(NodeConfig config, Duration patience, Consumer<String> progress) {
+    /** @param timeout how long to wait for the other members to be healthy */
+    public MemberReplacement(NodeConfig config, Duration timeout, Consumer<String> progress) {
         this.config = config;
-        this.patience = patience;
+        this.timeout = timeout;
         this.progress = progress;
         others = new PeerStatusClient(config);
     }
@@ -50,13 +50,13 @@ public final class MemberReplacement {
         try (DataDirectory data = new DataDirectory(config.dataDir());
                 DataSwap exchange = new DataSwap(config.dataDir())) {
             progress.accept("checking the other members …");
-            final PeerStatusClient.Status first = others.awaitWell(patience);
+            final PeerStatusClient.Status first = others.awaitWell(timeout);
             progress.accept("the other members have the committed log; member " + first.id() + " leads");
             final Path directory = from == null && !mustFetch ? besideThis(first.id()) : from;
             final String source = directory == null ? "the copy over the network" : directory.toString();
             progress.accept((directory == null ? "taking" : "copying") + " and checking " + source + " …");
             final Recording log = copy(source, directory, exchange.next(), first);
-            final PeerStatusClient.Status leader = others.awaitWell(patience); // a long log takes minutes
+            final PeerStatusClient.Status leader = others.awaitWell(timeout); // a long log takes minutes
             mustFit(source, LogFingerprint.nearEnd(log), leader);
             noSecondVote(exchange.next(), leader.term());
             exchange.carryOut().ifPresent(kept -> progress.accept("the member's previous data is kept in " + kept));
@@ -74,7 +74,7 @@ public final class MemberReplacement {
             throws IOException {
         try {
             if (directory == null) {
-                FetchedCopy.make(config, to, leader, patience, progress);
+                FetchedCopy.make(config, to, leader, timeout, progress);
             } else {
                 MemberCopy.make(directory, to);
             }

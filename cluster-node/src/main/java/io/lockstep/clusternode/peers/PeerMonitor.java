@@ -193,7 +193,7 @@ public final class PeerMonitor implements AutoCloseable {
             try {
                 final String refusal = check(isJoined.getAsBoolean());
                 if (refusal != null) {
-                    LOG.error("this member stops: {}", refusal);
+                    LOG.error("this member is stopping: {}", refusal);
                     stop.run();
                     thread.shutdown();
                 }

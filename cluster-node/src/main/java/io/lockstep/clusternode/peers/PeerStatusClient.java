@@ -75,10 +75,10 @@ public final class PeerStatusClient {
      * committed when it was first asked.
      *
      * @return the leader
-     * @throws IOException that says who is not well, when the patience is at its end
+     * @throws IOException after the timeout; it names the unhealthy members
      */
-    public Status awaitWell(Duration patience) throws IOException {
-        final long untilNs = System.nanoTime() + patience.toNanos();
+    public Status awaitWell(Duration timeout) throws IOException {
+        final long untilNs = System.nanoTime() + timeout.toNanos();
         Status first = null;
         while (true) {
             final Map<Integer, Status> all = ask();

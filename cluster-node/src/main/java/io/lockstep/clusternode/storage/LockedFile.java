@@ -19,12 +19,12 @@ public final class LockedFile implements AutoCloseable {
     /**
      * Takes it, and makes it where there is none.
      *
-     * @param patienceNs how long others may have it
+     * @param timeoutNs how long to wait for the lock
      * @param otherwise said where they have it longer
      */
-    public LockedFile(Path file, long patienceNs, String otherwise) throws IOException {
+    public LockedFile(Path file, long timeoutNs, String otherwise) throws IOException {
         channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        final long untilNs = System.nanoTime() + patienceNs;
+        final long untilNs = System.nanoTime() + timeoutNs;
         while (tryLock() == null) {
             if (System.nanoTime() > untilNs) {
                 channel.close();

@@ -43,11 +43,11 @@ public final class Elections implements AutoCloseable {
         try {
             if (!zooKeeper.isEmpty()
                     && new ConnectStringParser(zooKeeper).getServerAddresses().isEmpty()) {
-                throw new IllegalArgumentException("no server");
+                throw new IllegalArgumentException("no ZooKeeper server is listed");
             }
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "zookeeper: host:port,host:port, not " + zooKeeper + ": " + e.getMessage(), e);
+                    "zookeeper must have the form host:port,host:port, but is " + zooKeeper + ": " + e.getMessage(), e);
         }
     }
 

@@ -38,7 +38,7 @@ final class LogTail implements AutoCloseable {
     /**
      * Begins to read.
      *
-     * @param patienceNs how long to wait for each of the member's answers
+     * @param timeoutNs for each of the member's responses
      * @param from decides where, and may ask the archive
      * @param listener asked for when that is decided
      * @throws IOException where the member does not answer, or has no log yet
@@ -48,17 +48,17 @@ final class LogTail implements AutoCloseable {
             ClusterAddress cluster,
             int memberId,
             CredentialsSupplier credentials,
-            long patienceNs,
+            long timeoutNs,
             Begin from,
             Supplier<LogListener> listener,
             Consumer<Throwable> failures)
             throws IOException {
-        final int counterId = commitPositionCounterId(cluster, memberId, Duration.ofNanos(patienceNs));
+        final int counterId = commitPositionCounterId(cluster, memberId, Duration.ofNanos(timeoutNs));
         archive = AeronArchive.connect(new AeronArchive.Context()
                 .aeron(aeron)
                 .ownsAeronClient(false)
                 .credentialsSupplier(credentials)
-                .messageTimeoutNs(patienceNs)
+                .messageTimeoutNs(timeoutNs)
                 .controlRequestChannel("aeron:udp?term-length=64k|endpoint=" + cluster.archive(memberId))
                 .controlResponseChannel("aeron:udp?term-length=64k|endpoint=" + cluster.egressHost() + ":0"));
         try {
@@ -87,12 +87,11 @@ final class LogTail implements AutoCloseable {
     }
 
     /** The counter has another number in each member and each run: the member's status server tells it. */
-    private static int commitPositionCounterId(ClusterAddress cluster, int memberId, Duration patience)
+    private static int commitPositionCounterId(ClusterAddress cluster, int memberId, Duration timeout)
             throws IOException {
-        try (HttpClient client =
-                HttpClient.newBuilder().connectTimeout(patience).build()) {
+        try (HttpClient client = HttpClient.newBuilder().connectTimeout(timeout).build()) {
             final int id =
-                    StatusPages.status(client, cluster, memberId, patience).commitPositionCounterId();
+                    StatusPages.status(client, cluster, memberId, timeout).commitPositionCounterId();
             if (id < 0) {
                 throw new IOException("member " + memberId + " has committed nothing yet");
             }

@@ -59,7 +59,7 @@ record Recordings(long logId, long logBegin, long snapshotId, NavigableMap<Long,
                     }
                 });
         if (found[0] == NONE) {
-            throw new IOException("the member writes no log yet");
+            throw new IOException("the member has not started recording its log yet");
         }
         final NavigableMap<Long, Long> snapshots = new TreeMap<>();
         if (completeSnapshots != null) { // a failed snapshot leaves a recording that is not listed

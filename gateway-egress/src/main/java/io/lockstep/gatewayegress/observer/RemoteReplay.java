@@ -16,14 +16,14 @@ final class RemoteReplay implements AutoCloseable {
     private static final int STREAM = 900;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final long patienceNs;
+    private final long timeoutNs;
     private final Subscription subscription;
     private final Image image;
 
     /** @throws IOException where it does not begin in the time that the archive is given for an answer */
     RemoteReplay(Aeron aeron, AeronArchive archive, ClusterAddress cluster, long recordingId, ReplayParams params)
             throws IOException {
-        patienceNs = archive.context().messageTimeoutNs();
+        timeoutNs = archive.context().messageTimeoutNs();
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + cluster.egressHost() + ":0", STREAM);
         try {
             archive.startReplay(recordingId, awaitChannel(), STREAM, params);
@@ -35,7 +35,7 @@ final class RemoteReplay implements AutoCloseable {
     }
 
     private String awaitChannel() throws IOException {
-        final long untilNs = System.nanoTime() + patienceNs;
+        final long untilNs = System.nanoTime() + timeoutNs;
         String channel = subscription.tryResolveChannelEndpointPort();
         while (channel == null) {
             pause(untilNs, "no port for the replay");
@@ -45,7 +45,7 @@ final class RemoteReplay implements AutoCloseable {
     }
 
     private Image awaitImage() throws IOException {
-        final long untilNs = System.nanoTime() + patienceNs;
+        final long untilNs = System.nanoTime() + timeoutNs;
         while (subscription.imageCount() == 0) {
             pause(untilNs, "the replay does not begin");
         }

@@ -43,7 +43,7 @@ public interface AccountInspector {
 
     /** The API key's permissions, for a venue whose {@link AccountReview#rights} are only those of the account. */
     default AccountReview.Rights keyRights() throws IOException {
-        throw new IOException("the venue has no request for them");
+        throw new IOException("the venue's API does not report the key's permissions");
     }
 
     /** Unsupported account modes that show only in the balances. */

@@ -38,7 +38,7 @@ public record VenueBalance(String asset, BigInteger exactWalletUnits, long avail
                 .setScale(DECIMALS, RoundingMode.HALF_EVEN) // some venues have more decimals
                 .unscaledValue();
         if (units.signum() < 0 && units.bitLength() >= Long.SIZE) {
-            throw new IOException("a debt beyond 64 bits: " + amount);
+            throw new IOException("the negative balance is out of range: " + amount);
         }
         return units;
     }

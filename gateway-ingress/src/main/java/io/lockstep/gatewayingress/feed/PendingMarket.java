@@ -155,7 +155,7 @@ final class PendingMarket {
     FeedState takeState() {
         final FeedState told = state;
         if (told == null) {
-            throw new IllegalStateException("nothing waits");
+            throw new IllegalStateException("no market data is pending");
         }
         state = null;
         return told;

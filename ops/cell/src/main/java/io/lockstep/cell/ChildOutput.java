@@ -19,7 +19,7 @@ public final class ChildOutput {
         }
         final int status = process.waitFor();
         if (status != 0) {
-            throw new IOException("a process ended with " + status + ": " + String.join("\n", lines));
+            throw new IOException("a process exited with " + status + ": " + String.join("\n", lines));
         }
         return lines;
     }

@@ -6,20 +6,19 @@ import io.lockstep.codecs.Decimals;
 import java.io.IOException;
 import java.util.List;
 
-/** What a report says of pairs. */
+/** The net exposure of pair strategies, for a cell's report. */
 final class PairText {
     private static final int UNIT_EXPONENT = -8;
 
     private PairText() {}
 
-    /** For people. */
     static String summary(PairExposure pair) {
         return String.format(
                 """
-                pair %s: its first leg held up to %s, at the end the legs hold %s and %s
-                  in flight %,d times, the longest %,d ms, positions %,d to %,d
-                  the legs differed by up to %s then, by a step or more for at most %,d ms at a time
-                  at every other position by up to %s, a step is %s: %s
+                pair %s: largest position of the first leg %s, final positions %s and %s
+                  orders were in flight in %,d periods; the longest took %,d ms, at log positions %,d to %,d
+                  net exposure with orders in flight: at most %s, and unhedged for at most %,d ms at a time
+                  net exposure otherwise: at most %s, with a quantity step of %s: %s
                 """,
                 pair.name(),
                 amount(pair.mostHeldUnits()),
@@ -34,7 +33,7 @@ final class PairText {
                 amount(pair.mostOutsideUnits()),
                 amount(pair.stepUnits()),
                 pair.isGood()
-                        ? "never by a step"
+                        ? "always hedged"
                         : String.format(
                                 "FAILED at %,d log positions, first at %,d", pair.findings(), pair.firstFinding()));
     }

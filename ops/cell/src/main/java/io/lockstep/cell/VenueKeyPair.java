@@ -33,7 +33,7 @@ record VenueKeyPair(Path privateFile, Path publicFile) implements VenueAccess {
             write(privateFile, "PRIVATE KEY", pair.getPrivate().getEncoded());
             write(publicFile, "PUBLIC KEY", pair.getPublic().getEncoded());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has Ed25519", e);
+            throw new IllegalStateException("this JDK lacks Ed25519", e);
         }
     }
 

@@ -110,19 +110,13 @@ final class ThreeMembersTest {
     }
 
     @Test
-    void followerKilledCatchesUp() throws IOException {
+    void followerKilledCatchesUpAndAnotherJvmReplaysTheSameState() throws IOException, InterruptedException {
         final CellProcess follower = follower();
         follower.kill();
         awaitOrders();
         follower.start();
 
         // The end of the run waits until all three report the same hash at the same position.
-        finish();
-    }
-
-    /** What the members came to, each of their logs comes to once more. */
-    @Test
-    void anotherJvmComesToTheSame() throws IOException, InterruptedException {
         finish();
         ChildOutput.of(ChildProcess.command(
                 OTHER_JVM, ArchiveMain.class.getName(), List.of("verify", "--data-dir", directory.toString())));

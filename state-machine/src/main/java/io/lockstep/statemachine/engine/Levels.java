@@ -54,7 +54,7 @@ public final class Levels {
     private static void mustKnow(int level) {
         if (level > NEWEST) {
             throw new IllegalStateException(
-                    "the log is at behaviour level " + level + ", and this build knows levels up to " + NEWEST
+                    "the log is at behaviour level " + level + ", but this build supports levels only up to " + NEWEST
                             + ": start this member with the build that the others run");
         }
     }

@@ -61,7 +61,7 @@ public final class JarBuilder {
                     .call();
             if (!isGood) {
                 throw new StrategyJarException(
-                        "it does not compile:\n" + said.toString().strip());
+                        "the strategy does not compile:\n" + said.toString().strip());
             }
         }
     }

@@ -79,7 +79,7 @@ final class JarClasses extends ClassLoader {
         try (InputStream in = zip.getInputStream(entry)) {
             final byte[] content = in.readNBytes(most + 1);
             if (content.length > most) {
-                throw new IOException("its classes are larger than " + (MOST_BYTES >> 20) + " MB");
+                throw new IOException("the jar's classes are larger than " + (MOST_BYTES >> 20) + " MB");
             }
             return content;
         }

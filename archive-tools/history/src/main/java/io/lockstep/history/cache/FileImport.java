@@ -25,7 +25,7 @@ public final class FileImport {
 
     private record Key(int instrument, DataKind kind) {}
 
-    /** What a first pass over the file found for one key. */
+    /** The result of the first pass over the file, for one key. */
     private static final class Extent {
         private long firstMs = Long.MAX_VALUE;
         private long lastMs = Long.MIN_VALUE;

@@ -70,6 +70,18 @@ final class DownloadTest {
         assertThat(exitCode).as(output).isZero();
     }
 
+    @Test
+    void shouldRunTheCommandOfTheBacktestPage() throws IOException {
+        final String prefix = "    ./lockstep data download ";
+        final Path page = Path.of(System.getProperty("lockstep.root", "../.."), "ops/docs/backtest.md");
+        succeed(Files.readAllLines(page).stream()
+                .filter(line -> line.startsWith(prefix))
+                .findFirst()
+                .orElseThrow()
+                .substring(prefix.length()));
+        assertThat(new HistoryCache(folder.resolve("cache")).series()).hasSize(2);
+    }
+
     private List<Row> rows(String content) throws IOException {
         final HistoryCache cache = new HistoryCache(folder.resolve("cache"));
         final List<Row> rows = new ArrayList<>();

@@ -64,7 +64,7 @@ final class Prober implements Strategy {
     @Override
     public void onTrade(Shard shard, Side aggressor, long priceTicks, long quantityLots) {
         if (quantityLots == THROWS_AT) {
-            throw new IllegalStateException("it is told to");
+            throw new IllegalStateException("a fault was injected");
         }
         if (quantityLots == EXITS_AT) {
             context.exited();

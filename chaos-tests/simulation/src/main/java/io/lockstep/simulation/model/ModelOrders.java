@@ -74,7 +74,7 @@ final class ModelOrders {
     private ModelShard shard(Input.Leg leg) {
         final ModelShard shard = world.shards.get(leg.shard());
         if (shard == null) {
-            throw new IllegalStateException("an order on no shard");
+            throw new IllegalStateException("an order has no shard");
         }
         return shard;
     }

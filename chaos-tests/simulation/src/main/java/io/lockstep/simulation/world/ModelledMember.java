@@ -179,7 +179,7 @@ final class ModelledMember implements OutputSink {
             reader.read(new UnsafeBuffer(row), 0, row.length);
         }
         if (!reader.isComplete()) {
-            throw new CorruptSnapshotException("it ends before its end");
+            throw new CorruptSnapshotException("the snapshot is truncated");
         }
     }
 
@@ -273,7 +273,8 @@ final class ModelledMember implements OutputSink {
             apply(of, entry);
             applying = null;
             if (of.host.state().levels().current() > newestLevel) {
-                throw new IllegalStateException("the build of member " + id + " does not know the level of the log");
+                throw new IllegalStateException(
+                        "the build of member " + id + " does not support the log's behaviour level");
             }
             listener.onApplied(this, entry, of.host.hash());
         }

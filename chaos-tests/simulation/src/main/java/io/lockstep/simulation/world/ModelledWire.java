@@ -183,7 +183,7 @@ public final class ModelledWire implements VenueWire {
 
         @Override
         public void onAnswer(FullHttpResponse answer) {
-            throw new IllegalStateException("no answer to a request comes over a web socket: " + answer.status());
+            throw new IllegalStateException("unexpected response on a WebSocket, status " + answer.status());
         }
 
         @Override

@@ -24,7 +24,7 @@ final class ContainerNetwork implements AutoCloseable {
     }
 
     static ContainerNetwork create(Map<String, String> labels) throws IOException {
-        RuntimeException last = new IllegalStateException("no subnet tried");
+        RuntimeException last = new IllegalStateException("no subnet is available");
         for (int subnet = 0; subnet < SUBNETS; subnet++) {
             final String prefix = PREFIX + subnet + ".";
             final Network network = Network.builder()

@@ -72,7 +72,7 @@ public final class ContainerProcess implements CellProcess {
                 docker().startContainerCmd(container.getContainerId()).exec();
             }
         } catch (RuntimeException e) {
-            throw new IOException(name + " does not start: " + e.getMessage() + ", see " + log, e);
+            throw new IOException(name + " did not start: " + e.getMessage() + ", see " + log, e);
         }
     }
 

@@ -33,7 +33,7 @@ public final class Shell {
             process.getOutputStream().close();
             final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (limit.get().waitFor() != 0) {
-                throw new IOException(name + " ended with " + process.exitValue() + ": " + output);
+                throw new IOException(name + " exited with " + process.exitValue() + ": " + output);
             }
             return output;
         } catch (ExecutionException e) {

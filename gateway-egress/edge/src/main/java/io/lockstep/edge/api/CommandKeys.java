@@ -38,7 +38,7 @@ final class CommandKeys {
             digest.update(more);
             return ByteBuffer.wrap(digest.digest()).getLong();
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has it", e);
+            throw new IllegalStateException("this JDK lacks a required hash algorithm", e);
         }
     }
 }

@@ -17,29 +17,29 @@ enum BinanceFields implements KnownFields {
             "e s c C S x X i l L n N T t m z",
             terms("o f q p P F g d D j J Q V W b a k uS gP gOT gOV gp eR r"),
             sums("Z Y"),
-            new Ignored("when it was sent, made and put on the book: the trade's or change's time counts", "E O"),
-            new Ignored("the venue's own numbers of events and of what it prevented", "I v A B u U Cs pl pL pY"),
-            new Ignored("whether it is on the book: its status says so", "w M")),
+            new Ignored("send, creation and working times: the time of the trade or update is used", "E O"),
+            new Ignored("the venue's internal ids of events and prevented matches", "I v A B u U Cs pl pL pY"),
+            new Ignored("whether the order is on the book: follows from its status", "w M")),
 
     /** USD-M: what became of an order. */
     ORDER_TRADE_UPDATE(
             "e o.s o.c o.S o.x o.X o.i o.l o.L o.n o.N o.T o.t o.m o.z",
             terms("o.o o.f o.q o.p o.sp o.ot o.wt o.cp o.AP o.cr o.pP o.R o.ps o.V o.pm o.gtd o.er"),
             sums("o.ap"),
-            new Ignored("when it was sent and put on the book: the trade's or change's time counts", "E T o.W"),
-            new Ignored("worth of all open orders: the engine knows its own", "o.a o.b"),
-            new Ignored("profit by the venue's count: the ledger has its own", "o.rp"),
-            new Ignored("without a meaning, by the documents", "o.si o.ss"),
-            new Ignored("USD-M and COIN-M share a stream: the symbol says which it is", "st o.st")),
+            new Ignored("send and working times: the time of the trade or update is used", "E T o.W"),
+            new Ignored("notional of all open orders: the engine computes it", "o.a o.b"),
+            new Ignored("the venue's PnL: the ledger computes it independently", "o.rp"),
+            new Ignored("documented as unused", "o.si o.ss"),
+            new Ignored("USD-M and COIN-M share a stream: the symbol identifies the market", "st o.st")),
 
     /** Spot: absolute balances, for the last check; those that are compared are asked for. */
-    OUTBOUND_ACCOUNT_POSITION("e u B.#.a B.#.f B.#.l", new Ignored("when it was sent: when it changed counts", "E")),
-    BALANCE_UPDATE("e a d T", new Ignored("when it was sent: when it was booked counts", "E")),
+    OUTBOUND_ACCOUNT_POSITION("e u B.#.a B.#.f B.#.l", new Ignored("send time: the update time is used", "E")),
+    BALANCE_UPDATE("e a d T", new Ignored("send time: the booking time is used", "E")),
     EXTERNAL_LOCK_UPDATE("e", balances("E a d T")),
     LIST_STATUS(
             "e",
             new Ignored(
-                    "the engine makes its own order lists, the venue's are none of ours",
+                    "the engine emulates order lists, and does not use the venue's",
                     "E s g c l L r C T O.#.s O.#.i O.#.c O")),
 
     /** USD-M: balances and positions that changed: positions for the last check; what is compared is asked for. */
@@ -48,34 +48,35 @@ enum BinanceFields implements KnownFields {
             balances("E a.B a.B.#.a a.B.#.wb a.B.#.cw a.B.#.bc a.P a.P.#.ep a.P.#.bep a.P.#.cr"
                     + " a.P.#.up a.P.#.mt a.P.#.iw a.P.#.ma st a.st a.S")),
     TRADE_LITE(
-            "e", new Ignored("the same trade comes with its fee, and only that counts", "E T s q p m c S L l t i st")),
+            "e",
+            new Ignored(
+                    "the same trade is reported again with its fee, and only that report is used",
+                    "E T s q p m c S L l t i st")),
     ALGO_UPDATE(
             "e",
             new Ignored(
-                    "the engine keeps its own conditional orders, the venue's are none of ours",
+                    "the engine emulates conditional orders, and does not use the venue's",
                     "E T o.caid o.aid o.at o.o o.s o.S o.ps o.f o.q o.X o.ai o.ap o.aq o.act o.tp o.p o.V o.wt o.pm"
                             + " o.cp o.pP o.R o.tt o.gtd o.rm o.ia st")),
     CONDITIONAL_ORDER_TRIGGER_REJECT(
-            "e", new Ignored("the venue's conditional orders are none of ours", "E T or.s or.i or.r")),
-    ACCOUNT_CONFIG_UPDATE("e ac.s", new Ignored("the symbol's margin terms are queried anew", "E T ac.l ai.j st")),
+            "e", new Ignored("the venue's conditional orders are not used", "E T or.s or.i or.r")),
+    ACCOUNT_CONFIG_UPDATE("e ac.s", new Ignored("the symbol's margin terms are queried again", "E T ac.l ai.j st")),
     MARGIN_CALL(
             "e",
             new Ignored(
                     "the engine watches margin and the distance to liquidation itself",
                     "E cw p.#.s p.#.ps p.#.pa p.#.mt p.#.iw p.#.mp p.#.up p.#.mm st")),
-    STRATEGY_UPDATE(
-            "e", new Ignored("the venue's own strategies are none of ours", "E T su.si su.st su.ss su.s su.ut su.c")),
+    STRATEGY_UPDATE("e", new Ignored("the venue's trading bots are not used", "E T su.si su.st su.ss su.s su.ut su.c")),
     GRID_UPDATE(
             "e",
             new Ignored(
-                    "the venue's own strategies are none of ours",
+                    "the venue's trading bots are not used",
                     "E T gu.si gu.st gu.ss gu.s gu.r gu.up gu.uq" + " gu.uf gu.mp gu.ut")),
 
     /** About the connection. */
-    SERVER_SHUTDOWN("e", new Ignored("when it was sent", "E")),
-    EVENT_STREAM_TERMINATED("e", new Ignored("when it was sent", "E")),
-    LISTEN_KEY_EXPIRED(
-            "e", new Ignored("when it was sent", "E"), new Ignored("there is one key at a time", "listenKey")),
+    SERVER_SHUTDOWN("e", new Ignored("send time", "E")),
+    EVENT_STREAM_TERMINATED("e", new Ignored("send time", "E")),
+    LISTEN_KEY_EXPIRED("e", new Ignored("send time", "E"), new Ignored("there is one key at a time", "listenKey")),
 
     /** An answer about an order, over web socket ({@code result.}) or REST. */
     ORDER(
@@ -88,22 +89,22 @@ enum BinanceFields implements KnownFields {
             sums("cummulativeQuoteQty cumQty cumQuote cumBase avgPrice fills fills.#.price fills.#.qty"
                     + " fills.#.commission fills.#.commissionAsset fills.#.tradeId preventedMatchId preventedQuantity"),
             new Ignored(
-                    "what the venue prevented: the status says that it did",
+                    "self-trade prevention details: the order status is sufficient",
                     "preventedMatches.#.preventedMatchId preventedMatches.#.makerOrderId preventedMatches.#.makerSymbol"
                             + " preventedMatches.#.price preventedMatches.#.takerPreventedQuantity"
                             + " preventedMatches.#.makerPreventedQuantity tradeGroupId"),
             new Ignored(
-                    "times of the order: those of its trades count",
+                    "order times: the times of its trades are used",
                     "time updateTime transactTime workingTime isWorking")),
     TRADE(
             "id orderId price qty commission commissionAsset isBuyer isMaker buyer maker time",
             new Ignored(
-                    "the same in other words",
+                    "duplicates another field",
                     "symbol pair side quoteQty baseQty marginAsset isBestMatch positionSide orderListId"),
-            new Ignored("profit by the venue's count: the ledger has its own", "realizedPnl")),
+            new Ignored("the venue's PnL: the ledger computes it independently", "realizedPnl")),
     INCOME(
             "symbol tranId income time asset incomeType",
-            new Ignored("of which trade it is: those kinds are left out", "info tradeId")),
+            new Ignored("the related trade: income from trades is not read here", "info tradeId")),
     SPOT_ACCOUNT(
             "balances balances.#.asset balances.#.free balances.#.locked updateTime",
             new Ignored(
@@ -111,35 +112,35 @@ enum BinanceFields implements KnownFields {
                     "makerCommission takerCommission buyerCommission sellerCommission commissionRates.maker"
                             + " commissionRates.taker commissionRates.buyer commissionRates.seller"),
             new Ignored(
-                    "what the account may do shows when it does it",
+                    "account permissions: the venue enforces them on each request",
                     "canTrade canWithdraw canDeposit brokered requireSelfTradePrevention preventSor accountType"
                             + " permissions permissions.# uid")),
     /** How the account is set, for who connects it. */
     USDM_ACCOUNT(
             "canTrade canWithdraw",
-            new Ignored("balances and positions have answers of their own", "assets.* positions.*"),
+            new Ignored("balances and positions are queried separately", "assets.* positions.*"),
             new Ignored(
-                    "margin: the engine counts its own",
+                    "margin: the engine computes it",
                     "feeTier feeBurn canDeposit updateTime multiAssetsMargin tradeGroupId totalInitialMargin"
                             + " totalMaintMargin totalWalletBalance totalUnrealizedProfit totalMarginBalance"
                             + " totalPositionInitialMargin totalOpenOrderInitialMargin totalCrossWalletBalance"
                             + " totalCrossUnPnl availableBalance maxWithdrawAmount")),
     COMMISSION(
             "standardCommission.maker standardCommission.taker makerCommissionRate takerCommissionRate",
-            new Ignored("it was asked for by symbol", "symbol"),
+            new Ignored("the request names the symbol", "symbol"),
             new Ignored(
-                    "not of every order",
+                    "not present on every order",
                     "standardCommission.buyer standardCommission.seller specialCommission.* taxCommission.* discount.*"
                             + " rpiCommissionRate")),
     USDM_BALANCE(
             "asset balance availableBalance updateTime",
             new Ignored(
-                    "margin: the engine counts its own",
+                    "margin: the engine computes it",
                     "accountAlias crossWalletBalance crossUnPnl maxWithdrawAmount marginAvailable")),
     POSITION(
             "symbol positionSide positionAmt updateTime",
             new Ignored(
-                    "price, margin and profit by the venue's count: the ledger has its own",
+                    "the venue's price, margin and PnL: the ledger computes them independently",
                     "entryPrice breakEvenPrice markPrice unRealizedProfit liquidationPrice isolatedMargin notional"
                             + " marginAsset isolatedWallet initialMargin maintMargin positionInitialMargin"
                             + " openOrderInitialMargin adl bidNotional askNotional marginType isAutoAddMargin leverage"
@@ -153,7 +154,7 @@ enum BinanceFields implements KnownFields {
             new Ignored("a bracket ends where the next one starts", "brackets.#.bracket brackets.#.notionalCap"),
             new Ignored("the venue enforces it itself", "brackets.#.initialLeverage"),
             new Ignored("the brackets are taken as they are returned for the account", "notionalCoef")),
-    COUNTDOWN("countdownTime", new Ignored("it was asked for by symbol", "symbol")),
+    COUNTDOWN("countdownTime", new Ignored("the request names the symbol", "symbol")),
     TIME("serverTime"),
 
     /** What counts of an exchangeInfo here: the feed reads the rest. */
@@ -167,7 +168,7 @@ enum BinanceFields implements KnownFields {
     SESSION(
             "listenKey",
             new Ignored(
-                    "what was asked for was granted: the status says so",
+                    "confirms the request: the status is sufficient",
                     "subscriptionId apiKey authorizedSince"
                             + " connectedSince returnRateLimits serverTime userDataStream")),
 
@@ -179,7 +180,7 @@ enum BinanceFields implements KnownFields {
             "id status error.code error.msg error.data.retryAfter rateLimits rateLimits.#.rateLimitType"
                     + " rateLimits.#.interval rateLimits.#.intervalNum rateLimits.#.limit rateLimits.#.count"
                     + " result result.*",
-            new Ignored("the time is measured by itself", "error.data.serverTime"));
+            new Ignored("the venue's time is queried separately", "error.data.serverTime"));
 
     @SuppressWarnings("ImmutableEnumChecker") // nobody can change it
     private final FieldList list;
@@ -190,11 +191,11 @@ enum BinanceFields implements KnownFields {
 
     private static Ignored terms(String names) {
         return new Ignored(
-                "what was ordered: by us, and it does not change; or by others, and only trades count", names);
+                "order terms: constant for the cell's orders; of foreign orders only the trades are used", names);
     }
 
     private static Ignored sums(String names) {
-        return new Ignored("sums of what the trades tell one by one", names);
+        return new Ignored("totals of the individual trades", names);
     }
 
     private static Ignored balances(String names) {

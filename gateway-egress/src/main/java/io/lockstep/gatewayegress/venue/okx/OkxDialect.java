@@ -199,7 +199,7 @@ enum OkxDialect {
         return switch (execType) {
             case "M" -> true;
             case "T", "" -> false;
-            default -> throw new IOException("neither maker nor taker: " + execType);
+            default -> throw new IOException("the liquidity flag is neither maker nor taker: " + execType);
         };
     }
 

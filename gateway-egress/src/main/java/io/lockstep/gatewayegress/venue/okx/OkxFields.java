@@ -16,13 +16,13 @@ enum OkxFields implements KnownFields {
             "arg.channel data.#.instId data.#.clOrdId data.#.ordId data.#.state data.#.side data.#.posSide"
                     + " data.#.tradeId data.#.fillPx data.#.fillSz data.#.fillFee data.#.fillFeeCcy data.#.execType"
                     + " data.#.fillTime data.#.uTime data.#.category data.#.accFillSz",
-            new Ignored("what was subscribed to", "arg.instType arg.instId arg.instFamily arg.uid"),
+            new Ignored("repeats the subscription", "arg.instType arg.instId arg.instFamily arg.uid"),
             terms("data.#."),
             sums("data.#.", "fillNotionalUsd fillPnl fillPxVol fillPxUsd fillMarkVol fillFwdPx fillMarkPx fillIdxPx"),
             new Ignored(
                     "only the venue amends our orders, and accFillSz shows the result",
                     "data.#.amendResult data.#.amendSource data.#.reqId"),
-            new Ignored("why a change failed: we make none", "data.#.code data.#.msg"),
+            new Ignored("the reason for a failed amendment: the gateway sends none", "data.#.code data.#.msg"),
             new Ignored("the market's last price", "data.#.lastPx")),
 
     /** An order as REST tells it, one or a list. */
@@ -30,36 +30,36 @@ enum OkxFields implements KnownFields {
             "code msg data data.#.clOrdId data.#.ordId data.#.state data.#.accFillSz",
             terms("data.#."),
             new Ignored("asked for by it", "data.#.instId"),
-            new Ignored("whether the venue made it, its fills tell", "data.#.category"),
+            new Ignored("the fills show whether the venue placed the order", "data.#.category"),
             new Ignored(
-                    "of trades the list of fills tells",
+                    "trades are read from the list of fills",
                     lines("data.#.", "side posSide tradeId fillPx fillSz fillTime")),
             sums("data.#.", ""),
-            new Ignored("times of the order: those of its trades count", "data.#.uTime")),
+            new Ignored("order times: the times of its trades are used", "data.#.uTime")),
 
     /** What a request over web socket came to. */
     TAKEN(
             "id code msg data data.#.clOrdId data.#.ordId data.#.sCode data.#.sMsg",
-            new Ignored("which request it answers, its number says", "op data.#.tag data.#.subCode"),
-            new Ignored("times of the venue's gateway: its clock is measured by itself", "inTime outTime data.#.ts")),
+            new Ignored("the request id identifies the request", "op data.#.tag data.#.subCode"),
+            new Ignored("times at the venue's gateway: its clock is queried separately", "inTime outTime data.#.ts")),
 
     FILL(
             "code msg data data.#.clOrdId data.#.ordId data.#.tradeId data.#.billId data.#.side data.#.fillPx"
                     + " data.#.fillSz data.#.fee data.#.feeCcy data.#.execType data.#.fillTime data.#.ts data.#.subType",
             new Ignored("asked for by it", "data.#.instId data.#.instType"),
             new Ignored(
-                    "profit and worth by the venue's count: the ledger has its own",
+                    "the venue's PnL and valuation: the ledger computes them independently",
                     lines(
                             "data.#.",
                             "fillPnl fillPxVol fillPxUsd fillMarkVol fillFwdPx fillMarkPx fillIdxPx feeRate"
                                     + " tradeQuoteCcy")),
-            new Ignored("an order of ours has its own name, and nothing else", "data.#.tag data.#.posSide")),
+            new Ignored("the cell's orders carry only a client order id", "data.#.tag data.#.posSide")),
 
     BILL(
             "code msg data data.#.instId data.#.ccy data.#.billId data.#.balChg data.#.ts data.#.type",
-            new Ignored("each account here is one of its own", "data.#.instType"),
+            new Ignored("each account is treated separately", "data.#.instType"),
             new Ignored(
-                    "the same in other words, or of other kinds of bills",
+                    "duplicates another field, or belongs to other bill types",
                     lines(
                             "data.#.",
                             "bal clOrdId execType fee fillFwdPx fillIdxPx fillMarkPx fillMarkVol fillPxUsd fillPxVol"
@@ -70,14 +70,14 @@ enum OkxFields implements KnownFields {
             "code msg data data.#.details data.#.details.#.ccy data.#.details.#.cashBal data.#.details.#.availBal"
                     + " data.#.details.#.uTime",
             new Ignored(
-                    "margin, loans and worth of the whole account: the engine counts its own",
+                    "margin, loans and equity of the account: the engine computes them",
                     lines(
                             "data.#.",
                             "adjEq availEq borrowFroz delta deltaLever deltaNeutralStatus imr isoEq mgnRatio mmr"
                                     + " notionalUsd notionalUsdForBorrow notionalUsdForFutures notionalUsdForOption"
                                     + " notionalUsdForSwap ordFroz totalEq uTime upl")),
             new Ignored(
-                    "the same of an asset",
+                    "margin, loans and equity of one asset: the engine computes them",
                     lines(
                             "data.#.details.#.",
                             "accAvgPx autoLendAmt autoLendMtAmt autoLendStatus availEq borrowFroz clSpotInUseAmt"
@@ -91,7 +91,7 @@ enum OkxFields implements KnownFields {
             "code msg data data.#.instId data.#.posSide data.#.pos data.#.uTime",
             new Ignored("asked for by it", "data.#.instType"),
             new Ignored(
-                    "price, margin and profit by the venue's count: the ledger has its own",
+                    "the venue's price, margin and PnL: the ledger computes them independently",
                     lines(
                             "data.#.",
                             "adl availPos avgPx baseBal baseBorrowed baseInterest bePx bizRefId bizRefType cTime ccy"
@@ -106,7 +106,7 @@ enum OkxFields implements KnownFields {
     ACCOUNT(
             "code msg data data.#.acctLv data.#.posMode",
             new Ignored(
-                    "what else is set by hand",
+                    "other account settings",
                     lines(
                             "data.#.",
                             "acctStpMode autoLoan ctIsoMode enableSpotBorrow feeType greeksType ip kycLv label level"
@@ -119,8 +119,8 @@ enum OkxFields implements KnownFields {
     /** Of logging on and subscribing. */
     CONNECTION(
             "event code msg arg.channel",
-            new Ignored("which connection, and what it is counted among", "connId channel connCount id"),
-            new Ignored("what was subscribed to", "arg.instType arg.instId arg.uid"));
+            new Ignored("connection id and connection count", "connId channel connCount id"),
+            new Ignored("repeats the subscription", "arg.instType arg.instId arg.uid"));
 
     @SuppressWarnings("ImmutableEnumChecker") // nobody can change it
     private final FieldList list;
@@ -135,7 +135,7 @@ enum OkxFields implements KnownFields {
 
     private static Ignored terms(String prefix) {
         return new Ignored(
-                "what was ordered: by us, and it does not change; or by others, and only trades count",
+                "order terms: constant for the cell's orders; of foreign orders only the trades are used",
                 lines(
                         prefix,
                         "algoClOrdId algoId attachAlgoClOrdId attachAlgoOrds cTime cancelSource cancelSourceReason ccy"
@@ -146,7 +146,7 @@ enum OkxFields implements KnownFields {
 
     private static Ignored sums(String prefix, String more) {
         return new Ignored(
-                "sums of what the trades tell one by one, and worth by the venue's count",
+                "totals of the individual trades, and the venue's valuation",
                 lines(prefix, "avgPx fee feeCcy rebate rebateCcy pnl notionalUsd " + more));
     }
 

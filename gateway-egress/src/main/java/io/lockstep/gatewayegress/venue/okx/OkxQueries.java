@@ -91,7 +91,7 @@ final class OkxQueries implements AccountQueries {
                     .multiply(BigDecimal.valueOf(VenueSession.ONE));
             return new InstrumentCodes.Told(code, units.longValueExact());
         } catch (ArithmeticException | NumberFormatException e) {
-            throw new IOException("a contract of " + value, e);
+            throw new IOException("invalid contract value " + value, e);
         }
     }
 

@@ -26,17 +26,17 @@ public final class RequestLine {
 
     private final RequestBudget budget;
     private final VenueClock clock;
-    private final long patienceNs;
+    private final long timeoutNs;
     private final Deque<Waiting> cancels = new ArrayDeque<>();
     private final Deque<Waiting> queries = new ArrayDeque<>();
     private long waited;
     private long latestNs = Long.MIN_VALUE;
 
-    /** @param patienceNs what waited for so long is given up: who asked may ask again */
-    public RequestLine(RequestBudget budget, VenueClock clock, long patienceNs) {
+    /** @param timeoutNs what waited for so long is given up: who asked may ask again */
+    public RequestLine(RequestBudget budget, VenueClock clock, long timeoutNs) {
         this.budget = budget;
         this.clock = clock;
-        this.patienceNs = patienceNs;
+        this.timeoutNs = timeoutNs;
     }
 
     /**
@@ -148,7 +148,7 @@ public final class RequestLine {
     }
 
     private void giveUpOld(long nowNs, Deque<Waiting> line) {
-        while (!line.isEmpty() && nowNs - line.peekFirst().sinceNs > patienceNs) {
+        while (!line.isEmpty() && nowNs - line.peekFirst().sinceNs > timeoutNs) {
             line.removeFirst().giveUp.accept("timed out waiting for the rate limit: nothing was sent");
         }
     }

@@ -224,7 +224,7 @@ public final class PaperVenue implements AutoCloseable {
     public PaperAccount account(String name) {
         final PaperAccount account = table.openAccount(name);
         if (account == null) {
-            throw new IllegalStateException("no room for another account");
+            throw new IllegalStateException("the paper venue has reached its maximum number of accounts");
         }
         return account;
     }

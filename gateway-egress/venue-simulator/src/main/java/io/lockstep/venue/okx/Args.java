@@ -112,7 +112,7 @@ record Args(Map<String, String> values) {
 
     private static void require(boolean isSo) throws IOException {
         if (!isSo) {
-            throw new IOException("not what OKX takes");
+            throw new IOException("the arguments do not have OKX's format");
         }
     }
 }

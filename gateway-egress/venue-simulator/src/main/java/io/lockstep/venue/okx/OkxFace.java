@@ -166,7 +166,7 @@ final class OkxFace implements Face {
                 }
             }
             if (json.nextToken() != null) {
-                throw new IOException("something follows");
+                throw new IOException("trailing data after the JSON");
             }
         }
         return new Request(

@@ -33,7 +33,7 @@ final class Sessions {
     Session of(Connection connection) {
         final Session session = open.get(connection);
         if (session == null) {
-            throw new IllegalStateException("a text on a web socket that was not opened");
+            throw new IllegalStateException("received a message on a WebSocket that is not open");
         }
         session.touch(venue.time().monotonicNs());
         return session;

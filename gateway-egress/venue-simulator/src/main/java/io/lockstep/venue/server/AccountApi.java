@@ -93,7 +93,7 @@ enum AccountApi {
         private static void put(Map<String, AccountApi> names, String list, AccountApi api) {
             for (final String name : list.split(",")) {
                 if (!name.isEmpty() && names.put(name, api) != null) {
-                    throw new IllegalStateException("two are called " + name);
+                    throw new IllegalStateException("two operations have the name " + name);
                 }
             }
         }

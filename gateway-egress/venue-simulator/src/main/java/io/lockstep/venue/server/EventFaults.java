@@ -85,7 +85,7 @@ public final class EventFaults {
                     }
                 });
             }
-            default -> throw new IllegalStateException(fault + " is none of an event");
+            default -> throw new IllegalStateException(fault + " is not an event fault");
         }
     }
 

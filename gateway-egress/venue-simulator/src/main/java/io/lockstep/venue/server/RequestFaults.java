@@ -84,7 +84,7 @@ final class RequestFaults implements Execution.Listener {
                     final byte[] json = MalformedJson.make(fault, words.bytes(outcome));
                     return () -> reply.send(outcome.httpStatus(), json);
                 });
-            default -> throw new IllegalStateException(fault + " is none of a request");
+            default -> throw new IllegalStateException(fault + " is not a request fault");
         }
     }
 

@@ -108,7 +108,7 @@ public final class BinanceProtocol extends FeedProtocol<BookSync> {
                 counters.countMark();
                 event.tellMark(out, nowNs, instrumentId);
             }
-            case NONE -> throw new IllegalStateException("a frame without a kind passed the check");
+            case NONE -> throw new IllegalStateException("a message without a type passed validation");
         }
         return true;
     }

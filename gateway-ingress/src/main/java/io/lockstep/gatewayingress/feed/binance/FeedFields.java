@@ -18,23 +18,23 @@ enum FeedFields implements KnownNames {
     TRADE(
             "stream data e s t p q m X",
             received("E T"),
-            new Ignored("the orders that met: they are somebody's", "a b"),
-            new Ignored("without a meaning, by the documents", "M"),
+            new Ignored("ids of other participants' orders", "a b"),
+            new Ignored("documented as unused", "M"),
             shared("st ps")),
     /** What one order took at one price: USD-M documents no other trades. */
     AGGREGATE_TRADE(
             "stream data e s a p q m",
             received("E T"),
-            new Ignored("the first and last trade in it", "f l"),
-            new Ignored("without what only people may take: all of it was traded", "nq"),
-            new Ignored("without a meaning, by the documents", "M"),
+            new Ignored("ids of the first and last aggregated trade", "f l"),
+            new Ignored("the quantity without retail-only orders: the total is used", "nq"),
+            new Ignored("documented as unused", "M"),
             shared("st ps")),
     DEPTH_UPDATE("stream data e s U u pu b a", received("E T"), shared("st ps")),
     MARK(
             "stream data e s p i r T",
             received("E"),
-            new Ignored("counts in the last hour before a delivery only", "P"),
-            new Ignored("an average of marks: the engine goes by the mark", "ap"),
+            new Ignored("relevant only in the last hour before delivery", "P"),
+            new Ignored("a moving average of the mark price: the engine uses the mark price", "ap"),
             shared("st ps")),
     DEPTH_SNAPSHOT("lastUpdateId bids asks", received("E T")),
 
@@ -43,35 +43,34 @@ enum FeedFields implements KnownNames {
             "symbols",
             received("timezone serverTime"),
             new Ignored("limits of requests: the order gateway reads them", "rateLimits"),
-            new Ignored("bounds of an account over all symbols: the venue refuses what is beyond", "exchangeFilters"),
+            new Ignored("account limits across symbols: the venue enforces them", "exchangeFilters"),
             new Ignored("an order is sent to one book only", "sors"),
-            new Ignored("margin of an asset: the account's wallet tells it", "assets"),
-            new Ignored("the address says it", "futuresType")),
+            new Ignored("margin of an asset: read from the account's wallet", "assets"),
+            new Ignored("follows from the URL", "futuresType")),
 
     /** An entry of {@code symbols}. */
     SYMBOL(
             "symbol status baseAsset quoteAsset marginAsset contractType deliveryDate pricePrecision quantityPrecision"
                     + " filters",
             new Ignored(
-                    "decimals of amounts: the engine counts in its own",
+                    "precision of amounts: the engine uses its own units",
                     "baseAssetPrecision quotePrecision quoteAssetPrecision baseCommissionPrecision"
                             + " quoteCommissionPrecision"),
             new Ignored(
-                    "what the venue can do for an order: the engine does all but the plain ones itself",
+                    "supported order types: the engine emulates all but plain orders",
                     "orderTypes timeInForce icebergAllowed ocoAllowed otoAllowed opoAllowed quoteOrderQtyMarketAllowed"
                             + " allowTrailingStop cancelReplaceAllowed amendAllowed pegInstructionsAllowed"
                             + " triggerProtect"),
             new Ignored(
-                    "who may trade it shows when it is traded",
+                    "trading permissions: the venue enforces them on each order",
                     "isSpotTradingAllowed isMarginTradingAllowed permissions permissionSets permissionList"),
             new Ignored(
-                    "the engine prevents trades with itself before they are sent",
+                    "the engine prevents self-trades before it sends an order",
                     "defaultSelfTradePreventionMode allowedSelfTradePreventionModes"),
             new Ignored(
-                    "margin and liquidation are in the terms that an operator gives",
+                    "margin and liquidation parameters come from the margin terms",
                     "maintMarginPercent requiredMarginPercent liquidationFee settlePlan"),
-            new Ignored(
-                    "the venue refuses what is beyond: so far from the mark a market order may go", "marketTakeBound"),
+            new Ignored("the maximum slippage of a market order: the venue enforces it", "marketTakeBound"),
             new Ignored("for people", "pair underlyingType underlyingSubType onboardDate maxMoveOrderLimit")),
 
     /** Kinds of {@link #FILTER filters}, by their {@code filterType}. */
@@ -83,17 +82,18 @@ enum FeedFields implements KnownNames {
                     "MAX_NUM_ICEBERG_ORDERS MAX_NUM_ORDER_AMENDS"),
             new Ignored("specific to an account: the venue rejects what exceeds it", "MAX_ASSET"),
             new Ignored(
-                    "of orders that the engine keeps itself", "ICEBERG_PARTS TRAILING_DELTA POSITION_RISK_CONTROL")),
+                    "applies to order types that the engine emulates",
+                    "ICEBERG_PARTS TRAILING_DELTA POSITION_RISK_CONTROL")),
 
     /** An entry of {@code filters}. */
     FILTER(
             "filterType tickSize stepSize minQty maxQty minNotional maxNotional notional multiplierUp multiplierDown"
                     + " bidMultiplierUp bidMultiplierDown askMultiplierUp askMultiplierDown minPrice maxPrice"
                     + " applyToMarket applyMinToMarket applyMaxToMarket limit maxNumOrders maxNumAlgoOrders maxNumOrderLists maxPosition",
-            new Ignored("the decimals of numbers that are read as they stand", "priceExponent multiplierDecimal"),
-            new Ignored("over how long the venue takes its average", "avgPriceMins"),
+            new Ignored("precision: numbers are read exactly as written", "priceExponent multiplierDecimal"),
+            new Ignored("the period of the venue's average price", "avgPriceMins"),
             new Ignored(
-                    "of filters that are left out",
+                    "belongs to unused filters",
                     "maxNumIcebergOrders maxNumOrderAmends"
                             + " asset minTrailingAboveDelta maxTrailingAboveDelta minTrailingBelowDelta"
                             + " maxTrailingBelowDelta positionControlSide")),
@@ -102,7 +102,7 @@ enum FeedFields implements KnownNames {
     FUNDING_INFO(
             "symbol fundingIntervalHours",
             new Ignored(
-                    "bounds of the rate: the rate itself comes with the mark",
+                    "bounds of the funding rate: the rate itself comes with the mark price",
                     "adjustedFundingRateCap" + " adjustedFundingRateFloor"),
             new Ignored("for people", "disclaimer updateTime"));
 
@@ -141,11 +141,11 @@ enum FeedFields implements KnownNames {
     }
 
     private static Ignored received(String names) {
-        return new Ignored("the time of receipt counts", names);
+        return new Ignored("the receive time is used", names);
     }
 
     private static Ignored shared(String names) {
-        return new Ignored("USD-M and COIN-M share a stream: the symbol says which it is", names);
+        return new Ignored("USD-M and COIN-M share a stream: the symbol identifies the market", names);
     }
 
     /** A bit for each name of one letter, 0 for every other name. */

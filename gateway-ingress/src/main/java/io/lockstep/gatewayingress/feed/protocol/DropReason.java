@@ -11,16 +11,16 @@ public enum DropReason {
 
     VENUE_ERROR("the venue refused a subscription, or could not serve one"),
 
-    EMPTY("no bytes"),
+    EMPTY("an empty message"),
     TOO_LONG("more bytes than FeedLimits.FRAME_BYTES"),
     TRUNCATED("the JSON ends too early"),
     MALFORMED("not JSON"),
     EXCESSIVE("exceeds the limit on nesting depth or token length"),
-    TRAILING_BYTES("something follows the JSON"),
+    TRAILING_BYTES("trailing data after the JSON"),
 
     WRONG_SHAPE("a value of another type than the venue documents"),
     MISSING_FIELD("a required field is missing"),
-    DUPLICATE_FIELD("a field is there twice"),
+    DUPLICATE_FIELD("a duplicate field"),
     CONTRADICTORY("the stream's name and the event type disagree"),
     SYMBOL_TOO_LATE("a price or quantity precedes the symbol that defines its unit"),
     TOO_MANY_LEVELS("more levels than FeedLimits.LEVELS_PER_SIDE"),
@@ -31,11 +31,11 @@ public enum DropReason {
     OUT_OF_RANGE("a number out of range"),
     NOT_POSITIVE("a zero where there must be a price or quantity"),
     CROSSED("the bid is not below the ask"),
-    BACKWARDS("an update's last number is below its first"),
+    BACKWARDS("an update's last sequence number is below its first"),
 
     UNKNOWN_SYMBOL("an instrument that was not subscribed to"),
     UNKNOWN_VENUE("a market of another exchange"),
-    NOT_CONNECTED("came while the connection was down"),
+    NOT_CONNECTED("received while the connection was down"),
     NOT_MARKET_DATA("trading rules, which are not market data");
 
     private final String meaning;

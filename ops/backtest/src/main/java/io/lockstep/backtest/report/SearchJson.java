@@ -56,7 +56,7 @@ public final class SearchJson {
             number(json, "betterThanLuck", chance == null ? Double.NaN : chance.skill());
             json.writeEndObject();
         } catch (IOException e) {
-            throw new UncheckedIOException("memory does not fail", e);
+            throw new UncheckedIOException("cannot write JSON to memory", e);
         }
         return text.toString();
     }

@@ -63,7 +63,7 @@ final class StrategyMainTest {
 
         assertThatThrownBy(() -> new PaperMarket(
                         context -> Objects.requireNonNull(jars.create(jars.resolve("dip-buyer"), context))))
-                .hasMessageContaining("\"10 bps\" is not a part in whole basis points")
+                .hasMessageContaining("\"10 bps\" is not a ratio in whole basis points")
                 .hasMessageContaining("DipBuyer.java:22");
     }
 

@@ -70,7 +70,7 @@ public final class ResultTable {
     private int end(List<String> lines) throws IOException {
         int at = lines.indexOf(head);
         if (at < 0) {
-            throw new IOException("the table is gone");
+            throw new IOException("the result table is no longer available");
         }
         while (at < lines.size() && lines.get(at).startsWith("|")) {
             at++;

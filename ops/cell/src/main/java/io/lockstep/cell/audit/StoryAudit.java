@@ -72,10 +72,11 @@ public final class StoryAudit {
         }
         audit.orders.keySet().stream()
                 .filter(name -> !told.contains(name))
-                .forEach(name -> audit.findings.add(name + ": at the venue, and no story tells of it"));
+                .forEach(name -> audit.findings.add(name + ": is at the venue, but missing from the explanations"));
         audit.fills.keySet().stream()
                 .filter(name -> !told.contains(name))
-                .forEach(name -> audit.findings.add(name + ": traded at the venue, and no story tells of it"));
+                .forEach(name ->
+                        audit.findings.add(name + ": was filled at the venue, but is missing from the explanations"));
         return audit.findings;
     }
 
@@ -112,14 +113,14 @@ public final class StoryAudit {
         });
         final List<String> findings = new ArrayList<>();
         if (!refusals.equals(log.rejections())) {
-            findings.add("refused by risk: told " + refusals + ", in the log " + log.rejections());
+            findings.add("risk rejections: explained " + refusals + ", in the log " + log.rejections());
         }
         final Set<String> all = new TreeSet<>(told.keySet());
         all.addAll(logged.keySet());
         all.stream()
                 .filter(name -> !Objects.equals(told.get(name), logged.get(name)))
-                .forEach(name ->
-                        findings.add(name + ": told as " + told.get(name) + ", in the log as " + logged.get(name)));
+                .forEach(name -> findings.add(
+                        name + ": explained as " + told.get(name) + ", in the log as " + logged.get(name)));
         return findings;
     }
 
@@ -177,9 +178,9 @@ public final class StoryAudit {
     private void compare(String name, Story.Fill fill) {
         final VenueLedgerFile.Line traded = fills.get(name);
         if (traded == null) {
-            findings.add(name + ": told, and not traded at the venue");
+            findings.add(name + ": is in the explanations, but was not filled at the venue");
         } else if (!isSame(traded.text("quantity"), fill.quantity()) || !isSame(traded.text("price"), fill.price())) {
-            findings.add(name + ": told as " + fill + ", traded as " + traded.fields());
+            findings.add(name + ": explained as " + fill + ", traded as " + traded.fields());
         }
     }
 

@@ -66,6 +66,6 @@ final class ResultTableTest {
         Files.writeString(file, "nothing");
         assertThatThrownBy(() -> table.put("| 2 | 8 |"))
                 .isInstanceOf(UncheckedIOException.class)
-                .hasMessageContaining("the table is gone");
+                .hasMessageContaining("the result table is no longer available");
     }
 }

@@ -53,7 +53,7 @@ public final class ShardAccounts {
     private static LedgerAccount open(Ledger ledger, LedgerKind kind, int ownerId, int assetId) {
         final LedgerAccount account = ledger.account(kind, ownerId, assetId);
         if (account == null) {
-            throw new IllegalStateException("no room for an account that there was room for");
+            throw new IllegalStateException("the ledger has no capacity for an account that passed the capacity check");
         }
         return account;
     }

@@ -4,12 +4,12 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.Side;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of an instrument's market: the best quote, the depth, the last trade, and how well it is known. */
+/** An instrument's market data: best quote, depth, last trade, mark price, and the state of its feed. */
 public final class Book {
-    /** Ten times the notional: beyond it somebody mistook the unit. */
+    /** Ten times the notional; a higher rate indicates a wrong unit. */
     private static final long MAX_FUNDING_RATE_PPB = 10_000_000_000L;
 
-    /** Above it sums and differences of prices could overflow; nothing costs so much. */
+    /** Sums and differences of higher prices could overflow. */
     private static final long MAX_TICKS = Long.MAX_VALUE / 4;
 
     private Instrument instrument;
@@ -48,10 +48,10 @@ public final class Book {
     }
 
     /**
-     * One of its feeds says how well it knows the market.
+     * Records the state that one of the instrument's feeds reports.
      *
-     * @return how well it is known then, to be told to {@link #onFeedState}; null where the feed's book is not this one, and the feed
-     *     should begin anew
+     * @return the combined state, to pass to {@link #onFeedState}; null if the feed's book differs from this one, and the feed
+     *     must resynchronise
      */
     public @Nullable FeedState hear(int source, FeedState state, long nowNs) {
         if (feeds.size() == 0 && feedState != FeedState.STALE) {
@@ -90,7 +90,7 @@ public final class Book {
         return true;
     }
 
-    /** Where its prices come from. */
+    /** The origin of the prices. */
     public MarketOrigin origin() {
         return origin;
     }
@@ -99,7 +99,7 @@ public final class Book {
         origin = newOrigin;
     }
 
-    /** The feeds' word on the instrument. A change to anything but SYNCED starts the venue's numbering anew. */
+    /** Applies the combined state of the feeds. Any state other than SYNCED resets the venue's sequence numbers. */
     public void onFeedState(FeedState state, int newSourceId, long nowNs) {
         if (state != feedState && state != FeedState.SYNCED) {
             quoteSequence = 0;
@@ -167,7 +167,7 @@ public final class Book {
         return RejectReason.NONE;
     }
 
-    /** What a derivative is valued at, and the funding it will pay. */
+    /** Applies a derivative's mark price, index price and funding rate. */
     public RejectReason onMark(
             long nowNs, long newMarkTicks, long newIndexTicks, long newFundingRatePpb, long newNextFundingNs) {
         if (!isPrice(newMarkTicks) || newIndexTicks < 0 || newNextFundingNs < 0) {
@@ -213,17 +213,17 @@ public final class Book {
         askLots = newAskLots;
     }
 
-    /** Whether the best quote is known and young enough to price from. */
+    /** Whether there is a best quote that is not stale. */
     public boolean isFresh(long nowNs, long staleAfterNs) {
         return feedState != FeedState.STALE && bidTicks > 0 && nowNs - updatedNs <= staleAfterNs;
     }
 
-    /** Whether the depth is the venue's. */
+    /** Whether the depth is synchronised with the venue. */
     public boolean isDepthKnown() {
         return feedState == FeedState.SYNCED && depthSequence > 0;
     }
 
-    /** Twice the middle of the best quote, so that it is a whole number; 0 before the first quote. */
+    /** Twice the mid price, which is always an integer; 0 before the first quote. */
     public long twiceMidTicks() {
         return bidTicks + askTicks;
     }
@@ -236,7 +236,7 @@ public final class Book {
         return feedState;
     }
 
-    /** The source that feeds it; -1 before the first word. */
+    /** The id of the feed's source; -1 before its first message. */
     public int sourceId() {
         return sourceId;
     }
@@ -261,62 +261,62 @@ public final class Book {
         return askLots;
     }
 
-    /** Of the best quote: the venue's update number it is from. */
+    /** The venue's sequence number of the best quote. */
     public long quoteSequence() {
         return quoteSequence;
     }
 
-    /** Of the depth. */
+    /** The venue's sequence number of the latest depth update. */
     public long depthSequence() {
         return depthSequence;
     }
 
-    /** 0 before the first trade. */
+    /** The last trade price; 0 before the first trade. */
     public long lastTradeTicks() {
         return lastTradeTicks;
     }
 
-    /** 0 before the first; then the price that positions are valued at. */
+    /** The mark price, at which positions are valued; 0 before the first. */
     public long markTicks() {
         return markTicks;
     }
 
-    /** 0 is not known. */
+    /** The index price; 0 if unknown. */
     public long indexTicks() {
         return indexTicks;
     }
 
-    /** Of the notional, 10^-9, for one funding interval: longs pay where positive. */
+    /** The funding rate for one interval, in parts per billion of the notional. Longs pay if it is positive. */
     public long fundingRatePpb() {
         return fundingRatePpb;
     }
 
-    /** 0 is not known. */
+    /** The time of the next funding payment; 0 if unknown. */
     public long nextFundingNs() {
         return nextFundingNs;
     }
 
-    /** When the mark was told. */
+    /** The time of the latest mark price. */
     public long markedNs() {
         return markedNs;
     }
 
-    /** Whether a feed's quote is news. */
+    /** Whether a feed's quote is new, and not a duplicate from a redundant feed. */
     public boolean takesQuote(int source, long venueSequence) {
         return feeds.takesQuote(source, venueSequence, quoteSequence);
     }
 
-    /** Whether a feed's depth is news, and fits the book. */
+    /** Whether a feed's depth update is new, and continues the book's sequence. */
     public boolean takesDepth(int source, DepthUpdate update, long nowNs) {
         return feeds.takesDepth(source, update, depthSequence, nowNs);
     }
 
-    /** Whether a trade that a feed tells is news. */
+    /** Whether a feed's trade is new. */
     public boolean takesTrade(int source, long tradeId, long nowNs) {
         return feeds.takesTrade(source, tradeId, nowNs);
     }
 
-    /** Whether a mark that a feed tells counts. */
+    /** Whether a feed's mark price should be applied. */
     public boolean takesMark(int source, long nowNs) {
         return feeds.takesMark(source, markedNs, nowNs);
     }
@@ -325,7 +325,7 @@ public final class Book {
         return feeds;
     }
 
-    /** Our own orders at the venue. */
+    /** The cell's own resting orders at the venue. */
     public OwnQuotes ownQuotes() {
         return ownQuotes;
     }
@@ -340,9 +340,9 @@ public final class Book {
     }
 
     /**
-     * What a position is valued at: the mark where there is a fresh one, otherwise the middle of the best quote.
+     * The price at which a position is valued: the mark price if it is fresh, otherwise the mid price.
      *
-     * @return 0 where nothing is known that is young enough
+     * @return 0 if both are missing or stale
      */
     public long valuationTicks(long nowNs, long staleAfterNs) {
         if (markTicks > 0 && nowNs - markedNs <= staleAfterNs) {
@@ -351,7 +351,7 @@ public final class Book {
         return isFresh(nowNs, staleAfterNs) ? twiceMidTicks() / 2 : 0;
     }
 
-    /** The same where an old price is better than none; 0 only before the first. */
+    /** Like {@link #valuationTicks}, but falls back to a stale price; 0 only before the first price. */
     public long lastValuationTicks(long nowNs, long staleAfterNs) {
         final long ticks = valuationTicks(nowNs, staleAfterNs);
         if (ticks > 0) {
@@ -368,7 +368,7 @@ public final class Book {
         return asks;
     }
 
-    /** Puts back what a snapshot tells, but for the levels. */
+    /** Restores the book from a snapshot, except for the depth levels. */
     public void restore(FeedState state, int source, long updated, long tradeTicks, long lastDepthSequence) {
         feedState = state;
         sourceId = source;

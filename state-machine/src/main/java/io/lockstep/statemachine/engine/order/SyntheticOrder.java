@@ -109,7 +109,7 @@ public final class SyntheticOrder {
 
     public Shard shard() {
         if (shard == null) {
-            throw new IllegalStateException("a forgotten order is in use");
+            throw new IllegalStateException("a released order is still in use");
         }
         return shard;
     }

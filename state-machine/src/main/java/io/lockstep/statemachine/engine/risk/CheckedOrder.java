@@ -35,14 +35,14 @@ final class CheckedOrder {
 
     Shard shard() {
         if (shard == null) {
-            throw new IllegalStateException("nothing is being checked");
+            throw new IllegalStateException("no risk check is in progress");
         }
         return shard;
     }
 
     OrderTerms terms() {
         if (terms == null) {
-            throw new IllegalStateException("nothing is being checked");
+            throw new IllegalStateException("no risk check is in progress");
         }
         return terms;
     }

@@ -133,7 +133,7 @@ public final class RiskScopes {
             case ACCOUNT -> accounts;
             case STRATEGY -> strategies;
             case SHARD -> shards;
-            case TOTAL -> throw new IllegalArgumentException("there is one total only");
+            case TOTAL -> throw new IllegalArgumentException("there is only one scope for the whole cell");
         };
     }
 }

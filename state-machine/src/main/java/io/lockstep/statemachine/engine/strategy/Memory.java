@@ -18,7 +18,7 @@ public final class Memory {
     int declare(int count, long initialValue) {
         if (count < 1 || count > MOST - size) {
             throw new IllegalArgumentException(
-                    "a strategy can remember 1 to " + MOST + " numbers, not " + count + " more than " + size);
+                    "a strategy's state can hold 1 to " + MOST + " numbers, not " + count + " more than " + size);
         }
         final int at = size;
         size += count;

@@ -4,8 +4,8 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.market.Instrument;
 
 /**
- * Amounts as people write them, and the whole numbers that the engine counts in: "60 s", "10 bp", "0.01 BTC". The end of a
- * name says what it is counted in. It is exact, or an error that says what may be written.
+ * Parses a strategy's parameter declarations, such as "60 s", "10 bp" and "0.01 BTC", into the engine's integer units. The suffix
+ * of the parameter's name selects the unit. A value that is not exact is an error.
  */
 final class UnitText {
     private static final String[] TIMES = {"ns", "us", "ms", "s", "m", "min", "h", "d"};
@@ -20,11 +20,11 @@ final class UnitText {
 
     static long parse(String name, String text, Instrument instrument) {
         if (name.endsWith("Ns")) {
-            return among(text, TIMES, TIMES_NS, 1, "a time, \"60 s\" say");
+            return among(text, TIMES, TIMES_NS, 1, "a duration such as \"60 s\"");
         } else if (name.endsWith("Ppm")) {
-            return among(text, PARTS, PARTS_PPM, 1, "a part, \"10 bp\" or \"0.1 %\" say");
+            return among(text, PARTS, PARTS_PPM, 1, "a ratio such as \"10 bp\" or \"0.1 %\"");
         } else if (name.endsWith("Bp")) {
-            return among(text, PARTS, PARTS_PPM, 100, "a part in whole basis points, \"10 bp\" say");
+            return among(text, PARTS, PARTS_PPM, 100, "a ratio in whole basis points, such as \"10 bp\"");
         } else if (name.endsWith("Lots")) {
             return lots(text, instrument);
         } else if (name.endsWith("Units")) {
@@ -61,7 +61,7 @@ final class UnitText {
         return end;
     }
 
-    /** At least what the instrument allows, in its steps: "0.01" is good for every instrument. */
+    /** Rounds to the instrument's quantity step and minimum, so that one default suits every instrument. */
     private static long lots(String text, Instrument instrument) {
         final String asset = instrument.kind().isInverse() ? instrument.quoteAsset() : instrument.baseAsset();
         requireAsset(text, true, asset);
@@ -71,7 +71,7 @@ final class UnitText {
         return Math.max(Math.ceilDiv(lots, step) * step, instrument.minQuantityLots());
     }
 
-    /** A decimal number and one of these units. */
+    /** Parses a decimal number followed by one of these units. */
     private static long among(String text, String[] names, long[] worth, long unit, String what) {
         final int end = numberEnd(text);
         final String name = text.substring(end).strip();
@@ -83,10 +83,11 @@ final class UnitText {
                 }
             }
         }
-        throw new IllegalArgumentException('"' + text + "\" is not " + what + ", or too fine or too large");
+        throw new IllegalArgumentException(
+                '"' + text + "\" is not " + what + ", or has too many decimals, or is too large");
     }
 
-    /** The number that ends here, times a worth; -1 where that is no whole number or does not fit. */
+    /** The number before {@code end} times {@code worth}; -1 if the result is not an integer or overflows. */
     private static long decimal(String text, int end, long worth) {
         long digits = 0;
         long divisor = 0;

@@ -22,7 +22,7 @@ final class Wide {
             return fitting(Long.divideUnsigned(low, divisor));
         }
         if (high < 0 || high >= divisor) {
-            throw new ArithmeticException("the numbers in a window are too far apart");
+            throw new ArithmeticException("the sums of a window overflow: scale its values down");
         }
         // Two digits of 32 bits, one after the other; the divisor is moved up so that each is guessed at most 2 too
         // high.
@@ -52,7 +52,7 @@ final class Wide {
 
     private static long fitting(long quotient) {
         if (quotient < 0) {
-            throw new ArithmeticException("the numbers in a window are too far apart");
+            throw new ArithmeticException("the sums of a window overflow: scale its values down");
         }
         return quotient;
     }

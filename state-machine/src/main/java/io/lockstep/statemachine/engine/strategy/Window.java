@@ -12,25 +12,25 @@ import io.lockstep.statemachine.engine.time.EngineClock;
 public final class Window {
     private static final int STEPS = 60;
 
-    /** In how many parts it is, and what a new length is recognised by. */
+    /** Header slots: the number of parts, and the length with which a parameter change is detected. */
     private static final int PARTS = 0;
 
     private static final int STEP_NS = 1;
 
-    /** Of the newest part: its number, counted on for ever, and its place. */
+    /** The newest part's sequence number and ring index. */
     private static final int NUMBER = 2;
 
     private static final int PLACE = 3;
 
-    /** The number of the part that had the first sample since it was empty. */
+    /** The sequence number of the part that holds the first sample. */
     private static final int SINCE = 4;
 
-    /** Samples are counted from that first one, so that sums stay small. */
+    /** Values are stored relative to the first sample, to keep the sums small. */
     private static final int BASE = 5;
 
     private static final int TOTAL = 6;
 
-    /** Of each part, and of all together. */
+    /** Slots of each part, and of the totals. */
     private static final int WEIGHT = 0;
 
     private static final int SUM = 1;
@@ -46,7 +46,7 @@ public final class Window {
     private final Extreme highest;
     private final Extreme lowest;
 
-    /** @param length a time where its name ends with Ns; otherwise a number of samples, and there is room for the most */
+    /** @param length a duration if its name ends with Ns; otherwise a number of samples, with space for its maximum */
     Window(Memory memory, EngineClock clock, Parameter length) {
         this.memory = memory;
         this.clock = clock;
@@ -96,7 +96,7 @@ public final class Window {
         values[to + SQUARES_HIGH] += squaresHigh + Wide.carry(values[to + SQUARES_LOW], squaresLow);
     }
 
-    /** Drops what has become too old. */
+    /** Evicts the parts that have left the window. */
     private void goOn(int samples) {
         final long[] values = memory.values;
         final long wanted = length.get();
@@ -211,13 +211,13 @@ public final class Window {
         return Wide.squareRoot(Wide.divide(squaresHigh - Wide.carry(left, roundedUp), left - roundedUp, total));
     }
 
-    /** 0 if the window is empty. */
+    /** The highest value; 0 if the window is empty. */
     public long highest() {
         goOn(0);
         return highest.get();
     }
 
-    /** 0 if the window is empty. */
+    /** The lowest value; 0 if the window is empty. */
     public long lowest() {
         goOn(0);
         return lowest.get();

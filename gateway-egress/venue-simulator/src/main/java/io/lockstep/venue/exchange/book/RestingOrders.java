@@ -70,7 +70,7 @@ final class RestingOrders {
                 return each.queueAheadLots;
             }
         }
-        throw new IllegalStateException("order " + order.orderId() + " does not rest here");
+        throw new IllegalStateException("order " + order.orderId() + " is not resting in this book");
     }
 
     /** The market displays this much at a price: whoever of the queue is gone was, at least in part, before us. */

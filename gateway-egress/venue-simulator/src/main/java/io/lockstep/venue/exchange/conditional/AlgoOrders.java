@@ -151,7 +151,7 @@ public final class AlgoOrders implements MarketTape.Listener {
             try {
                 add(fact);
             } catch (Refusal refusal) {
-                throw new IllegalStateException("conditional order " + fact.algoId() + " makes no sense", refusal);
+                throw new IllegalStateException("conditional order " + fact.algoId() + " is invalid", refusal);
             }
         }
     }
@@ -306,7 +306,7 @@ public final class AlgoOrders implements MarketTape.Listener {
                 end(algo, AlgoOrder.Status.REJECTED, order.orderId());
             }
         } catch (Refusal impossible) {
-            throw new IllegalStateException("a conditional order was checked when it came", impossible);
+            throw new IllegalStateException("a conditional order that passed validation was rejected", impossible);
         }
     }
 

@@ -26,7 +26,8 @@ final class FactTerms {
     static long exact(Fact fact, String text, int exponent) {
         final long value = Decimals.parse(text, exponent);
         if (value < 0) {
-            throw new IllegalStateException("a fact of order " + fact.orderId() + " says " + text);
+            throw new IllegalStateException(
+                    "a ledger entry of order " + fact.orderId() + " has the invalid value " + text);
         }
         return value;
     }

@@ -325,7 +325,7 @@ public final class OrderRecorder implements PaperBook.Fills {
     private PaperOrder require(long orderId) {
         final PaperOrder order = table.find(orderId);
         if (order == null) {
-            throw new IllegalStateException("order " + orderId + " was accepted and is not there");
+            throw new IllegalStateException("order " + orderId + " was accepted, but is missing from the order table");
         }
         return order;
     }

@@ -62,7 +62,7 @@ public final class Listing {
     public void change(FeedInstrument newRules) {
         if (newRules.priceExponent() != rules.priceExponent()
                 || newRules.quantityExponent() != rules.quantityExponent()) {
-            throw new IllegalArgumentException(rules.symbol() + ": prices and quantities keep their units");
+            throw new IllegalArgumentException(rules.symbol() + ": the tick and lot units cannot be changed");
         }
         rules = newRules;
     }

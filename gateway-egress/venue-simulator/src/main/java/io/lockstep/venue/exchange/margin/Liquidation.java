@@ -117,7 +117,7 @@ public final class Liquidation {
             parameters.put("positionSide", position.side().name());
             parameters.put("reduceOnly", "true");
         } catch (Refusal impossible) {
-            throw new IllegalStateException("the venue's own order is refused", impossible);
+            throw new IllegalStateException("the venue's liquidation order was rejected", impossible);
         }
         return recorder.accept(
                 recorder.receive(Market.USDM, account.name(), parameters).orderId());

@@ -79,7 +79,7 @@ public final class PaperOrder {
     public void amend(OrderTerms newTerms, String newClientOrderId, long timeNs) {
         requireOpen();
         if (newTerms.quantityLots() < filledLots) {
-            throw new IllegalStateException("order " + orderId + " has filled more than it is to have");
+            throw new IllegalStateException("order " + orderId + " is filled beyond its quantity");
         }
         terms = newTerms;
         clientOrderId = newClientOrderId;
