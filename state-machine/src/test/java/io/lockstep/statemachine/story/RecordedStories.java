@@ -80,6 +80,10 @@ public final class RecordedStories {
     }
 
     private void run(String line) {
+        if (line.equals("three-markets")) {
+            StoryPortfolios.THREE_MARKETS.forEach(this::run);
+            return;
+        }
         world.run(line);
         if (line.equals("world")) {
             lastNs = world.log().timeNs();

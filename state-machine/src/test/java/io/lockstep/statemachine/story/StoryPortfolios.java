@@ -13,6 +13,26 @@ import java.util.Objects;
 
 /** The lines of a story about portfolio strategies. */
 final class StoryPortfolios {
+    /** The lines that {@code three-markets} stands for. */
+    static final List<String> THREE_MARKETS = List.of(
+            "world",
+            "instrument 1 BINANCE_SPOT BNBUSDT quantityStep=2 min=2 minNotional=30",
+            "instrument 2 BINANCE_USDM BTCUSDT",
+            "shard 1 0 1",
+            "shard 2 1 2",
+            "limits 1 staleMs=60000",
+            "limits 2 staleMs=60000",
+            "agreed limits 0 staleMs=60000",
+            "feed 1 SYNCED",
+            "feed 2 SYNCED",
+            "quote 1 500@9 500@11",
+            "quote 2 50@99 50@101",
+            "lease 1 7",
+            "balance 0 USDT 1000",
+            "balance 0 BTC 0",
+            "balance 1 USDT 1000",
+            "time +0ms");
+
     private static final long SECOND_NS = 1_000_000_000L;
 
     private final StoryWorld world;
@@ -26,7 +46,7 @@ final class StoryPortfolios {
     /** Returns whether the line is one of these. */
     boolean execute(String[] w) {
         switch (w[0]) {
-            case "three-markets" -> threeMarkets();
+            case "three-markets" -> THREE_MARKETS.forEach(world::run);
             case "portfolio" -> portfolio(w);
             case "history" -> history(w);
             case "legs" -> send(log.begin(new PortfolioQueryEncoder()).strategyId(Integer.parseInt(w[1])));
@@ -41,29 +61,6 @@ final class StoryPortfolios {
 
     private void send(org.agrona.sbe.MessageEncoderFlyweight message) {
         log.send(world.as(StoryWorld.OPERATOR), message);
-    }
-
-    private void threeMarkets() {
-        for (String line : List.of(
-                "world",
-                "instrument 1 BINANCE_SPOT BNBUSDT quantityStep=2 min=2 minNotional=30",
-                "instrument 2 BINANCE_USDM BTCUSDT",
-                "shard 1 0 1",
-                "shard 2 1 2",
-                "limits 1 staleMs=60000",
-                "limits 2 staleMs=60000",
-                "agreed limits 0 staleMs=60000",
-                "feed 1 SYNCED",
-                "feed 2 SYNCED",
-                "quote 1 500@9 500@11",
-                "quote 2 50@99 50@101",
-                "lease 1 7",
-                "balance 0 USDT 1000",
-                "balance 0 BTC 0",
-                "balance 1 USDT 1000")) {
-            world.run(line);
-        }
-        world.run("time +0ms");
     }
 
     private void portfolio(String[] w) {

@@ -117,7 +117,8 @@ final class LogIngressFuzzTest {
                 buffer.putShort(4, (short) io.lockstep.codecs.log.MessageHeaderDecoder.SCHEMA_ID);
                 buffer.putShort(6, (short) io.lockstep.codecs.log.MessageHeaderDecoder.SCHEMA_VERSION);
             }
-            if ((how & ANY_ORIGIN) == 0) {
+            final boolean hasOrigin = !ExternalDispatcher.handles(buffer.getShort(2) & 0xFFFF);
+            if (hasOrigin && (how & ANY_ORIGIN) == 0) {
                 buffer.putLong(8, lastSequence + 1);
                 buffer.putShort(16, (short) session);
             }
