@@ -78,7 +78,8 @@ public final class Export implements EventListener {
             case PositionUpdated position -> files.write(row(position));
             case Quote quote -> files.write(row(quote));
             case Decision decision -> files.write(row(decision));
-            default -> throw new IllegalArgumentException("no table for " + event);
+            default ->
+                throw new IllegalArgumentException("internal error: the export has no table for the event " + event);
         }
     }
 

@@ -92,7 +92,7 @@ public final class WhyNot implements Watcher, RiskTrace, SignalTrace {
 
     private Playhead at() {
         if (playhead == null) {
-            throw new IllegalStateException("no replay is in progress");
+            throw new IllegalStateException("internal error: why-not is used outside a replay");
         }
         return playhead;
     }

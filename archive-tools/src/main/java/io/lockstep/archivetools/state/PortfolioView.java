@@ -56,7 +56,9 @@ final class PortfolioView {
                     fields.put(field.getName(), field.get(strategy));
                 }
             } catch (IllegalAccessException e) {
-                throw new IllegalStateException("the field " + field + " was made accessible", e);
+                throw new IllegalStateException(
+                        "internal error: cannot read the strategy field " + field + " although it was made accessible",
+                        e);
             }
         }
         return fields;

@@ -62,7 +62,7 @@ final class Side implements RiskTrace, StrategyTrace {
 
     private EngineState state() {
         if (state == null) {
-            throw new IllegalStateException("no engine is attached");
+            throw new IllegalStateException("internal error: the comparison is used before its replay has started");
         }
         return state;
     }

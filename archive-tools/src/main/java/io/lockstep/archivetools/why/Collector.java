@@ -67,7 +67,7 @@ final class Collector implements Watcher, RiskTrace, SignalTrace {
 
     private Playhead at() {
         if (playhead == null) {
-            throw new IllegalStateException("no replay is in progress");
+            throw new IllegalStateException("internal error: the collector is used outside a replay");
         }
         return playhead;
     }

@@ -69,7 +69,8 @@ public record LimitModel() implements Model<LimitModel.State> {
         return switch (operation.f()) {
             case "set" -> set(state, number, operation);
             case "approve", "drop" -> decide(state, number, operation);
-            default -> throw new IllegalArgumentException("a limit cannot " + operation.f());
+            default ->
+                throw new IllegalArgumentException("the model of a risk limit has no operation " + operation.f());
         };
     }
 

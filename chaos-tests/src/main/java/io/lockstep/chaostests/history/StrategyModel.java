@@ -49,7 +49,7 @@ public record StrategyModel() implements Model<StrategyModel.State> {
             case "stop" -> state == State.STOPPED ? null : State.STOPPED;
             case "pause" -> state == State.RUNNING ? State.PAUSED : null;
             case "resume" -> state == State.PAUSED ? State.RUNNING : null;
-            default -> throw new IllegalArgumentException("a strategy cannot " + f);
+            default -> throw new IllegalArgumentException("the model of a strategy has no operation " + f);
         };
     }
 }

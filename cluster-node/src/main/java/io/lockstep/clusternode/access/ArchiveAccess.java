@@ -83,7 +83,8 @@ public final class ArchiveAccess implements Authenticator, AuthorisationService 
 
             @Override
             public byte[] onChallenge(byte[] challenge) {
-                throw new IllegalStateException("the archive challenged its own member");
+                throw new IllegalStateException(
+                        "internal error: the archive sent an authentication challenge to its own member");
             }
         };
     }

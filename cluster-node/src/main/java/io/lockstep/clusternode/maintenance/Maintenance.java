@@ -136,7 +136,7 @@ public final class Maintenance implements AutoCloseable {
             warnings.clear();
         }
         if (running && warnings.add(text)) {
-            LOG.warn("upkeep: {}", text);
+            LOG.warn("log maintenance: {}", text);
         }
     }
 

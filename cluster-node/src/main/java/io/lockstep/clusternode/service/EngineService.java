@@ -254,7 +254,7 @@ public final class EngineService implements ClusteredService {
         while (!reader.isComplete()) {
             final int fragments = image.poll(assembler, 20);
             if (fragments == 0 && (image.isClosed() || image.isEndOfStream())) {
-                throw new CorruptSnapshotException("corrupt snapshot: it ends before its end");
+                throw new CorruptSnapshotException("corrupt snapshot: its end marker is missing");
             }
             if (fragments == 0) {
                 startedCluster.idleStrategy().idle();
@@ -312,14 +312,16 @@ public final class EngineService implements ClusteredService {
 
     private Cluster cluster() {
         if (cluster == null) {
-            throw new IllegalStateException("not started");
+            throw new IllegalStateException(
+                    "internal error: the engine service is used before the cluster has started it");
         }
         return cluster;
     }
 
     private EngineHost host() {
         if (host == null) {
-            throw new IllegalStateException("not started");
+            throw new IllegalStateException(
+                    "internal error: the engine service is used before the cluster has started it");
         }
         return host;
     }

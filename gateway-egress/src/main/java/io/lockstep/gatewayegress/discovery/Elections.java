@@ -43,7 +43,7 @@ public final class Elections implements AutoCloseable {
         try {
             if (!zooKeeper.isEmpty()
                     && new ConnectStringParser(zooKeeper).getServerAddresses().isEmpty()) {
-                throw new IllegalArgumentException("no ZooKeeper server is listed");
+                throw new IllegalArgumentException("the setting zookeeper must list at least one host:port");
             }
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(

@@ -29,7 +29,7 @@ public record VenueMargin(boolean isIsolated, int leverage, boolean floorsInLots
      */
     public static List<Bracket> checked(List<Bracket> brackets) throws IOException {
         if (brackets.isEmpty() || brackets.getFirst().floor != 0) {
-            throw new IOException("no margin bracket starts at 0");
+            throw new IOException("the venue's margin brackets have none that starts at 0");
         }
         long previousFloor = -1;
         for (Bracket bracket : brackets) {
@@ -61,14 +61,14 @@ public record VenueMargin(boolean isIsolated, int leverage, boolean floorsInLots
         try {
             final BigDecimal number = new BigDecimal(text);
             if (number.signum() < 0 || number.scale() > MAX_SCALE || number.scale() < -MAX_SCALE) {
-                throw new IOException("out of range: " + text);
+                throw new IOException("a number in the venue's margin terms is out of range: " + text);
             }
             return number.scaleByPowerOfTen(-exponent)
                     .min(BigDecimal.valueOf(Long.MAX_VALUE - 1))
                     .setScale(0, rounding)
                     .longValue();
         } catch (NumberFormatException e) {
-            throw new IOException("not a number: " + text, e);
+            throw new IOException("the venue's margin terms contain an invalid number: " + text, e);
         }
     }
 }

@@ -155,7 +155,7 @@ final class PendingMarket {
     FeedState takeState() {
         final FeedState told = state;
         if (told == null) {
-            throw new IllegalStateException("no market data is pending");
+            throw new IllegalStateException("internal error: the feed took market data from an empty queue");
         }
         state = null;
         return told;

@@ -39,7 +39,7 @@ public final class Slots<T> {
     public T get(int id) {
         final T thing = find(id);
         if (thing == null) {
-            throw new IllegalStateException("no entry has the id " + id);
+            throw new IllegalStateException("internal error: no table entry has the id " + id);
         }
         return thing;
     }

@@ -102,7 +102,7 @@ public final class InputRecorder implements LogInputs, AutoCloseable {
 
     private EngineHost engine() {
         if (engine == null) {
-            throw new IllegalStateException("no engine has been started");
+            throw new IllegalStateException("internal error: the input recorder is used before an engine has started");
         }
         return engine;
     }

@@ -104,7 +104,7 @@ final class OrderLegsView implements OrderLegs {
 
     private SubmitOrdersDecoder.LegsDecoder legs() {
         if (group == null) {
-            throw new IllegalStateException("no message");
+            throw new IllegalStateException("internal error: the order legs are read before a message was wrapped");
         }
         return group;
     }

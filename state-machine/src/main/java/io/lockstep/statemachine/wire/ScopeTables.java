@@ -106,7 +106,9 @@ final class ScopeTables {
                 case PendingChange.NewLimit to -> new long[] {to.value()};
                 case PendingChange.NewShardLimits to -> to.values();
                 case PendingChange.Adjustment by -> new long[] {by.amountUnits(), by.assetId()};
-                case PendingChange.LedgerChange _ -> throw new IllegalStateException("has a row of its own");
+                case PendingChange.LedgerChange _ ->
+                    throw new IllegalStateException(
+                            "internal error: this kind of change is stored in a separate snapshot row");
             };
             final ChangeRowEncoder.ValuesEncoder values = row.valuesCount(numbers.length);
             for (long number : numbers) {

@@ -56,24 +56,24 @@ final class UnitsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "averageNs, 60, a time",
-        "averageNs, 60 seconds, a time",
-        "averageNs, 0.5 ns, a time",
-        "averageNs, -1 s, a time",
-        "averageNs, 1.2.3 s, a time",
-        "averageNs, . s, a time",
-        "averageNs, 99999999999999999999 s, a time",
-        "averageNs, 300000 d, a time",
+        "averageNs, 60, a duration",
+        "averageNs, 60 seconds, a duration",
+        "averageNs, 0.5 ns, a duration",
+        "averageNs, -1 s, a duration",
+        "averageNs, 1.2.3 s, a duration",
+        "averageNs, . s, a duration",
+        "averageNs, 99999999999999999999 s, a duration",
+        "averageNs, 300000 d, a duration",
         "belowBp, 0.5 bp, basis points",
         "sizeLots, 1 ETH, an amount of BTC",
         "sizeUnits, 1 BTC, an amount of USDT",
         "length, 20, the name must end with",
     })
-    void shouldSayWhatMayBeWritten(String name, String text, String told) {
+    void shouldNameTheExpectedUnit(String name, String text, String expected) {
         with(context -> assertThatThrownBy(() -> context.parameter(name, text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining('"' + text + '"')
-                .hasMessageContaining(told));
+                .hasMessageContaining(expected));
     }
 
     @Test

@@ -162,7 +162,7 @@ public final class MergedSource implements EventSource {
 
     @Override
     public void close() throws IOException {
-        final IOException failure = new IOException("a file could not be closed");
+        final IOException failure = new IOException("cannot close one of the market data files");
         for (int i = 0; i < count; i++) {
             try {
                 open[i].source().close();

@@ -48,7 +48,8 @@ public final class VenueCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (window < 1 || window > VenueOrders.WINDOW_MAX) {
-            throw new IllegalArgumentException("--window: from 1 to " + VenueOrders.WINDOW_MAX + ", not " + window);
+            throw new IllegalArgumentException(
+                    "--window must be between 1 and " + VenueOrders.WINDOW_MAX + ", but is " + window);
         }
         final int length = options.orDefault(seconds, 20, 2);
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());

@@ -167,7 +167,8 @@ final class VenueOrders implements WebSocketLink.Listener, AutoCloseable {
                 }
             }
             if (status != OK) {
-                throw new IllegalStateException("refused: " + new String(text, StandardCharsets.UTF_8));
+                throw new IllegalStateException(
+                        "the paper venue rejected a benchmark request: " + new String(text, StandardCharsets.UTF_8));
             }
             onDone(id);
         } catch (IOException e) {

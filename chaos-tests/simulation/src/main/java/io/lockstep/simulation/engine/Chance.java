@@ -88,6 +88,6 @@ final class Chance {
                 return i;
             }
         }
-        throw new IllegalStateException("weights sum to " + sum);
+        throw new IllegalStateException("the random choice ran past its weights, which sum to " + sum);
     }
 }

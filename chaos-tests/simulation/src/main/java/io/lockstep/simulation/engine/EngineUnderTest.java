@@ -67,7 +67,7 @@ final class EngineUnderTest implements ObservedEngine {
         if (!reader.isComplete()
                 || after.hash() != host.hash()
                 || !snapshot(after).equals(snapshot(host))) {
-            throw new IllegalStateException("the restored engine differs");
+            throw new IllegalStateException("the engine restored from a snapshot differs from the original");
         }
         host = after;
         inputs = recorder == null ? host : recorder.continueWith(host);

@@ -178,7 +178,7 @@ final class InputEncoder {
                         .target(TargetDigest.strategy("another cell's"));
             case Input.RiskStatus m -> begin(new RiskStatusQueryEncoder());
             case Input.RaiseLevel m -> begin(new LevelRaisedEncoder()).level(m.level());
-            default -> throw new IllegalStateException("no message for " + input);
+            default -> throw new IllegalStateException("the test has no encoder for the input " + input);
         };
     }
 

@@ -24,7 +24,7 @@ public final class LogFollower {
         @Override
         public EngineState state() {
             if (state == null) {
-                throw new IllegalStateException("no entry was applied so far");
+                throw new IllegalStateException("the model has not applied any log entry yet");
             }
             return state;
         }

@@ -44,7 +44,7 @@ final class Certificate {
                     .start()
                     .waitFor();
             if (exit != 0) {
-                throw new IOException("no certificate: " + Files.readString(log));
+                throw new IOException("keytool did not create the test certificate: " + Files.readString(log));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

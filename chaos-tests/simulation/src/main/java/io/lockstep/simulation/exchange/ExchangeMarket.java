@@ -58,7 +58,7 @@ final class ExchangeMarket {
 
     private void step() throws IOException {
         if (!source.next()) {
-            throw new IOException("the source has ended");
+            throw new IOException("the market data source of the stand-in exchange has ended");
         }
     }
 

@@ -77,7 +77,7 @@ final class StandIn implements AutoCloseable {
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             group.shutdownGracefully();
-            throw new IOException("cannot listen at port " + port, bound.cause());
+            throw new IOException("the stand-in exchange cannot listen on port " + port, bound.cause());
         }
         channel = bound.channel();
         final var _ = channel.eventLoop().scheduleAtFixedRate(this::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);

@@ -353,7 +353,7 @@ public final class Model {
             case Input.RaiseLevel raise -> raiseLevel(raise.level());
             case Input.SetTiers set -> ModelMarginInputs.setTiers(world, set);
             case Input.SetMargin set -> ModelMarginInputs.setMargin(world, set);
-            default -> throw new IllegalStateException("no model of " + input);
+            default -> throw new IllegalStateException("the model does not implement the input " + input);
         };
     }
 

@@ -137,7 +137,7 @@ final class ModelReports {
         final OrderState next =
                 AttemptLife.next(order.attemptState, ExecutionKind.FILL, order.attemptLots, order.attemptFilled);
         if (next == null) {
-            throw new IllegalStateException("a fill is possible in every state");
+            throw new IllegalStateException("the model's state table must allow a fill in every order state");
         }
         worker.enter(order, next, ExecutionKind.FILL);
     }

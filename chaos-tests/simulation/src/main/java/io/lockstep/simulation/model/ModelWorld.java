@@ -113,7 +113,7 @@ public final class ModelWorld {
         final ModelScope account = accountScopes.get(shard.account.id);
         final ModelScope own = scope(Scope.STRATEGY, strategy);
         if (account == null || own == null) {
-            throw new IllegalStateException("an order in a scope that was not defined");
+            throw new IllegalStateException("the model has an order in an undefined risk scope");
         }
         return List.of(total, account, own, shard.scope);
     }

@@ -71,7 +71,8 @@ public final class World implements AutoCloseable {
         twinRandom = random.split();
         final ModelledGateway.Surroundings around = new ModelledGateway.Surroundings(
                 time, network, points, venue.handlers(), TradedWorld.ACCOUNTS, account -> {
-                    throw new IllegalStateException("each process has its own elections");
+                    throw new IllegalStateException(
+                            "the simulation creates elections for each process, not for the whole cell");
                 });
         for (int id = 1; id <= settings.gateways(); id++) {
             gateways.add(new ModelledProcess(id, around, cluster, zooKeeper, random.split(), directory));

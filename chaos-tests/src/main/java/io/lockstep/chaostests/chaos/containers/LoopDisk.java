@@ -148,7 +148,7 @@ public final class LoopDisk implements AutoCloseable {
             final long more = Math.min(free / 2, free - left);
             Shell.tryTo("fallocate", "-o", Long.toString(taken), "-l", Long.toString(more), filler.toString());
         }
-        throw new IOException("cannot be filled: " + directory);
+        throw new IOException("cannot fill the test disk at " + directory);
     }
 
     /** Gives back what {@link #fill} took. */

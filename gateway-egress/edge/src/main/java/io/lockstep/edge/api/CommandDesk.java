@@ -194,7 +194,8 @@ final class CommandDesk {
             throw new Problem(ProblemType.NOT_READY, "the edge is shutting down")
                     .withRemedy("Repeat the command with the same Idempotency-Key after the edge has restarted.");
         } catch (ExecutionException e) {
-            throw new IllegalStateException("an outcome never completes exceptionally", e);
+            throw new IllegalStateException(
+                    "internal error: a command ended with an exception instead of an outcome", e);
         }
     }
 

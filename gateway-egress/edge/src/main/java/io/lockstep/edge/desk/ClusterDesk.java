@@ -73,7 +73,10 @@ public final class ClusterDesk implements Desk {
                     new CommandSender(cluster, principals.require(principal), aeronDirectory, source);
             return new OperatorQueue(principal, sender, source, history.outcomes(), replica);
         } catch (IOException e) {
-            throw new IllegalStateException("the principal was listed when the edge started", e);
+            throw new IllegalStateException(
+                    "a principal that the edge uses is no longer in the principals file: restore it, or"
+                            + " restart the edge",
+                    e);
         }
     }
 

@@ -66,7 +66,7 @@ public final class SigningKey {
             key = generated;
             return generated;
         } catch (JOSEException e) {
-            throw new IllegalStateException("every JDK has RSA", e);
+            throw new IllegalStateException("this JDK does not support RSA", e);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot save the signing key to " + file, e);
         }

@@ -38,7 +38,7 @@ public final class Totp {
             final int truncated = ByteBuffer.wrap(hash).getInt(hash[hash.length - 1] & 0xf) & Integer.MAX_VALUE;
             return String.format(Locale.ROOT, "%06d", truncated % MODULUS);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA1", e);
+            throw new IllegalStateException("this JDK does not support HmacSHA1", e);
         }
     }
 }

@@ -104,7 +104,9 @@ final class EntryProjector {
             case PositionUpdated updated -> changedPositions.add(updated.shard().id());
             case InputResult result -> onResult(result);
             case Notice notice -> onNotice(notice);
-            default -> throw new IllegalArgumentException("not a selected kind of event: " + event);
+            default ->
+                throw new IllegalArgumentException(
+                        "internal error: the stream received a kind of event that it did not select: " + event);
         }
     }
 

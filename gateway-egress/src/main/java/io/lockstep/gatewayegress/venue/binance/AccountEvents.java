@@ -193,7 +193,7 @@ final class AccountEvents {
         } else if (CHANGES.contains(execution)) {
             listener.onOrder(shard, order, json.timeNs(p + "T"));
         } else {
-            throw new IOException("unknown execution " + execution);
+            throw new IOException("Binance sent the unknown execution type " + execution);
         }
     }
 

@@ -69,6 +69,6 @@ final class BinanceMargin {
                 return document;
             }
         }
-        throw new IOException("no entry for " + symbol);
+        throw new IOException("Binance's margin terms have no entry for " + symbol);
     }
 }

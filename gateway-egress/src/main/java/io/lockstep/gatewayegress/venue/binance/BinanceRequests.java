@@ -50,7 +50,8 @@ final class BinanceRequests {
         final long code = error.number(prefix + "code");
         final String message = error.text(prefix + "msg");
         if (code >= 0 || code < Integer.MIN_VALUE || status < 300) {
-            throw new IOException("not a refusal: status " + status + ", code " + code);
+            throw new IOException(
+                    "Binance's response is not a definite rejection: HTTP status " + status + ", code " + code);
         }
         if (prefix.isEmpty()) {
             fields.look(BinanceFields.ERROR, error, "");

@@ -103,7 +103,7 @@ final class LimitQuestions {
     private static String limitsOf(String body) throws IOException {
         try (JsonParser json = FlatJson.parser(body)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw new IOException("not an object");
+                throw new IOException("Binance's rate limit response is not a JSON object");
             }
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 final boolean isFound = json.currentName().equals(LIMITS);
@@ -134,7 +134,7 @@ final class LimitQuestions {
 
     private void read(long nowNs, RestAnswer answer) throws IOException {
         if (answer.status() != 200) {
-            throw new IOException("status " + answer.status());
+            throw new IOException("Binance answered the rate limit request with HTTP status " + answer.status());
         }
         final FlatJson json = FlatJson.only(FlatJson.parse(answer.body()));
         if (!json.has(LIMITS + ".0.limit")) {

@@ -219,7 +219,7 @@ enum OkxDialect {
     private static long calculated(String price, int exponent) throws IOException {
         final long ticks = nearest(price, exponent);
         if (ticks <= 0) {
-            throw new IOException("not a price: " + price);
+            throw new IOException("OKX sent an invalid price: " + price);
         }
         return ticks;
     }
@@ -231,7 +231,7 @@ enum OkxDialect {
 
     private static long nearest(String amount, int exponent) throws IOException {
         if (!amount.matches("-?[0-9]{1,18}(\\.[0-9]+)?") || amount.length() > MOST_DIGITS) {
-            throw new IOException("not an amount: " + amount);
+            throw new IOException("OKX sent an invalid amount: " + amount);
         }
         try {
             return new BigDecimal(amount)

@@ -18,7 +18,7 @@ final class OkxLists {
     static <T> List<T> read(FlatJson body, String list, Element<T> element) throws IOException {
         final int size = body.size(list);
         if (size == 0 && !body.isEmptyArray(list)) {
-            throw new IOException("no list " + list);
+            throw new IOException("internal error: OKX has no endpoint for the list " + list);
         }
         final List<T> all = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {

@@ -59,7 +59,7 @@ final class OkxMargin {
                 return VenueMargin.leverage(body.text("data." + i + ".lever"));
             }
         }
-        throw new IOException("no leverage of " + shard.symbol());
+        throw new IOException("OKX's response has no leverage for " + shard.symbol());
     }
 
     static List<VenueMargin.Bracket> brackets(FlatJson body, VenueShard shard) throws IOException {

@@ -81,7 +81,7 @@ final class OkxProtocol implements VenueProtocol {
 
     @Override
     public String keepStream() {
-        throw new IllegalStateException("the account's events have no stream of their own");
+        throw new IllegalStateException("internal error: OKX has no separate connection for account events");
     }
 
     @Override

@@ -65,7 +65,7 @@ final class OkxQueries implements AccountQueries {
     private static VenueOrder onlyOrder(FlatJson body) throws IOException {
         final List<VenueOrder> orders = OkxLists.read(body, "data", OkxDialect::order);
         if (orders.size() != 1) {
-            throw new IOException(orders.size() + " orders instead of one");
+            throw new IOException(orders.size() + " orders in OKX's response to a query for one order");
         }
         return orders.getFirst();
     }

@@ -77,7 +77,7 @@ final class OkxRequests {
     private static long code(FlatJson json, String path) throws IOException {
         final long code = json.number(path);
         if (code < 0 || code > Integer.MAX_VALUE) {
-            throw new IOException("not a code: " + code);
+            throw new IOException("OKX's response has an invalid result code: " + code);
         }
         return code;
     }

@@ -96,7 +96,7 @@ public final class FlatJson {
                 values.put(path, EMPTY_ARRAY);
             }
         } else if (token == null) {
-            throw new IOException("no document");
+            throw new IOException("the venue's message contains no JSON document");
         } else if (token != JsonToken.VALUE_NULL) {
             values.put(path, parser.getText());
         }

@@ -44,7 +44,7 @@ public final class RequestSigner {
     /** @throws GeneralSecurityException where it is no secret at all */
     public static RequestSigner hmac(byte[] secret) throws GeneralSecurityException {
         if (secret.length == 0) {
-            throw new GeneralSecurityException("the secret is empty");
+            throw new GeneralSecurityException("the secret of the API key is empty");
         }
         final Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(secret, "HmacSHA256"));

@@ -179,7 +179,8 @@ enum AccountApi {
             case ALGO_ALL -> venue.orderRequests().algo(caller, AlgoRequest.ALL, parameters, answer);
             case ACCOUNT -> venue.accounts().account(caller, parameters, answer);
             case COMMISSION, USDM_COMMISSION -> venue.accounts().commission(caller, parameters, answer);
-            case ORDER_LIMITS -> throw new IllegalStateException("AccountRequests handles this request");
+            case ORDER_LIMITS ->
+                throw new IllegalStateException("internal error: this request must be routed to AccountRequests");
             case USDM_WALLET -> venue.accounts().wallet(caller, parameters, answer);
             case USDM_POSITIONS -> venue.accounts().positions(caller, parameters, answer);
             case USDM_INCOMES -> venue.accounts().incomes(caller, parameters, answer);

@@ -19,7 +19,7 @@ final class MalformedJson {
         final String strange = switch (fault) {
             case UNKNOWN_FIELD -> text.startsWith("{\"") ? FIELDS + text.substring(1) : text;
             case UNKNOWN_STATUS -> text.replaceFirst("\"status\":\"[A-Z_]+\"", "\"status\":\"SOMETHING_NEW\"");
-            default -> throw new IllegalArgumentException(fault + " changes no JSON");
+            default -> throw new IllegalArgumentException(fault + " is not a fault that corrupts JSON");
         };
         return strange.getBytes(StandardCharsets.UTF_8);
     }

@@ -193,7 +193,7 @@ public final class RecordBinder {
                 final JsonProperty renamed = type.getField(name).getAnnotation(JsonProperty.class);
                 names.add(renamed == null ? name : renamed.value());
             } catch (NoSuchFieldException e) {
-                throw new IllegalStateException("every enum constant is a field", e);
+                throw new IllegalStateException("internal error: cannot read the annotations of an enum constant", e);
             }
         }
         return names;

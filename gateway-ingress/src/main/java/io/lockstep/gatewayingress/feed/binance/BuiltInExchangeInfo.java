@@ -25,7 +25,7 @@ public final class BuiltInExchangeInfo {
         return switch (venue) {
             case BINANCE_SPOT -> resource("exchange-info-spot.json");
             case BINANCE_USDM -> resource("exchange-info-usdm.json");
-            default -> throw new IllegalArgumentException("no exchangeInfo of " + venue);
+            default -> throw new IllegalArgumentException("there are no built-in trading rules for " + venue);
         };
     }
 

@@ -77,7 +77,7 @@ public final class FundingInfo {
 
     private static void expect(boolean isSo, String otherwise) throws RulesException {
         if (!isSo) {
-            throw new RulesException("not a fundingInfo: " + otherwise);
+            throw new RulesException("invalid fundingInfo response: " + otherwise);
         }
     }
 }

@@ -107,7 +107,7 @@ public final class MergedSource implements FrameSource {
 
     @Override
     public void close() throws IOException {
-        final IOException failure = new IOException("a source could not be closed");
+        final IOException failure = new IOException("cannot close one of the merged market data sources");
         closeAll(sources, failure);
         if (failure.getSuppressed().length > 0) {
             throw failure;

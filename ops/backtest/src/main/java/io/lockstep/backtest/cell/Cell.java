@@ -57,7 +57,7 @@ public interface Cell {
 
     /** Ends a halt of the whole cell, which takes two operators. */
     default void resume() throws IOException {
-        throw new UnsupportedOperationException("this cell has only one operator");
+        throw new UnsupportedOperationException("the cell of a backtest has only one operator");
     }
 
     /** Where the market enters. */

@@ -111,7 +111,7 @@ public final class PostingGroup {
     public LedgerAccount account(int index) {
         final LedgerAccount account = accounts[index];
         if (account == null) {
-            throw new IllegalStateException("no posting " + index);
+            throw new IllegalStateException("internal error: the posting group has no index " + index);
         }
         return account;
     }

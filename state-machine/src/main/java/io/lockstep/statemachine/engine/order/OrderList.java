@@ -48,7 +48,7 @@ final class OrderList {
     SyntheticOrder removeFirst() {
         final SyntheticOrder order = first;
         if (order == null) {
-            throw new IllegalStateException("empty list");
+            throw new IllegalStateException("internal error: an order list has no orders");
         }
         remove(order);
         return order;

@@ -17,8 +17,8 @@ public final class Memory {
     /** Appends numbers, and returns the index of the first. */
     int declare(int count, long initialValue) {
         if (count < 1 || count > MOST - size) {
-            throw new IllegalArgumentException(
-                    "a strategy's state can hold 1 to " + MOST + " numbers, not " + count + " more than " + size);
+            throw new IllegalArgumentException("cannot add " + count + " numbers to the strategy's state: it has "
+                    + size + ", and can hold 1 to " + MOST);
         }
         final int at = size;
         size += count;

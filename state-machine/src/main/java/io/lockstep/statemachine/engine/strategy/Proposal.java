@@ -181,7 +181,7 @@ public final class Proposal {
 
     public Shard shard() {
         if (shard == null) {
-            throw new IllegalStateException("a proposal without a shard");
+            throw new IllegalStateException("internal error: a proposal has no shard");
         }
         return shard;
     }

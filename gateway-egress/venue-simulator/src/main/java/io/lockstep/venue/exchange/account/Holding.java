@@ -36,7 +36,7 @@ public final class Holding {
     public Position position(PositionSide side) {
         final Position position = positions.get(side);
         if (position == null) {
-            throw new IllegalStateException("no position " + side);
+            throw new IllegalStateException("the paper account has no position on the side " + side);
         }
         return position;
     }

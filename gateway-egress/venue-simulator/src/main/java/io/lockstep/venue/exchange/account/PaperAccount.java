@@ -227,7 +227,7 @@ public final class PaperAccount {
     private Map<String, BigInteger> of(Market market) {
         final Map<String, BigInteger> ofMarket = balances.get(market);
         if (ofMarket == null) {
-            throw new IllegalStateException("no balances of " + market);
+            throw new IllegalStateException("the paper account has no balances in the market " + market);
         }
         return ofMarket;
     }

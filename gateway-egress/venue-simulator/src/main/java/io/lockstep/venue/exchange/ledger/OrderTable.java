@@ -265,7 +265,7 @@ public final class OrderTable {
     private PaperOrder require(long orderId) {
         final PaperOrder order = orders.get(orderId);
         if (order == null) {
-            throw new IllegalStateException("no order " + orderId);
+            throw new IllegalStateException("the paper venue has no order " + orderId);
         }
         return order;
     }
@@ -364,7 +364,7 @@ public final class OrderTable {
     /** Only to be asked for where there has been one. */
     PaperTrade latestTrade() {
         if (latestTrade == null) {
-            throw new IllegalStateException("there was no trade yet");
+            throw new IllegalStateException("the paper venue's ledger refers to a trade before any was recorded");
         }
         return latestTrade;
     }

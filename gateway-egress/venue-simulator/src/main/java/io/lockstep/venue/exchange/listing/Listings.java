@@ -57,7 +57,7 @@ public final class Listings {
     private Map<String, Listing> of(Market market) {
         final Map<String, Listing> symbols = bySymbol.get(market);
         if (symbols == null) {
-            throw new IllegalStateException("no symbols of " + market);
+            throw new IllegalStateException("the paper venue lists no symbols in the market " + market);
         }
         return symbols;
     }
