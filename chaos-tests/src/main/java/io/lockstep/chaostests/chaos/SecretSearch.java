@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.BufferUtil;
@@ -47,7 +48,13 @@ public final class SecretSearch {
      * @param directory the cell's, with {@code principals} and {@code keys/venue.key}; disks are mounted in it
      */
     public static SecretSearch ofCell(Path directory) throws IOException {
+        return ofCell(directory, Map.of());
+    }
+
+    /** Also searches for these passwords, by their owners. */
+    public static SecretSearch ofCell(Path directory, Map<String, String> passwords) throws IOException {
         final SecretSearch search = new SecretSearch(directory);
+        passwords.forEach((owner, password) -> search.add(owner, password.getBytes(StandardCharsets.UTF_8)));
         final Path principals = directory.resolve("principals");
         final Path keys = directory.resolve("keys");
         search.addPrincipals(principals);

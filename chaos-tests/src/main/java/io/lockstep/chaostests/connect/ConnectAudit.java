@@ -9,6 +9,7 @@ import io.lockstep.archivetools.history.History;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.audit.VenueLedgerFile;
+import io.lockstep.chaostests.chaos.SecretSearch;
 import io.lockstep.connect.kafka.EventTopic;
 import io.lockstep.connect.postgres.Table;
 import io.lockstep.events.AttemptSent;
@@ -77,11 +78,14 @@ final class ConnectAudit {
     void checkAll(IntentProducer intents) throws IOException, SQLException {
         checkKafka();
         try (Connection database =
-                DriverManager.getConnection(connected.postgres().jdbcUrl() + "&currentSchema=lockstep")) {
+                DriverManager.getConnection(connected.servers().postgres().jdbcUrl() + "&currentSchema=lockstep")) {
             checkPostgres(database);
         }
         checkValkey();
         checkIntents(intents);
+        final SecretSearch secrets = SecretAudit.search(connected.trading().cell());
+        counts.put("filesSearchedForSecrets", secrets.files());
+        violations.addAll(secrets.findings());
     }
 
     private void checkKafka() throws IOException {
@@ -144,7 +148,7 @@ final class ConnectAudit {
     }
 
     private void checkValkey() throws IOException {
-        try (Jedis valkey = new Jedis(URI.create(connected.valkey().url()))) {
+        try (Jedis valkey = new Jedis(URI.create(connected.servers().valkeyUrl()))) {
             compare(
                     "valkeyFills",
                     venueFills(),
@@ -158,9 +162,15 @@ final class ConnectAudit {
         final List<String> accepted = new ArrayList<>();
         final List<String> acceptedQuantities = new ArrayList<>();
         for (final Kcat.Message message : connected.kcat().read("evt.trading.intent.v1")) {
+            if (!message.key().startsWith(IntentProducer.ID_PREFIX)) {
+                continue;
+            }
             final JsonNode result = JSON.readTree(message.value());
             final String status = result.path("status").asText();
             ids.add(message.key());
+            if (!status.equals("ACCEPTED")) {
+                counts.merge("intents." + result.path("reason").asText(status), 1, Integer::sum);
+            }
             if (intents.expired().contains(message.key()) && !status.equals("EXPIRED")) {
                 violations.add("the expired intent " + message.key() + " is " + status);
             } else if (status.equals("ACCEPTED")) {

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** Kills connector, broker, leader and database in turn while a cell trades and intents arrive, then audits all servers. */
 public final class ConnectChaos {
@@ -61,7 +62,8 @@ public final class ConnectChaos {
         final long startNs = System.nanoTime();
         final LongSupplier seconds = () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
         try (ConnectedCell connected = new ConnectedCell(directory, seed, progress);
-                IntentProducer intents = new IntentProducer(connected.kafka().bootstrapServers())) {
+                IntentProducer intents =
+                        new IntentProducer(connected.servers().kafka().bootstrapServers())) {
             connected.addInstance();
             connected.addInstance();
             connected.awaitConnectors();
@@ -69,6 +71,9 @@ public final class ConnectChaos {
             int done = 0;
             try {
                 while (done < kills) {
+                    if (done == kills / 2) {
+                        connected.takeSnapshot();
+                    }
                     final Target target = Target.values()[done++ % Target.values().length];
                     progress.accept(seconds.getAsLong() + " s: kill " + done + " of " + kills + ": "
                             + target.name().toLowerCase(Locale.ROOT));
@@ -90,8 +95,10 @@ public final class ConnectChaos {
                 .trading()
                 .await(
                         "a result or dead letter for every intent",
-                        () -> kcat.read("evt.trading.intent.v1").size()
-                                        >= intents.quantities().size()
+                        () -> kcat.read("evt.trading.intent.v1").stream()
+                                        .map(Kcat.Message::key)
+                                        .collect(Collectors.toSet())
+                                        .containsAll(intents.quantities().keySet())
                                 && kcat.read("cmd.order.v1.dlq").size() >= intents.deadLetters());
         connected.drain();
         final CellReport report = connected.trading().finish();
@@ -114,9 +121,9 @@ public final class ConnectChaos {
                 activeInstance.kill();
                 yield activeInstance::start;
             }
-            case BROKER -> kill(connected.kafka());
+            case BROKER -> kill(connected.servers().kafka());
             case LEADER -> connected.trading().killLeader()::start;
-            case DATABASE -> kill(connected.postgres());
+            case DATABASE -> kill(connected.servers().postgres());
         };
         for (int step = random.nextInt(10, 30); step > 0; step--) {
             intents.send(1);

@@ -28,13 +28,10 @@ final class ConnectInstance implements AutoCloseable {
     private final CellProcess process;
     private final Thread shutdownHook;
 
-    /** @param settings each {@code path=value}, in addition to the cell's addresses */
+    /** @param settings each {@code path=value} */
     ConnectInstance(String name, Cell cell, List<String> settings) throws IOException {
-        final Stream<String> own = Stream.of(
-                "members=" + JSON.writeValueAsString(cell.address().members()),
-                "principals=" + cell.principals(),
-                "data-dir=" + cell.directory().resolve(name),
-                "http-port=" + port);
+        final Stream<String> own = Stream.of("data-dir=" + cell.directory().resolve(name), "http-port=" + port);
+
         final List<String> arguments = Stream.concat(own, settings.stream())
                 .flatMap(setting -> Stream.of("--set", setting))
                 .toList();
@@ -48,21 +45,32 @@ final class ConnectInstance implements AutoCloseable {
         return process;
     }
 
-    /** The connectors that are active in this instance; none if it does not respond. */
+    URI address() {
+        return URI.create("http://127.0.0.1:" + port);
+    }
+
     List<ConnectorStatus> active() {
+        return status().stream()
+                .filter(connector -> connector.state() == ConnectorStatus.Phase.ACTIVE)
+                .toList();
+    }
+
+    /** Empty if the instance does not respond. */
+    List<ConnectorStatus> status() {
         try {
-            return JSON.readValue(get("/status"), ConnectProcess.Status.class).connectors().stream()
-                    .filter(connector -> connector.state() == ConnectorStatus.Phase.ACTIVE)
-                    .toList();
+            return JSON.readValue(get("/status"), ConnectProcess.Status.class).connectors();
         } catch (IOException e) {
             return List.of();
         }
     }
 
     String get(String path) throws IOException {
-        final HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(Duration.ofSeconds(5))
-                .build();
+        return get(address().resolve(path));
+    }
+
+    String get(URI page) throws IOException {
+        final HttpRequest request =
+                HttpRequest.newBuilder(page).timeout(Duration.ofSeconds(30)).build();
         try {
             return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
         } catch (InterruptedException e) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * which the venue's ledger reveals a second execution.
  */
 final class IntentProducer implements AutoCloseable {
+    static final String ID_PREFIX = "intent-";
+
     /** The quantity grows with each intent, and must stay within the shard's limits. */
     private static final int MAX_INTENTS = 3_000;
 
@@ -35,15 +38,12 @@ final class IntentProducer implements AutoCloseable {
     private volatile @Nullable Exception failure;
 
     IntentProducer(String bootstrapServers) {
-        final Map<String, Object> properties = Map.of(
-                "bootstrap.servers",
-                bootstrapServers,
-                "delivery.timeout.ms",
-                600_000,
-                "max.block.ms",
-                120_000,
-                "enable.metrics.push",
-                false);
+        final Map<String, Object> properties = new HashMap<>();
+        properties.put("bootstrap.servers", bootstrapServers);
+        properties.put("delivery.timeout.ms", 180_000);
+        properties.put("enable.metrics.push", false);
+        // Otherwise the producer drops its metadata while the broker is down, and send blocks.
+        properties.put("metadata.recovery.strategy", "none");
         producer = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
@@ -59,7 +59,7 @@ final class IntentProducer implements AutoCloseable {
     void send(int count) {
         for (int i = 0; i < count && quantities.size() < MAX_INTENTS; i++) {
             final int number = quantities.size();
-            final String id = "intent-" + number;
+            final String id = ID_PREFIX + number;
             final BigDecimal quantity = BigDecimal.valueOf(FIRST_QUANTITY + number, QUANTITY_SCALE);
             final boolean isExpired = number % 10 == 9;
             final String json = intent(
@@ -93,7 +93,7 @@ final class IntentProducer implements AutoCloseable {
         }
     }
 
-    /** By intent id. */
+    /** The quantity of each intent, by its id. */
     Map<String, BigDecimal> quantities() {
         return quantities;
     }

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,15 @@ final class SecretSearchTest {
             write("node-0/1.rec", zeros, SECRET);
             assertFound("the secret of operator stands in node-0/1.rec at " + zeros);
         }
+    }
+
+    @Test
+    void shouldFindAPassword() throws IOException {
+        write("node-0/text", 5, "hunter2".getBytes(StandardCharsets.US_ASCII));
+
+        assertEquals(
+                List.of("the secret of redis stands in node-0/text at 5"),
+                SecretSearch.ofCell(cell, Map.of("redis", "hunter2")).findings());
     }
 
     @Test

@@ -36,6 +36,9 @@ final class ConnectConfigTest {
         kafka.events.start=now                        | must be beginning or latest-snapshot
         postgres.url=postgres://me:hunter2@db/trading | postgres.url must have the form jdbc:postgresql://
         postgres.url=jdbc:postgresql://me:hunter2@db/ | postgres.url must have the form jdbc:postgresql://
+        postgres.url=jdbc:postgresql://db/a/b?password=hunter2 | postgres.url must have the form jdbc:postgresql://
+        postgres.url=jdbc:postgresql://db/a&password=hunter2 | postgres.url must have the form jdbc:postgresql://
+        redis.url=redis://:%hunter2@cache             | Percent-encode
         redis.url=http://me:hunter2@cache             | redis.url must have the form
         archive-dir=missing                           | missing is not a directory
         kafka.topics=x                                | unknown setting

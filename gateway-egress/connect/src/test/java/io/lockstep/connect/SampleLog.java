@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,8 @@ public final class SampleLog implements EventSource {
     private final AtomicLong delivered = new AtomicLong();
     private volatile String cell = SampleEvents.CELL;
     private volatile boolean isPurged;
+    private volatile @Nullable Thread streamThread;
+    private final AtomicInteger openStreams = new AtomicInteger();
 
     public void append(List<? extends Event> more) {
         events.addAll(more);
@@ -44,6 +47,17 @@ public final class SampleLog implements EventSource {
         return delivered.get();
     }
 
+    /** Whether the latest stream waits for its listener. At the end of the log, it waits with a timeout instead. */
+    public boolean isBlocked() {
+        final Thread thread = streamThread;
+        return thread != null && thread.getState() == Thread.State.WAITING;
+    }
+
+    /** How many of its streams are not closed. */
+    public int openStreams() {
+        return openStreams.get();
+    }
+
     public SampleLog ofCell(String identity) {
         cell = identity;
         return this;
@@ -59,7 +73,7 @@ public final class SampleLog implements EventSource {
         try {
             Await.until(
                     "the last event",
-                    () -> connector.status().position() >= events.getLast().position());
+                    () -> connector.status().position() > events.getLast().position());
         } catch (TimeoutException e) {
             throw new AssertionError(connector.status().toString(), e);
         }
@@ -79,11 +93,13 @@ public final class SampleLog implements EventSource {
 
     @Override
     public EventStream open(StreamStart start, @Nullable String readerName) {
+        openStreams.incrementAndGet();
         return new EventStream() {
             private volatile boolean isClosed;
 
             @Override
             public void run(EventListener listener) {
+                streamThread = Thread.currentThread();
                 if (!start.cell().isEmpty() && !start.cell().equals(cell)) {
                     throw EventStreamException.differentCell(start.cell(), cell);
                 } else if (isPurged && start.after().position() == 0) {
@@ -94,6 +110,9 @@ public final class SampleLog implements EventSource {
                     if (next < events.size()) {
                         deliver(next++, start, listener);
                     } else {
+                        if (next > 0) { // as the timer entries of a real log do, this moves the cursor past the last event
+                            listener.onEntryEnd(events.get(next - 1).position() + 1, events.get(next - 1).timeNs());
+                        }
                         listener.onCaughtUp();
                         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
                     }
@@ -102,6 +121,7 @@ public final class SampleLog implements EventSource {
 
             @Override
             public void close() {
+                openStreams.addAndGet(isClosed ? 0 : -1);
                 isClosed = true;
             }
         };

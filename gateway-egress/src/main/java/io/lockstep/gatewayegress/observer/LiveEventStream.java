@@ -11,6 +11,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -28,6 +29,8 @@ public final class LiveEventStream implements EventStream {
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private volatile @Nullable Observer observer;
     private volatile @Nullable RetentionHold hold;
+    private long sampledPosition = -1;
+    private long sampledNs;
 
     /**
      * Connects when it is started.
@@ -115,6 +118,16 @@ public final class LiveEventStream implements EventStream {
     public long position() {
         final Observer current = observer;
         return current == null ? 0 : current.position();
+    }
+
+    @Override
+    public synchronized Duration idleTime() {
+        final long current = position();
+        if (current != sampledPosition) {
+            sampledPosition = current;
+            sampledNs = System.nanoTime();
+        }
+        return Duration.ofNanos(System.nanoTime() - sampledNs);
     }
 
     /** Reads the engine's state between two entries, on the caller's thread. The stream must have been started. */

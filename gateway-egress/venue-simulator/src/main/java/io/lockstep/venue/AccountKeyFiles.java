@@ -1,6 +1,7 @@
 package io.lockstep.venue;
 
 import com.typesafe.config.Config;
+import io.lockstep.process.secrets.Secrets;
 import io.lockstep.venue.exchange.request.AccountKey;
 import io.lockstep.venue.exchange.request.AccountKeys;
 import java.io.IOException;
@@ -20,7 +21,7 @@ final class AccountKeyFiles {
     private AccountKeyFiles() {}
 
     /** @throws IllegalArgumentException that says what is wrong, and no secret */
-    static AccountKeys load(List<? extends Config> keys, boolean isOpen) {
+    static AccountKeys load(List<? extends Config> keys, boolean isOpen, Secrets secrets) {
         final Map<String, AccountKey> byApiKey = new LinkedHashMap<>();
         for (final Config each : keys) {
             for (final String field : each.root().keySet()) {
@@ -28,19 +29,20 @@ final class AccountKeyFiles {
             }
             require(each.hasPath("api-key"), "keys: an entry has no api-key");
             final String apiKey = each.getString("api-key");
-            require(byApiKey.put(apiKey, key(apiKey, each)) == null, "keys: " + apiKey + " is listed twice");
+            require(byApiKey.put(apiKey, key(apiKey, each, secrets)) == null, "keys: " + apiKey + " is listed twice");
         }
         return new AccountKeys(byApiKey, isOpen);
     }
 
-    private static AccountKey key(String apiKey, Config config) {
+    private static AccountKey key(String apiKey, Config config, Secrets secrets) {
         final int given = (config.hasPath("secret") ? 1 : 0)
                 + (config.hasPath("secret-file") ? 1 : 0)
                 + (config.hasPath("public-key-file") ? 1 : 0);
         require(given == 1, "keys: " + apiKey + " needs exactly one of secret, secret-file and public-key-file");
         try {
             if (config.hasPath("secret")) {
-                return AccountKey.ofSecret(nonEmpty(apiKey, config.getString("secret")));
+                return AccountKey.ofSecret(
+                        nonEmpty(apiKey, Secrets.readOnce(secrets.value(config.getString("secret")))));
             }
             if (config.hasPath("secret-file")) {
                 return AccountKey.ofSecret(nonEmpty(

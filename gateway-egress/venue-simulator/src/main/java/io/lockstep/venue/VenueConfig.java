@@ -78,7 +78,7 @@ public record VenueConfig(
                 balances(config.getConfig("balances"), config.getBoolean("restrictions.usdm-credits-mode")),
                 config.getBoolean("check-spot-balances"),
                 startsAtOnce(config.getString("start")),
-                AccountKeyFiles.load(config.getConfigList("keys"), config.getBoolean("strangers")),
+                AccountKeyFiles.load(config.getConfigList("keys"), config.getBoolean("strangers"), Secrets.of(config)),
                 VenueRegistry.EXCHANGES.stream()
                         .flatMap(exchange -> exchange.find(FrontEnd.class).stream())
                         .map(frontEnd -> frontEnd.configure(config))

@@ -47,7 +47,7 @@ public final class ConnectCommand implements Callable<Integer> {
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "Duration of the latency run (default: 60; 5 with --quick).")
+            description = "Duration of the latency run (default: 30; 5 with --quick).")
     private @Nullable Integer seconds;
 
     @Spec
@@ -58,7 +58,7 @@ public final class ConnectCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         final int orderCount = options.orDefault(orders, 20_000, MIN_ORDERS);
         final int roundCount = options.orDefault(rounds, 3, 1);
-        final int duration = options.orDefault(seconds, 60, 5);
+        final int duration = options.orDefault(seconds, 30, 5);
         if (orderCount < MIN_ORDERS || roundCount < 1 || duration < 1) {
             throw new IllegalArgumentException(
                     "--orders must be at least " + MIN_ORDERS + ", --rounds and --seconds at least 1,"

@@ -22,7 +22,7 @@ import org.agrona.DirectBuffer;
 /** Writes orders into a cluster's log. Each is accepted and filled, so that it yields the usual order and ledger events. */
 final class OrderFlow implements OutputSink, AutoCloseable {
     /** From the command and its decision to the fill, posting, position and balances. */
-    static final int EVENTS_PER_ORDER = 16;
+    static final int EVENTS_PER_ORDER = 15;
 
     private static final int INSTRUMENTS = 4;
     private static final int MAX_OPEN_ORDERS = 32;

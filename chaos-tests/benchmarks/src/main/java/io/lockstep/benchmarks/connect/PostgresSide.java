@@ -12,6 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
@@ -53,13 +55,13 @@ final class PostgresSide {
     }
 
     /** The age of each new fill when a query that is repeated every 10 ms first returns it. */
-    static Histogram latenciesNs(String url, String schema, long sinceNs, BooleanSupplier isRunning)
+    static Histogram latenciesNs(String url, String schema, LongSupplier sinceNs, BooleanSupplier isRunning)
             throws SQLException {
         final Histogram latencies = new Histogram(3);
         try (Connection connection = DriverManager.getConnection(url);
                 PreparedStatement query = connection.prepareStatement("SELECT time, log_position FROM " + schema
                         + ".fills WHERE time >= ? AND log_position > ? ORDER BY 2")) {
-            OffsetDateTime time = EpochNanos.toInstant(sinceNs).atOffset(ZoneOffset.UTC);
+            OffsetDateTime time = Instant.EPOCH.atOffset(ZoneOffset.UTC);
             long position = 0;
             while (isRunning.getAsBoolean()) {
                 query.setObject(1, time);
@@ -69,7 +71,10 @@ final class PostgresSide {
                     while (rows.next()) {
                         time = rows.getObject(1, OffsetDateTime.class);
                         position = rows.getLong(2);
-                        latencies.recordValue(Math.max(0, nowNs - EpochNanos.of(time.toInstant())));
+                        final long timeNs = EpochNanos.of(time.toInstant());
+                        if (timeNs >= sinceNs.getAsLong()) {
+                            latencies.recordValue(Math.max(0, nowNs - timeNs));
+                        }
                     }
                 }
                 LockSupport.parkNanos(POLL_NS);

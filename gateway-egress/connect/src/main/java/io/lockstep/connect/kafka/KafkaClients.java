@@ -19,8 +19,12 @@ import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,19 @@ public final class KafkaClients {
         this.settings = settings;
         for (final Map.Entry<String, Secret> property : settings.properties().entrySet()) {
             userProperties.put(property.getKey(), property.getValue().read());
+        }
+        if (userProperties.get(SaslConfigs.SASL_JAAS_CONFIG) instanceof String jaas) {
+            checkJaas(jaas);
+        }
+    }
+
+    /** The client's own error would quote the token at which parsing stopped, which can be the password. */
+    private static void checkJaas(String jaas) throws IOException {
+        try {
+            JaasContext.loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(jaas)));
+        } catch (IllegalArgumentException | KafkaException _) {
+            throw new IOException("sasl.jaas.config must name one permitted login module, in the form"
+                    + " CLASS required username=\"NAME\" password=\"SECRET\"; with the quotes and the semicolon");
         }
     }
 

@@ -10,6 +10,7 @@ import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.connect.runtime.CellLog;
 import io.lockstep.connect.runtime.StoredCursor;
+import io.lockstep.connect.runtime.StreamWatchdog;
 import io.lockstep.events.Cursor;
 import io.lockstep.events.EpochNanos;
 import io.lockstep.events.stream.EventStream;
@@ -148,6 +149,7 @@ final class ClusterExecutor implements IntentExecutor {
         if (failure != null) {
             throw new IOException("cannot read the log", failure);
         }
+        StreamWatchdog.requireProgress(stream);
     }
 
     @Override

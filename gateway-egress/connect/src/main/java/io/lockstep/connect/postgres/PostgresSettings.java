@@ -26,9 +26,9 @@ public record PostgresSettings(Secret url, @Nullable Secret password, String sch
         return new PostgresSettings(url, password.isEmpty() ? null : secrets.value(password), schema);
     }
 
-    /** The message leaves the URL out, because it can contain a password. */
+    /** The message leaves the URL out, because it can contain a password. The driver would log a URL with misplaced slashes. */
     private static String checked(String url) {
-        if (!url.matches("jdbc:postgresql://[^@/?]+/.*") || Driver.parseURL(url, null) == null) {
+        if (!url.matches("jdbc:postgresql://[^@/?&=]+/[^/?&=]*(\\?.*)?") || Driver.parseURL(url, null) == null) {
             throw new IllegalArgumentException(
                     "postgres.url must have the form jdbc:postgresql://HOST:PORT/DATABASE?user=NAME");
         }

@@ -14,6 +14,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.SslOptions;
+import redis.clients.jedis.exceptions.JedisException;
 
 /** @param password null if the URL has it, or none is needed */
 public record RedisSettings(Secret url, @Nullable Secret password, String keyPrefix, int streamLength) {
@@ -22,6 +23,8 @@ public record RedisSettings(Secret url, @Nullable Secret password, String keyPre
     private static final Pattern URL = Pattern.compile(
             "redis(?<tls>s)?://(?:(?<user>[^:@/]*)(?::(?<password>[^@/]*))?@)?"
                     + "(?<host>[^:@/\\[\\]\\s]+|\\[[0-9A-Fa-f:.]+])(?::(?<port>[0-9]{1,5}))?(?:/(?<database>[0-9]{1,4})?)?");
+
+    private static final Pattern INVALID_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
 
     public static RedisSettings of(Config config, Secrets secrets) {
         final int length = config.getInt("redis.stream-length");
@@ -40,9 +43,10 @@ public record RedisSettings(Secret url, @Nullable Secret password, String keyPre
     /** The message leaves the URL out, because it can contain a password. */
     private static Matcher parse(String url) {
         final Matcher parts = URL.matcher(url);
-        if (!parts.matches()) {
+        if (!parts.matches() || INVALID_ESCAPE.matcher(url).find()) {
             throw new IllegalArgumentException(
-                    "redis.url must have the form redis://[USER:PASSWORD@]HOST[:PORT][/DATABASE], or rediss:// for TLS");
+                    "redis.url must have the form redis://[USER:PASSWORD@]HOST[:PORT][/DATABASE], or rediss:// for TLS."
+                            + " Percent-encode the characters @ / % in the password");
         }
         return parts;
     }
@@ -50,16 +54,26 @@ public record RedisSettings(Secret url, @Nullable Secret password, String keyPre
     /** Reads the secrets again, so that a reconnect picks up a rotated password. */
     Jedis connect() throws IOException {
         final Matcher parts = parse(url.read());
+        final String secret = password == null ? decoded(parts.group("password")) : password.read();
         final DefaultJedisClientConfig.Builder client = DefaultJedisClientConfig.builder()
                 .timeoutMillis(TIMEOUT_MS)
                 .database(number(parts.group("database"), 0))
                 .user(decoded(parts.group("user")))
-                .password(password == null ? decoded(parts.group("password")) : password.read());
+                .password(secret);
         if (parts.group("tls") != null) {
             client.sslOptions(SslOptions.builder().build());
         }
-        return new Jedis(
-                new HostAndPort(parts.group("host"), number(parts.group("port"), DEFAULT_PORT)), client.build());
+        try {
+            return new Jedis(
+                    new HostAndPort(parts.group("host"), number(parts.group("port"), DEFAULT_PORT)), client.build());
+        } catch (JedisException e) {
+            // A server or proxy that lacks the login command quotes its arguments.
+            if (secret != null && String.valueOf(e.getMessage()).contains("with args")) {
+                throw new IOException(
+                        "the server at redis.url does not support the login: use Redis 6 or newer, or Valkey");
+            }
+            throw e;
+        }
     }
 
     private static int number(@Nullable String text, int fallback) {

@@ -15,7 +15,9 @@ import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.BackoffIdleStrategy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +25,11 @@ import org.slf4j.LoggerFactory;
 /** The connectors' access to the cell. They share a media driver, but each replays the log at its own pace. */
 public final class CellLog implements EventSource, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CellLog.class);
+
+    /** A member sends one receiver window (128 KB) between two wake-ups of the driver, so its pauses limit the catch-up rate. */
+    private static final long MIN_DRIVER_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(500);
+
+    private static final long MAX_DRIVER_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
     private final LogSettings settings;
     private final StrategyFactory strategies;
@@ -35,7 +42,8 @@ public final class CellLog implements EventSource, AutoCloseable {
         strategies = new StrategyFolder(
                 settings.strategies(), new KeptStrategies(settings.dataDir().resolve("strategies")), LOG::warn);
         runtime = new RuntimeDirectory("connect");
-        driver = EmbeddedDriver.launchCalm(runtime);
+        driver = MediaDriver.launch(EmbeddedDriver.context(runtime)
+                .sharedIdleStrategy(new BackoffIdleStrategy(1, 1, MIN_DRIVER_PAUSE_NS, MAX_DRIVER_PAUSE_NS)));
     }
 
     @Override

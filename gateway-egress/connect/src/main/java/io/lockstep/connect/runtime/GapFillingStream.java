@@ -10,6 +10,7 @@ import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.events.stream.StreamStart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Set;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class GapFillingStream implements EventStream {
     private final StreamStart start;
     private final Archive archive;
     private volatile @Nullable EventStream files;
+    private volatile boolean isFilling;
 
     GapFillingStream(EventStream live, StreamStart start, Archive archive) {
         this.live = live;
@@ -44,6 +46,11 @@ final class GapFillingStream implements EventStream {
     }
 
     @Override
+    public Duration idleTime() {
+        return isFilling ? Duration.ZERO : live.idleTime();
+    }
+
+    @Override
     public void close() {
         CloseHelper.quietCloseAll(files, live);
     }
@@ -51,7 +58,6 @@ final class GapFillingStream implements EventStream {
     private final class GapFiller implements EventListener {
         private final EventListener listener;
         private long completedPosition;
-        private boolean isFilling;
 
         private GapFiller(EventListener listener) {
             this.listener = listener;

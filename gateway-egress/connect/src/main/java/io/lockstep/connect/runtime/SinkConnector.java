@@ -2,8 +2,10 @@ package io.lockstep.connect.runtime;
 
 import io.lockstep.events.EventKind;
 import io.lockstep.events.stream.EventPoller;
+import io.lockstep.events.stream.EventStream;
 import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.events.stream.StreamStart;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -48,7 +50,8 @@ public record SinkConnector(
     }
 
     private void copy(StreamStart start, EventSink sink, ConnectorState state) throws Exception {
-        try (EventPoller poller = new EventPoller(source.open(start, readerName), start, kinds, BUFFER_CAPACITY)) {
+        final EventStream stream = source.open(start, readerName);
+        try (EventPoller poller = new EventPoller(stream, start, kinds, BUFFER_CAPACITY)) {
             while (state.isRunning()) {
                 final EventPoller.Batch batch = poller.poll(MAX_BATCH, HEARTBEAT);
                 final long startNs = System.nanoTime();
@@ -59,6 +62,12 @@ public record SinkConnector(
                             batch.cursor().position(),
                             batch.timeNs(),
                             batch.events().size());
+                }
+                if (batch.isLast()) {
+                    throw new IOException("the event stream ended at log position "
+                            + batch.cursor().position());
+                } else if (batch.events().isEmpty()) {
+                    StreamWatchdog.requireProgress(stream);
                 }
                 if (batch.events().size() < MAX_BATCH) {
                     state.pause(MIN_COMMIT_INTERVAL.minusNanos(System.nanoTime() - startNs));

@@ -159,6 +159,8 @@ final class PostgresSinkTest {
             IntStream.range(0, 3_000).forEach(_ -> trade.run());
             server.kill();
             trade.run();
+            Await.until("three failures", () -> first.status().failures() >= 3);
+            assertThat(log.openStreams()).as("streams while the server is down").isZero();
             server.start();
             log.awaitCopy(first);
             try (ConnectorThread second = start(log, false)) {

@@ -2,6 +2,7 @@ package io.lockstep.events.stream;
 
 import io.lockstep.events.Cursor;
 import java.io.IOException;
+import java.time.Duration;
 
 /** The events of one log, in order, from a {@link StreamStart}. The sources are a member's files, the live log and a backtest. */
 public interface EventStream extends AutoCloseable {
@@ -16,6 +17,11 @@ public interface EventStream extends AutoCloseable {
 
     /** Declares that all events up to this cursor are stored safely, so that retention may remove them. Thread-safe. */
     default void acknowledge(Cursor cursor) {}
+
+    /** How long a live stream has received no log entry, at the resolution of the calls to this method. Thread-safe. */
+    default Duration idleTime() {
+        return Duration.ZERO;
+    }
 
     /** Makes {@link #run} return. Thread-safe. */
     @Override
