@@ -110,8 +110,12 @@ public final class SampleLog implements EventSource {
                     if (next < events.size()) {
                         deliver(next++, start, listener);
                     } else {
-                        if (next > 0) { // as the timer entries of a real log do, this moves the cursor past the last event
-                            listener.onEntryEnd(events.get(next - 1).position() + 1, events.get(next - 1).timeNs());
+                        if (next
+                                > 0) { // as the timer entries of a real log do, this moves the cursor past the last
+                                       // event
+                            listener.onEntryEnd(
+                                    events.get(next - 1).position() + 1,
+                                    events.get(next - 1).timeNs());
                         }
                         listener.onCaughtUp();
                         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));

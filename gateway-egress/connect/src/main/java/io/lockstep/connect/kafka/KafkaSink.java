@@ -9,7 +9,6 @@ import io.lockstep.connect.runtime.SinkConnector;
 import io.lockstep.connect.runtime.StoredCursor;
 import io.lockstep.events.AttemptSent;
 import io.lockstep.events.Event;
-import io.lockstep.events.EventJson;
 import io.lockstep.events.EventKind;
 import io.lockstep.events.stream.EventPoller;
 import io.lockstep.events.stream.StreamStart;
@@ -30,6 +29,7 @@ public final class KafkaSink implements EventSink {
 
     private record Route(String topic, List<Header> headers) {}
 
+    private final EventWriter json = new EventWriter();
     private final StreamStart initial;
     private final Map<EventKind, Route> routes;
     private final KafkaTransactions transactions;
@@ -85,7 +85,7 @@ public final class KafkaSink implements EventSink {
     private ProducerRecord<byte[], byte[]> record(Event event) {
         final Route route = Objects.requireNonNull(routes.get(EventKind.of(event)));
         return new ProducerRecord<>(
-                route.topic(), null, EventTopic.key(event).getBytes(UTF_8), EventJson.write(event), route.headers());
+                route.topic(), null, EventTopic.key(event).getBytes(UTF_8), json.write(event), route.headers());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lockstep.connect.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lockstep.connect.runtime.InstantFormatter;
 import io.lockstep.events.EventHeader;
 import io.lockstep.events.ShardRef;
 import io.lockstep.events.StrategyRef;
@@ -18,23 +19,22 @@ import org.jspecify.annotations.Nullable;
 final class CopyRows {
     private final StringBuilder text = new StringBuilder();
     private final Set<YearMonth> months = new HashSet<>();
-    private @Nullable Instant lastTime;
-    private String lastTimeText = "";
+    private final InstantFormatter times = new InstantFormatter();
+    private long lastSecond = Long.MIN_VALUE;
 
     /** Begins a row with the columns that all tables have. */
     CopyRows begin(EventHeader header) {
-        if (!header.time().equals(lastTime)) {
-            lastTime = header.time();
-            lastTimeText = format(header.time());
+        if (header.time().getEpochSecond() != lastSecond) {
+            lastSecond = header.time().getEpochSecond();
             months.add(YearMonth.from(header.time().atOffset(ZoneOffset.UTC)));
         }
-        text.append(text.isEmpty() ? "" : "\n").append(lastTimeText);
+        text.append(text.isEmpty() ? "" : "\n").append(format(header.time()));
         return add(header.position()).add(header.index());
     }
 
     /** PostgreSQL would round nanoseconds, possibly into the next partition. */
-    private static String format(Instant time) {
-        return time.truncatedTo(ChronoUnit.MICROS).toString();
+    private String format(Instant time) {
+        return times.format(time.truncatedTo(ChronoUnit.MICROS));
     }
 
     CopyRows add(long value) {
