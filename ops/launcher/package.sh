@@ -6,12 +6,15 @@ package_command() {
     case "${1:-}" in
         '') build_packages ;;
         --install) install_libraries ;;
+        --image) package_image "${@:2}" ;;
         --help | -h)
             cat <<EOF
-Usage: lockstep package [--install]
+Usage: lockstep package [--install | --image [--no-training]]
 Creates archives and a Debian package in target/. See ops/docs/install.md.
 
-  --install   Instead, installs the libraries for strategy projects in the local Maven repository.
+  --install       Instead, installs the libraries for strategy projects in the local Maven repository.
+  --image         Instead, creates a container image for docker load. See ops/docs/containers.md.
+  --no-training   Leaves the AOT caches out of the image. That saves a minute, and processes warm up more slowly.
 EOF
             ;;
         *) fail "package has no option $1. See ./lockstep package --help" ;;
@@ -23,6 +26,12 @@ build_packages() {
     maven -q org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom >>"$home/target/build.log" 2>&1 ||
         fail "the software bill of materials could not be generated. See $home/target/build.log"
     JAVA_HOME="$jdk" "$home/ops/package/build"
+}
+
+package_image() {
+    [[ $* = '' || $* = --no-training ]] || fail "package --image accepts only --no-training, but got $*"
+    build
+    JAVA_HOME="$jdk" "$home/ops/package/build" --image "$@"
 }
 
 # Installs the libraries that strategy projects compile and test against; the engine with sources and Javadoc.

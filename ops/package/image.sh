@@ -1,0 +1,97 @@
+# shellcheck shell=bash
+# Builds the container image as an archive for `docker load`. It needs neither a container engine nor a base image: the shell and
+# the C library come from this machine. Sourced by the package build.
+# shellcheck disable=SC2154
+
+# What the launcher, the chart's scripts, the Compose file and `kubectl cp` need.
+image_programs=(awk bash cat chmod cmp cp cut dirname env getent grep head id locale ls mkdir mktemp mv openssl readlink rm sed sleep
+    sort tar timeout touch uname)
+image_user=10001
+
+# build_image [--no-training]
+build_image() {
+    local root=$work/image file=$out/$name-image.tar
+    local installation=$root/usr/lib/lockstep
+    if [ "$(uname -sm)" != "Linux x86_64" ] || ! command -v dpkg-query >/dev/null; then
+        progress "the image can be built only on Debian or Ubuntu for x64"
+        exit 2
+    fi
+    rm -rf "$work"
+    stage "$installation"
+    rm -r "$installation"/{lib/benchmarks,ops/docs/*.webp}
+    progress "creating the Java runtime …"
+    own_runtime "$installation"
+    if [ "${1:-}" != --no-training ]; then
+        progress "creating the AOT caches in a training run (about a minute) …"
+        train_in "$installation"
+    fi
+    add_system "$root"
+    write_image "$root" "lockstep:$version" "$file" '{
+      "User": "'$image_user:$image_user'", "Entrypoint": ["lockstep"], "Cmd": ["--help"], "WorkingDir": "/var/lib/lockstep",
+      "Env": ["PATH=/usr/bin", "LANG=C.UTF-8", "TMPDIR=/var/tmp"],
+      "Labels": {"org.opencontainers.image.version": "'"$version"'", "org.opencontainers.image.licenses": "Apache-2.0"}}'
+    rm -rf "$work"
+    (cd "$out" && ls -sh "${file##*/}")
+}
+
+add_system() {
+    local root=$1 copied=()
+    copy_programs "$root" "${image_programs[@]}"
+    copy_libraries "$root" "$root"/usr/lib/lockstep/runtime/lib/{server/libjvm,libjli,libnet,libzip}.so
+    mkdir -p "$root"/{etc/lockstep,usr/lib/locale,var/lib/lockstep,var/tmp}
+    cp -r /usr/lib/locale/C.utf8 "$root/usr/lib/locale/"
+    cp -L /etc/os-release "$root/etc/"
+    install -m 755 ops/package/lockstep-probe "$root/usr/bin/"
+    ln -s ../lib/lockstep/bin/lockstep "$root/usr/bin/lockstep"
+    ln -s var/tmp "$root/tmp"
+    chmod 1777 "$root/var/tmp"
+    echo "lockstep:x:$image_user:$image_user::/var/lib/lockstep:/usr/bin/bash" >"$root/etc/passwd"
+    echo "lockstep:x:$image_user:" >"$root/etc/group"
+    echo 'hosts: files dns' >"$root/etc/nsswitch.conf"
+    add_package_records "$root"
+}
+
+# copy_programs ROOT NAME…   with their shared libraries. Like copy_libraries, it adds the original files to `copied`.
+copy_programs() {
+    local root=$1 programs
+    mapfile -t programs < <(PATH=/usr/bin:/bin type -P "${@:2}")
+    mkdir -p "$root/usr/bin"
+    cp -L "${programs[@]}" "$root/usr/bin/"
+    copied+=("${programs[@]}")
+    copy_libraries "$root" "${programs[@]}"
+}
+
+# copy_libraries ROOT FILE…   the system's shared libraries that the files need.
+copy_libraries() {
+    local needed
+    mapfile -t needed < <(ldd "${@:2}" | grep -oP '(=> |\t)\K/(usr/)?lib(64|/x86_64-linux-gnu)/\S+' | sort -u)
+    cp -L --parents "${needed[@]}" "$1"
+    copied+=("${needed[@]}")
+}
+
+# Vulnerability scanners read these versions, and the packages' licenses require their notices.
+add_package_records() {
+    local root=$1 package patterns
+    # dpkg lists a file either with or without /usr.
+    mapfile -t patterns < <(realpath "${copied[@]}" | sed 's|^/usr||; s|^|*|' | sort -u)
+    mkdir -p "$root/var/lib/dpkg/status.d"
+    for package in $(dpkg-query -S "${patterns[@]}" | grep -v diversion | cut -d: -f1 | sort -u); do
+        dpkg-query -s "$package:amd64" >"$root/var/lib/dpkg/status.d/$package"
+        [ ! -f "/usr/share/doc/$package/copyright" ] || cp -L --parents "/usr/share/doc/$package/copyright" "$root"
+    done
+}
+
+# write_image ROOT TAG FILE CONFIG   one layer; CONFIG is the JSON object `config` of the OCI image configuration.
+write_image() {
+    local root=$1 parts=$1.parts options=(--sort=name --numeric-owner --mtime="$date")
+    mkdir "$parts"
+    tar -C "$root" "${options[@]}" --owner=0 --group=0 --exclude=./var/lib/lockstep -cf "$parts/layer.tar" .
+    # A new volume takes its owner from this directory.
+    [ ! -d "$root/var/lib/lockstep" ] ||
+        tar -C "$root" "${options[@]}" --owner=$image_user --group=$image_user -rf "$parts/layer.tar" ./var/lib/lockstep
+    printf '{"architecture": "amd64", "os": "linux", "created": "%s", "config": %s, "rootfs": {"type": "layers", "diff_ids": ["sha256:%s"]}}\n' \
+        "$(date -u -d "$date" +%FT%TZ)" "$4" "$(sha256sum <"$parts/layer.tar" | cut -d' ' -f1)" >"$parts/config.json"
+    printf '[{"Config": "config.json", "RepoTags": ["%s"], "Layers": ["layer.tar"]}]\n' "$2" >"$parts/manifest.json"
+    tar -C "$parts" "${options[@]}" --owner=0 --group=0 -cf "$3" config.json layer.tar manifest.json
+    rm -r "$parts"
+}
