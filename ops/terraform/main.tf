@@ -1,0 +1,20 @@
+# One environment of Lockstep on AWS: ops/docs/aws.md. All sizes come from profiles/NAME.json, which ./lockstep cost also reads.
+
+terraform {
+  required_version = ">= 1.9"
+  required_providers {
+    aws = { source = "hashicorp/aws", version = "~> 6.46" }
+  }
+}
+
+provider "aws" {
+  region = var.region
+  default_tags {
+    tags = { Application = "lockstep", Profile = var.profile }
+  }
+}
+
+locals {
+  profile = jsondecode(file("${path.module}/profiles/${var.profile}.json"))
+  name    = "lockstep-${var.profile}"
+}

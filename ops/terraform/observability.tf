@@ -1,0 +1,129 @@
+locals {
+  observability = local.profile.observability
+  workspaces    = local.observability.metrics ? 1 : 0
+  pagers        = local.observability.paging ? 1 : 0
+}
+
+resource "aws_cloudwatch_log_group" "logs" {
+  for_each = merge(
+    { audit = "/aws/eks/${local.name}/cluster" },
+    { for name in ["application", "dataplane", "host"] : name => "/aws/containerinsights/${local.name}/${name}" },
+  )
+  name              = each.value
+  retention_in_days = local.observability.log_days
+}
+
+# Ships the pods' logs to CloudWatch. With tracing, its agent also receives OTLP and forwards it to X-Ray.
+resource "aws_eks_addon" "telemetry" {
+  cluster_name = aws_eks_cluster.main.name
+  addon_name   = "amazon-cloudwatch-observability"
+  configuration_values = jsonencode({
+    containerLogs = { enabled = true }
+    # It would otherwise inject a Java agent into the members.
+    manager = { applicationSignals = { autoMonitor = { monitorAllServices = false } } }
+    agent = { config = merge(
+      { agent = { region = var.region } },
+      local.observability.tracing ? { traces = { traces_collected = { otlp = { http_endpoint = "0.0.0.0:4318" } } } } : {},
+    ) }
+  })
+  pod_identity_association {
+    role_arn        = aws_iam_role.role["telemetry"].arn
+    service_account = "cloudwatch-agent"
+  }
+  depends_on = [aws_eks_node_group.application, aws_eks_addon.pod_identity]
+}
+
+resource "aws_prometheus_workspace" "metrics" {
+  count = local.workspaces
+  alias = local.name
+}
+
+resource "aws_prometheus_scraper" "cell" {
+  count = local.workspaces
+  source {
+    eks {
+      cluster_arn        = aws_eks_cluster.main.arn
+      subnet_ids         = aws_subnet.private[*].id
+      security_group_ids = [local.node_security_group]
+    }
+  }
+  destination {
+    amp {
+      workspace_arn = aws_prometheus_workspace.metrics[0].arn
+    }
+  }
+  scrape_configuration = yamlencode({
+    global = { scrape_interval = "30s" } # the shortest that the managed scraper accepts
+    scrape_configs = [{
+      job_name              = "lockstep"
+      kubernetes_sd_configs = [{ role = "pod", namespaces = { names = [var.namespace] } }]
+      relabel_configs = [
+        { source_labels = ["__meta_kubernetes_pod_container_port_name"], regex = "status", action = "keep" },
+        { source_labels = ["__meta_kubernetes_pod_name"], target_label = "instance" },
+        { target_label = "cell", replacement = local.name },
+        { target_label = "stage", replacement = local.profile.stage },
+      ]
+    }]
+  })
+}
+
+resource "aws_prometheus_rule_group_namespace" "rules" {
+  for_each     = toset(local.observability.metrics ? ["alerts", "slo"] : [])
+  name         = each.key
+  workspace_id = aws_prometheus_workspace.metrics[0].id
+  data         = file("${path.module}/../prometheus/${each.key}.yml")
+}
+
+resource "aws_sns_topic" "pager" {
+  count = local.pagers
+  name  = "${local.name}-pager"
+}
+
+resource "aws_sns_topic_policy" "pager" {
+  count = local.pagers
+  arn   = aws_sns_topic.pager[0].arn
+  policy = jsonencode({
+    Version = "2012-10-17"
+    Statement = [{
+      Effect    = "Allow"
+      Principal = { Service = "aps.amazonaws.com" }
+      Action    = ["sns:Publish", "sns:GetTopicAttributes"]
+      Resource  = aws_sns_topic.pager[0].arn
+      Condition = { ArnEquals = { "aws:SourceArn" = aws_prometheus_workspace.metrics[0].arn } }
+    }]
+  })
+}
+
+resource "aws_sns_topic_subscription" "pager" {
+  count                  = local.pagers
+  topic_arn              = aws_sns_topic.pager[0].arn
+  protocol               = "https"
+  endpoint               = coalesce(var.pager_url, "none")
+  endpoint_auto_confirms = true
+  lifecycle {
+    precondition {
+      condition     = var.pager_url != null
+      error_message = "The profile ${var.profile} has paging: set pager_url."
+    }
+  }
+}
+
+# The managed Alertmanager delivers through SNS, so only the inhibition rules are taken from the shared file.
+resource "aws_prometheus_alert_manager_definition" "pager" {
+  count        = local.pagers
+  workspace_id = aws_prometheus_workspace.metrics[0].id
+  definition = yamlencode({
+    alertmanager_config = yamlencode({
+      route = {
+        receiver = "discard"
+        group_by = ["cell", "alertname"]
+        routes   = [{ matchers = ["severity = critical"], receiver = "pager", group_wait = "5s", repeat_interval = "1h" }]
+      }
+      inhibit_rules = yamldecode(file("${path.module}/../prometheus/alertmanager.yml")).inhibit_rules
+      receivers = [
+        { name = "discard" },
+        { name = "pager", sns_configs = [{ topic_arn = aws_sns_topic.pager[0].arn, sigv4 = { region = var.region } }] },
+      ]
+    })
+  })
+}
