@@ -1,0 +1,81 @@
+{{/* The deployment file that all processes read, without `create-before`, which changes with each rendering. */}}
+{{- define "lockstep.deployment" -}}
+{{- $values := .Values -}}
+{{- $addresses := dict -}}
+{{- range $name, $component := include "lockstep.components" . | fromYaml -}}
+  {{- $byNumber := dict -}}
+  {{- range $number := untilStep (int $component.first) (int (add $component.first $component.replicas)) 1 -}}
+    {{- $_ := set $byNumber (toString $number) (printf "%s-%d.%s:%v" (include "lockstep.name" (list $ $name)) $number (include "lockstep.domain" (list $ $name)) $component.port) -}}
+  {{- end -}}
+  {{- $_ := set $addresses $name $byNumber -}}
+{{- end -}}
+deployment {
+  name = {{ .Release.Name | quote }}
+  cell-identity = {{ $values.cell.identity | quote }}
+  data-dir = "/var/lib/lockstep"
+  {{- if $values.secrets.vault.address }}
+  secrets = {{ printf "vault:%s/" $values.secrets.vault.path | quote }}${COMPONENT}"#principals"
+  {{- else }}
+  secrets = "/etc/lockstep/secrets"
+  {{- end }}
+  members = {{ values $addresses.member | sortAlpha | toJson }}
+  gateways = {{ toJson $addresses.gateway }}
+  feeds = {{ toJson $addresses.feed }}
+  paper-venue = {{ dig "venue" "0" "" $addresses | quote }}
+  edge = {{ dig "edge" "0" "" $addresses | quote }}
+  connectors = {{ values ($addresses.connect | default dict) | toJson }}
+  backup = {{ dig "backup" "0" "" $addresses | quote }}
+}
+{{- range list "node" "gateway" "feed" "venue" "connect" }}
+{{ . }}.http-host = "0.0.0.0"
+{{- end }}
+venue.host = "0.0.0.0"
+{{- range list "gateway" "feed" "edge" "connect" "operator" }}
+{{ . }}.egress-host = ${POD_IP}
+{{- end }}
+
+# The pods of a StatefulSet mount the same secrets, so they share a principal.
+gateway.principal = {{ first $values.gateway.principals | quote }}
+feed.principal = {{ first $values.feed.principals | quote }}
+operator.principal = {{ first $values.console.principals | quote }}
+{{- if gt (int $values.gateway.replicas) 1 }}
+gateway.on-shutdown = KEEP
+{{- end }}
+
+{{- with $values.secrets.vault.address }}
+{{- range $process := list "node" "gateway" "feed" "edge" "connect" "operator" }}
+{{ $process }}.vault {
+  address = {{ $values.secrets.vault.address | quote }}
+  auth = kubernetes
+  kubernetes { role = "{{ $.Release.Name }}-"${COMPONENT}, token-file = "/etc/lockstep/secrets/token" }
+}
+{{- end }}
+{{- end }}
+
+{{- if ne $values.venueEnvironment "PAPER" }}
+feed.source = binance
+# The default strategies are only for the paper venue.
+cell.strategies = []
+{{- end }}
+{{- if eq $values.venueEnvironment "LIVE" }}
+edge.mode = LIVE
+{{- end }}
+{{- if $values.edge.tlsSecret }}
+edge { host = "0.0.0.0", certificate = "/etc/lockstep/tls/tls.crt", certificate-key = "/etc/lockstep/tls/tls.key" }
+{{- end }}
+
+{{- with $values.connect.kafka }}
+connect.kafka { bootstrap-servers = {{ quote . }}, properties-file = "/etc/lockstep/config/kafka.properties" }
+{{- end }}
+{{- with $values.connect.postgres }}
+connect.postgres.url = {{ quote . }}
+{{- if $values.connect.keysSecret }}
+connect.postgres.password = "file:/etc/lockstep/keys/postgres-password"
+{{- end }}
+{{- end }}
+{{- with $values.connect.redis }}
+connect.redis.url = {{ quote . }}
+{{- end }}
+
+{{ $values.settings }}
+{{- end -}}

@@ -1,0 +1,68 @@
+{{/*
+The cell's components that are enabled, by name: their values, with these keys added.
+  replicas, first   the number of pods, and the number of the first
+  port              the port in the deployment file
+  status            the port of /health and /metrics
+  args              the arguments of the launcher
+*/}}
+{{- define "lockstep.components" -}}
+{{- $values := .Values -}}
+{{- $isLive := eq $values.venueEnvironment "LIVE" -}}
+{{- $connect := $values.connect -}}
+{{- $table := `
+member:  {replicas: 3, port: 20000, status: 20006, args: [node, --id, $(POD_INDEX), --replace-if-empty]}
+gateway: {port: 20110, status: 20110, args: [gateway, --id, $(POD_INDEX)]}
+feed:    {first: 1, port: 20101, status: 20101, args: [feed, --id, $(POD_INDEX)]}
+venue:   {port: 20100, status: 20102, args: [venue-simulator]}
+edge:    {port: 20130, args: [edge]}
+connect: {port: 20140, status: 20140, args: [connect]}
+backup:  {port: 20030, status: 20036, args: [backup, --follow, --to, backup]}
+console: {}
+` | fromYaml -}}
+{{- /* On the command line, so that `settings` cannot override them. */ -}}
+{{- $environment := list
+      (print "--set=venue-environment=" $values.venueEnvironment)
+      (print "--set=live-without-flag=" $isLive)
+      (print "--set=i-understand-this-trades-real-money=" $isLive) -}}
+{{- $_ := set $table.gateway "args" (concat $table.gateway.args $environment) -}}
+{{- $_ = set $table.gateway "first" $values.gateway.firstId -}}
+{{- $enabled := dict
+      "venue" (eq $values.venueEnvironment "PAPER")
+      "edge" $values.edge.enabled
+      "connect" (or $connect.enabled $connect.kafka $connect.postgres $connect.redis)
+      "backup" $values.backup.enabled -}}
+{{- $components := dict -}}
+{{- range $name, $fixed := $table -}}
+  {{- if and (not $values.search.arguments) (dig $name true $enabled) -}}
+    {{- $_ := set $components $name (merge $fixed (get $values $name) (dict "name" $name "replicas" 1 "first" 0)) -}}
+  {{- end -}}
+{{- end -}}
+{{- toYaml $components -}}
+{{- end -}}
+
+{{/* The templates below take a list: the root context and a component's name. */}}
+
+{{- define "lockstep.name" -}}
+{{ (first .).Release.Name }}-{{ index . 1 }}
+{{- end -}}
+
+{{- define "lockstep.selector" -}}
+app.kubernetes.io/name: lockstep
+app.kubernetes.io/instance: {{ (first .).Release.Name | quote }}
+{{- with index . 1 }}
+app.kubernetes.io/component: {{ . }}
+{{- end }}
+{{- end -}}
+
+{{- define "lockstep.metadata" -}}
+name: {{ include "lockstep.name" . }}
+namespace: {{ (first .).Release.Namespace }}
+labels:
+  {{- include "lockstep.selector" . | nindent 2 }}
+  app.kubernetes.io/managed-by: {{ (first .).Release.Service }}
+{{- end -}}
+
+{{/* The domain of a component's pods. Aeron sends UDP to pods directly, never through a Service's virtual address. */}}
+{{- define "lockstep.domain" -}}
+{{ include "lockstep.name" . }}.{{ (first .).Release.Namespace }}.svc.{{ (first .).Values.clusterDomain }}
+{{- end -}}

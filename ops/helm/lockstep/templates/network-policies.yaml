@@ -1,0 +1,56 @@
+{{- if .Values.networkPolicy.enabled }}
+{{- $components := include "lockstep.components" . | fromYaml }}
+{{- $release := include "lockstep.selector" (list . "") | fromYaml }}
+{{- $cell := list (dict "podSelector" (dict "matchLabels" $release)) | toJson }}
+# The processes reach each other on any port, because Aeron also uses ephemeral ones. All else is denied, except DNS.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "lockstep.metadata" (list . "cell") | nindent 2 }}
+spec:
+  podSelector: {matchLabels: {{ toJson $release }}}
+  policyTypes: [Ingress, Egress]
+  ingress:
+    - from: {{ $cell }}
+  egress:
+    - to: {{ $cell }}
+    - to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}]
+      ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]
+    {{- with .Values.secrets.vault.address }}
+    {{- $url := urlParse . }}
+    - ports: [{port: {{ regexFind ":[0-9]+$" $url.host | trimPrefix ":" | default (eq $url.scheme "https" | ternary 443 80) }}}]
+    {{- end }}
+    {{- range .Values.networkPolicy.extraEgress }}
+    - {{ toJson . }}
+    {{- end }}
+{{- range $name, $component := $components }}
+{{- $isScraped := and $component.status $.Values.networkPolicy.monitoringFrom }}
+{{- if or $isScraped $component.tlsSecret $component.egressPorts }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "lockstep.metadata" (list $ $name) | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "lockstep.selector" (list $ $name) | nindent 6 }}
+  policyTypes: [Ingress, Egress]
+  {{- if $isScraped }}
+  ingress:
+    - from: {{ toJson $.Values.networkPolicy.monitoringFrom }}
+      ports: [{port: {{ $component.status }}}]
+  {{- else if $component.tlsSecret }}
+  ingress:
+    - ports: [{port: {{ $component.port }}}]
+  {{- end }}
+  {{- with $component.egressPorts }}
+  egress:
+    - ports:
+        {{- range . }}
+        - port: {{ . }}
+        {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
