@@ -3,7 +3,9 @@ package io.lockstep.chaostests.chaos;
 import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.cell.demo.Durations;
 import io.lockstep.chaostests.chaos.containers.Images;
+import io.lockstep.chaostests.chaos.containers.Shell;
 import io.lockstep.chaostests.connect.ConnectChaos;
+import io.lockstep.chaostests.kubernetes.KubernetesChaos;
 import io.lockstep.codecs.Release;
 import io.lockstep.events.EventJson;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -75,6 +78,12 @@ public final class ChaosMain implements Callable<Integer> {
                     "Number of kills in the scenario connect, which runs only on request (default: ${DEFAULT-VALUE}).")
     private int kills;
 
+    @Option(
+            names = "--image",
+            paramLabel = "FILE",
+            description = "The image for the scenario kubernetes, from package --image (default: build one).")
+    private @Nullable Path imageFile;
+
     @Option(names = "--list", description = "List the scenarios.")
     private boolean list;
 
@@ -108,7 +117,10 @@ public final class ChaosMain implements Callable<Integer> {
                     System.out.printf("%-20s %s%n", each.word(), each.what());
                 }
                 System.out.printf("%-20s %s%n", ConnectChaos.NAME, ConnectChaos.DESCRIPTION);
+                System.out.printf("%-20s %s%n", KubernetesChaos.NAME, KubernetesChaos.DESCRIPTION);
                 return 0;
+            } else if (KubernetesChaos.NAME.equals(scenario)) {
+                return runKubernetes();
             }
             return ConnectChaos.NAME.equals(scenario) ? runConnect() : run();
         } catch (IOException
@@ -124,27 +136,44 @@ public final class ChaosMain implements Callable<Integer> {
     private int runConnect() throws IOException {
         if (kills < 0) {
             throw new IllegalArgumentException("--kills must not be negative, but is " + kills);
-        } else if (duration != null || record != null) {
-            throw new IllegalArgumentException(
-                    "the scenario connect runs once: use --kills instead of --for and --record");
+        }
+        final Path directory = directoryOfSingleRun(ConnectChaos.NAME);
+        final ConnectChaos.Result result = ConnectChaos.run(kills, seed, directory, System.out::println);
+        return finishSingleRun(directory, result, result.violations(), result.summary());
+    }
+
+    private int runKubernetes() throws IOException {
+        final Path directory = directoryOfSingleRun(KubernetesChaos.NAME).toAbsolutePath();
+        final Path home = Path.of(System.getProperty("lockstep.home", ".")).toAbsolutePath();
+        final KubernetesChaos.Result result = KubernetesChaos.run(home, imageFile, directory, System.out::println);
+        return finishSingleRun(directory, result, result.violations(), result.summary());
+    }
+
+    private Path directoryOfSingleRun(String name) throws IOException {
+        if (duration != null || record != null) {
+            throw new IllegalArgumentException("the scenario " + name + " runs once: omit --for and --record");
         }
         final Path directory =
-                report == null ? Files.createTempDirectory("lockstep-chaos-") : report.resolve("connect-" + seed);
+                report == null ? Files.createTempDirectory("lockstep-chaos-") : report.resolve(name + "-" + seed);
         if (report != null && Files.exists(directory)) {
             throw new IOException(directory + " exists: choose another --report or --seed");
         }
-        final ConnectChaos.Result result = ConnectChaos.run(kills, seed, directory, System.out::println);
-        result.violations().forEach(System.out::println);
-        System.out.println(result.summary());
-        if (result.violations().isEmpty() && report == null) {
-            IoUtil.delete(directory.toFile(), true);
+        return directory;
+    }
+
+    private int finishSingleRun(Path directory, Record result, List<String> violations, String summary)
+            throws IOException {
+        violations.forEach(System.out::println);
+        System.out.println(summary);
+        if (violations.isEmpty() && report == null) {
+            Shell.run("rm", "-r", directory.toString()); // unlike IoUtil, it does not follow an image's symbolic links
         } else {
             System.out.println("kept: " + directory);
         }
         if (json) {
             System.out.println(EventJson.newMapper().writeValueAsString(result));
         }
-        return result.violations().isEmpty() ? 0 : 1;
+        return violations.isEmpty() ? 0 : 1;
     }
 
     private int run() throws IOException {

@@ -227,7 +227,7 @@ public final class Cell implements AutoCloseable {
 
     /** The venue's own ledger. */
     public Path ledger() {
-        return directory.resolve("venue").resolve("venue-ledger.jsonl");
+        return CellReport.ledgerIn(directory);
     }
 
     public URI venueUrl() {

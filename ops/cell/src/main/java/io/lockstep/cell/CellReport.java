@@ -50,18 +50,23 @@ public final class CellReport {
     /**
      * Reads a stopped cell.
      *
+     * @param directory contains those of the members and the paper venue
      * @param leaderKillsNs when leaders were killed, in nanoseconds since the epoch
      * @param gatewayKillsNs when gateways were
      */
-    static CellReport of(Cell cell, List<Long> leaderKillsNs, List<Long> gatewayKillsNs) throws IOException {
-        final Verification verification = Verification.of(cell.directory());
-        final Path archive =
-                cell.directory().resolve("node-" + longest(verification)).resolve("archive");
+    public static CellReport of(Path directory, List<Long> leaderKillsNs, List<Long> gatewayKillsNs)
+            throws IOException {
+        final Verification verification = Verification.of(directory);
+        final Path archive = directory.resolve("node-" + longest(verification)).resolve("archive");
         final CommittedOrders committed =
                 CommittedOrders.read(archive, verification.committedPosition(), TradingCell.CELL);
-        final OrderAudit audit = OrderAudit.of(VenueLedgerFile.read(cell.ledger()), committed, TradingCell.CELL);
+        final OrderAudit audit = OrderAudit.of(VenueLedgerFile.read(ledgerIn(directory)), committed, TradingCell.CELL);
         final List<PairExposure> pairs = PairAudit.read(archive, verification.committedPosition());
         return new CellReport(committed, audit, pairs, verification, leaderKillsNs, gatewayKillsNs);
+    }
+
+    static Path ledgerIn(Path directory) {
+        return directory.resolve("venue").resolve("venue-ledger.jsonl");
     }
 
     private static int longest(Verification verification) {

@@ -259,7 +259,7 @@ public final class TradingCell implements AutoCloseable {
         desk.close();
         cell.stop();
         events.accept("reading the venue's ledger and the members' archives …");
-        return CellReport.of(cell, leaderKillsNs, gatewayKillsNs);
+        return CellReport.of(cell.directory(), leaderKillsNs, gatewayKillsNs);
     }
 
     /** Up to where a member has the log. */

@@ -1,0 +1,149 @@
+package io.lockstep.chaostests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.Config;
+import io.lockstep.codecs.Release;
+import io.lockstep.process.ConfigFiles;
+import io.lockstep.services.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** The chart without a cluster. The chaos scenario {@code kubernetes} installs it. */
+final class HelmChartTest {
+    private static final Path OPS = Path.of(System.getProperty("lockstep.root", ".."), "ops");
+    private static final Path CHART = OPS.resolve("helm/lockstep");
+    private static final String LIVE = "--set=venueEnvironment=LIVE,tradeRealMoney=true";
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @FieldSource("io.lockstep.chaostests.kubernetes.ChartRelease#ENVIRONMENTS")
+    void shouldLintAndGiveEveryProcessValidSettings(String environment) throws IOException {
+        assertThat(helm("lint", environment, "--strict")).contains("0 chart(s) failed");
+
+        final Path file = deploymentFile(environment, "--set=edge.tlsSecret=tls,connect.kafka=broker:9092");
+        for (String process : List.of("venue", "edge", "connect", "operator")) {
+            assertThat(ConfigFiles.load(process, file, List.of()).isResolved()).isTrue();
+        }
+        assertThat(ConfigFiles.load("node", file, List.of("id=2")).getStringList("members"))
+                .hasSize(3)
+                .endsWith("lockstep-member-2.lockstep-member.trading.svc.cluster.local:20000");
+        assertThat(ConfigFiles.load("feed", file, List.of("source-id=1")).getString("source"))
+                .isEqualTo("http://lockstep-venue-0.lockstep-venue.trading.svc.cluster.local:20100");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"test", "dev", "staging"})
+    void shouldTradeLiveOnlyInProduction(String environment) {
+        assertThatThrownBy(() -> helm("template", environment, LIVE))
+                .hasMessageContaining("LIVE requires stage prod, but stage is " + environment);
+    }
+
+    @Test
+    void shouldPinTheVenueEnvironmentOnTheCommandLine() throws IOException {
+        assertThat(helm("template", "dev", "--set=settings=gateway.venue-environment = LIVE"))
+                .contains("--set=venue-environment=PAPER", "--set=live-without-flag=false");
+    }
+
+    @Test
+    void shouldStartNeitherThePaperVenueNorAStrategyWhenLive() throws IOException {
+        assertThat(helm("template", "prod", LIVE))
+                .contains("--set=venue-environment=LIVE")
+                .doesNotContain("venue-simulator", "kind: Job");
+
+        final Path file = deploymentFile("prod", LIVE);
+        assertThat(ConfigFiles.load("cell", file, List.of()).getList("strategies"))
+                .isEmpty();
+        assertThat(ConfigFiles.load("feed", file, List.of("source-id=2")).getString("source"))
+                .isEqualTo("binance");
+    }
+
+    @Test
+    void shouldAllowEmptyMembersOnlyAtTheInstallation() throws IOException {
+        assertThat(helm("template", "test")).containsPattern("create-before = \"20\\d\\d-");
+        assertThat(helm("template", "test", "--is-upgrade")).contains("create-before = \"\"");
+    }
+
+    @Test
+    void shouldReadEachComponentsPrincipalsFromVault() throws IOException {
+        final String vault = "--set=secrets.vault.address=https://vault.example.com:8200,gateway.firstId=3";
+        final Config gateway = ConfigFiles.load("gateway", deploymentFile("prod", vault), List.of("id=4"));
+
+        assertThat(gateway.getString("principals")).isEqualTo("vault:secret/lockstep/gateway#principals");
+        assertThat(gateway.getString("principal")).isEqualTo("gateway-1");
+        assertThat(gateway.getString("vault.kubernetes.role")).isEqualTo("lockstep-gateway");
+        assertThat(helm("template", "prod", vault)).contains("port: 8200").doesNotContain("secretName");
+    }
+
+    @Test
+    void shouldIncludeTheRulesAndDashboards() throws IOException {
+        assertThat(helm(
+                        "template",
+                        "prod",
+                        "--api-versions=monitoring.coreos.com/v1",
+                        "--set=monitoring.runbookUrl=https://wiki.example.com"))
+                .contains("kind: PodMonitor", "https://wiki.example.com/alerts.md#lockstepquorumlost")
+                .contains("alert: LockstepErrorBudgetFastBurn", "lockstep-venues.json");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cell.identity=, cell.identity is required",
+        "cell.identity=1234567890123456, /cell/identity",
+        "venueEnvironment=LIVE, tradeRealMoney",
+        "member.replicas=5, /member",
+        "gateway.volume=null, volume",
+        "zone=3, zone",
+        "search.arguments={--json}, search.claim"
+    })
+    void shouldRejectInvalidValues(String value, String message) {
+        assertThatThrownBy(() -> helm("template", "prod", "--set=" + value))
+                .message()
+                .containsPattern("(?s)Error: .*" + message);
+    }
+
+    @Test
+    void shouldNameTheImageOfThisBuild() throws IOException {
+        assertThat(helm("template", "test")).contains("image: \"lockstep:" + Release.VERSION + "\"");
+        assertThat(Files.readString(OPS.resolve("compose/compose.yaml"))).contains("lockstep:" + Release.VERSION + "}");
+    }
+
+    /** The file as the gateway's pod sees it. */
+    private Path deploymentFile(String environment, String values) throws IOException {
+        final String text = helm("template", environment, values, "--show-only=templates/config.yaml")
+                .lines()
+                .dropWhile(line -> !line.contains("lockstep.conf: |"))
+                .skip(1)
+                .takeWhile(line -> line.isBlank() || line.startsWith("    "))
+                .collect(Collectors.joining("\n"));
+        return Files.writeString(
+                directory.resolve("lockstep.conf"),
+                text.replace("${POD_IP}", "\"127.0.0.1\"").replace("${COMPONENT}", "gateway"));
+    }
+
+    private String helm(String action, String environment, String... options) throws IOException {
+        final Path identity =
+                Files.writeString(directory.resolve("cell.yaml"), "cell: {identity: \"00000000c0ffee01\"}");
+        final List<String> command =
+                new ArrayList<>(List.of(Programs.require("helm").toString(), action));
+        if (action.equals("template")) {
+            command.add("lockstep");
+        }
+        command.addAll(List.of(CHART.toString(), "--namespace=trading"));
+        command.add("--values=" + CHART.resolve("values-" + environment + ".yaml") + "," + identity);
+        command.addAll(List.of(options));
+        return Programs.run(command, "");
+    }
+}
