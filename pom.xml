@@ -49,6 +49,7 @@
     <!-- Agrona and SBE are the ones that Aeron 1.51.0 names; never another pair. -->
     <agrona.version>2.4.1</agrona.version>
     <sbe.version>1.38.1</sbe.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
     <arrow.version>19.0.0</arrow.version>
     <commons-io.version>2.20.0</commons-io.version>
     <config.version>1.4.9</config.version>
@@ -173,6 +174,7 @@
         <!-- Annotations only, in another version than Guava's. -->
         <exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
+      <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>${flyway.version}</version></dependency>
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version></dependency>
       <dependency>

@@ -2,6 +2,7 @@ package io.lockstep.connect;
 
 import com.typesafe.config.Config;
 import io.lockstep.connect.kafka.KafkaEventSettings;
+import io.lockstep.connect.notify.NotifySettings;
 import io.lockstep.connect.orders.OrderSettings;
 import io.lockstep.connect.postgres.PostgresSettings;
 import io.lockstep.connect.redis.RedisSettings;
@@ -24,7 +25,8 @@ public record ConnectConfig(
         @Nullable KafkaEventSettings kafkaEvents,
         @Nullable OrderSettings kafkaOrders,
         @Nullable PostgresSettings postgres,
-        @Nullable RedisSettings redis) {
+        @Nullable RedisSettings redis,
+        @Nullable NotifySettings notifications) {
 
     /** @throws RuntimeException naming the invalid setting */
     public static ConnectConfig load(@Nullable Path file, List<String> settings) {
@@ -43,11 +45,12 @@ public record ConnectConfig(
                 hasKafka && config.getBoolean("kafka.events.enabled") ? KafkaEventSettings.of(config, secrets) : null,
                 hasOrders ? OrderSettings.of(config, secrets) : null,
                 isSet(config, "postgres.url") ? PostgresSettings.of(config, secrets) : null,
-                isSet(config, "redis.url") ? RedisSettings.of(config, secrets) : null);
-        if (Stream.of(loaded.kafkaEvents, loaded.kafkaOrders, loaded.postgres, loaded.redis)
+                isSet(config, "redis.url") ? RedisSettings.of(config, secrets) : null,
+                NotifySettings.of(config, secrets));
+        if (Stream.of(loaded.kafkaEvents, loaded.kafkaOrders, loaded.postgres, loaded.redis, loaded.notifications)
                 .allMatch(Objects::isNull)) {
             throw new IllegalArgumentException(
-                    "no connector is enabled: set kafka.bootstrap-servers, postgres.url or redis.url");
+                    "no connector is enabled: set kafka.bootstrap-servers, postgres.url, redis.url or a channel in notify");
         }
         return loaded;
     }

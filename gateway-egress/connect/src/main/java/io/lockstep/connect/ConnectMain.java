@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Publishes a cell's events to Kafka, PostgreSQL and Redis, and executes order intents from Kafka, until it"
-                    + " is stopped (SIGTERM, Ctrl-C). A second instance with the same settings is a standby."
+            "Publishes a cell's events to Kafka, PostgreSQL and Redis, executes order intents from Kafka, and sends"
+                    + " notifications, until it is stopped (SIGTERM, Ctrl-C). A second instance with the same settings is a standby."
         },
         footer = {
             "",

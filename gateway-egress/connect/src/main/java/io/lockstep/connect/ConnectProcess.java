@@ -1,6 +1,7 @@
 package io.lockstep.connect;
 
 import io.lockstep.connect.kafka.KafkaSink;
+import io.lockstep.connect.notify.NotifyConnector;
 import io.lockstep.connect.orders.OrderConnector;
 import io.lockstep.connect.postgres.PostgresSink;
 import io.lockstep.connect.redis.RedisSink;
@@ -40,6 +41,11 @@ public final class ConnectProcess implements WorkLoop.Worker {
             metrics.register(new ConnectMetrics(() -> status().connectors()));
             statusServer = new StatusServer(
                     config.httpHost(), config.httpPort(), metrics, this::status, () -> status().healthy());
+            if (config.notifications() != null) {
+                final NotifyConnector notifier = new NotifyConnector(config.notifications(), log);
+                notifier.serve(statusServer, metrics);
+                connectors.add(notifier);
+            }
             connectors.forEach(connector -> threads.add(new ConnectorThread(connector)));
         } catch (IOException | RuntimeException e) {
             log.close();

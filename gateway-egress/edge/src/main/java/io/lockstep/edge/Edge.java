@@ -6,6 +6,7 @@ import io.lockstep.edge.api.ChartRoutes;
 import io.lockstep.edge.api.CommandRoutes;
 import io.lockstep.edge.api.DemoRoutes;
 import io.lockstep.edge.api.HistoryRoutes;
+import io.lockstep.edge.api.InboxRoutes;
 import io.lockstep.edge.api.MarketHistoryRoutes;
 import io.lockstep.edge.api.PeopleRoutes;
 import io.lockstep.edge.api.Route;
@@ -17,6 +18,7 @@ import io.lockstep.edge.http.Endpoint;
 import io.lockstep.edge.http.Request;
 import io.lockstep.edge.http.Response;
 import io.lockstep.edge.http.WebServer;
+import io.lockstep.edge.inbox.InboxUsers;
 import io.lockstep.edge.people.Audit;
 import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Scope;
@@ -89,6 +91,7 @@ public final class Edge implements AutoCloseable {
             routes.addAll(new DemoRoutes(demo).routes());
         }
         routes.addAll(new MarketHistoryRoutes(config.history()).routes());
+        routes.addAll(new InboxRoutes(history.inbox(), InboxUsers.beside(config.people())).routes());
         routes.addAll(new WhyRoutes(config.dataDir()).routes());
         routes.addAll(new StatementRoutes(config.dataDir()).routes());
         routes.addAll(new PeopleRoutes(people, signIn, audit, desk.principals(), this::announce).routes());
@@ -96,6 +99,7 @@ public final class Edge implements AutoCloseable {
         final ApiEndpoint endpoint = new ApiEndpoint(api, identity);
         server = new WebServer(config.host(), config.port(), tls, endpoint);
         endpoint.hub = new StreamHub(replica, history, sections, loop());
+        history.inbox().watchCluster(loop());
     }
 
     private static @Nullable SslContext tls(EdgeConfig config) throws IOException {

@@ -29,6 +29,7 @@ final class OpenApiTest {
             operator PUT trading-states {'shard': 0, 'state': 'ACTIVE'}
             operator GET changes
             operator PUT changes/CHANGE {'decision': 'drop'}
+            operator PUT notification-preferences {'minSeverity': 'warning', 'mutedTopics': 'fill,halt'}
             operator GET books/0
             operator GET bars/0
             operator GET volumes/0
@@ -77,6 +78,7 @@ final class OpenApiTest {
             cell.tick(cell.nowNs() + 50_000_000);
         }
         final Set<String> seen = new HashSet<>(List.of("getOrdersByOrderWhy", "getStream"));
+        seen.add("putNotificationsRead"); // needs a notification's id; InboxTest validates it
         // These need a filled cache; MarketHistoryTest validates them.
         seen.addAll(List.of("getHistoryCandles", "getHistoryTrades", "getHistoryFunding"));
         seen.addAll(List.of("getStatement", "getStatementHtml", "getStatementCsv")); // need a log: DashboardTest

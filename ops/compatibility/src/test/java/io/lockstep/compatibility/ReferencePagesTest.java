@@ -29,6 +29,7 @@ final class ReferencePagesTest {
             "gateway",
             "edge",
             "connect",
+            "notify",
             "calc",
             "operator",
             "record",

@@ -26,7 +26,9 @@ import io.lockstep.events.decode.EventDecoder;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.strategy.Strategies;
+import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.OutputSink;
@@ -48,7 +50,12 @@ final class ScriptedLog {
     static final int FEED = 1;
     static final int GATEWAY = 2;
     static final int OPERATOR = 3;
+    static final int APPROVER = 4;
+    static final int MEMBER = 5;
+    static final String FAULTY_KIND = "faulty";
     static final int ENTRY_LENGTH = 100;
+
+    private static final int ELECTION = -1;
 
     /** @param principal set if the entry opens a session; otherwise the entry is a message, or a timer if that is empty */
     @SuppressWarnings("ArrayRecordComponent")
@@ -56,7 +63,7 @@ final class ScriptedLog {
 
     private final List<Entry> entries = new ArrayList<>();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
-    private final long[] sequences = new long[OPERATOR + 1];
+    private final long[] sequences = new long[MEMBER + 1];
     private long nowNs = START_NS;
     private long tradeId;
 
@@ -142,6 +149,11 @@ final class ScriptedLog {
         entries.add(new Entry(nowNs, 0, "", new byte[0]));
     }
 
+    /** Appends the first entry of a new leader. */
+    void elect() {
+        entries.add(new Entry(nowNs, ELECTION, "", new byte[0]));
+    }
+
     /** Appends the last entry again, as a writer does that missed its acknowledgement. */
     void resend() {
         entries.add(entries.getLast());
@@ -151,7 +163,7 @@ final class ScriptedLog {
         return (long) entries.size() * ENTRY_LENGTH;
     }
 
-    private void open(int source, String principal) {
+    void open(int source, String principal) {
         entries.add(new Entry(nowNs, source, principal, new byte[0]));
         send(
                 source,
@@ -226,13 +238,26 @@ final class ScriptedLog {
             final Entry entry = entry(position);
             decoder.beginEntry(position, entry.timeNs);
             decoder.onInput(new UnsafeBuffer(entry.message), 0, entry.message.length);
+            if (entry.session == ELECTION) {
+                decoder.onNewTerm(position, 1);
+            }
             apply(host, position);
             decoder.endEntry();
         }
     }
 
     private static EngineHost host(OutputSink sink) {
-        return new EngineHost(Strategies::create, sink, new HashGuard(-1), (_, _, _) -> {});
+        final Strategy faulty = new Strategy() {
+            @Override
+            public void onQuote(Shard shard) {
+                throw new ArithmeticException();
+            }
+        };
+        return new EngineHost(
+                (kind, context) -> kind.equals(FAULTY_KIND) ? faulty : Strategies.create(kind, context),
+                sink,
+                new HashGuard(-1),
+                (_, _, _) -> {});
     }
 
     private Entry entry(long position) {

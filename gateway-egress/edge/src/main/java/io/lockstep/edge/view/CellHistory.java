@@ -1,5 +1,6 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.edge.inbox.Inbox;
 import io.lockstep.edge.model.Fill;
 import io.lockstep.edge.model.JournalEntry;
 import io.lockstep.edge.model.OperationalEvent;
@@ -49,6 +50,7 @@ public final class CellHistory implements EventListener {
     private final TradingStatistics statistics = new TradingStatistics();
     private final OrderLatency latency = new OrderLatency();
     private final FeeRates feeRates = new FeeRates();
+    private final Inbox inbox = new Inbox();
     private final List<Event> entryEvents = new ArrayList<>();
     private @Nullable EventContext context;
     private volatile int leader = -1;
@@ -63,6 +65,7 @@ public final class CellHistory implements EventListener {
     public Set<EventKind> kinds() {
         final Set<EventKind> kinds = EventKind.notices();
         kinds.addAll(attribution.kinds());
+        kinds.addAll(inbox.kinds());
         kinds.addAll(EntryProjector.KINDS);
         kinds.add(EventKind.MARKET_TRADE);
         return kinds;
@@ -74,6 +77,7 @@ public final class CellHistory implements EventListener {
         context = started;
         entryEvents.clear();
         attribution.onStart(started);
+        inbox.onStart(started);
         if (started.position() == 0) {
             return;
         }
@@ -98,11 +102,13 @@ public final class CellHistory implements EventListener {
     @Override
     public void onEntryStart(long position, long timeNs) {
         attribution.onEntryStart(position, timeNs);
+        inbox.onEntryStart(position, timeNs);
     }
 
     @Override
     public void onEvent(Event event) {
         attribution.onEvent(event);
+        inbox.onEvent(event);
         switch (event) {
             case MarketTrade trade ->
                 market.onTrade(Objects.requireNonNull(context).state(), trade);
@@ -126,6 +132,7 @@ public final class CellHistory implements EventListener {
             project(current, projector -> projector.apply(entryEvents));
             entryEvents.clear();
         }
+        inbox.onEntryEnd(position, timeNs);
         market.onApplied(current.state());
         profits.sample(current.state().clock().nowNs());
     }
@@ -187,6 +194,10 @@ public final class CellHistory implements EventListener {
 
     public EventLog<OperationalEvent> events() {
         return events;
+    }
+
+    public Inbox inbox() {
+        return inbox;
     }
 
     public Orders orders() {

@@ -4,10 +4,12 @@ import { Confirmation, openModal } from './dialogs.js';
 import { scopeName, span } from './format.js';
 import { html, render } from './lib.js';
 import { call, cell, changed, command, connect, explain, follow, forget, may, note, onChange, watch } from './live.js';
+import { Bell } from './notifications.js';
 import { Profit, State, today } from './parts.js';
 import { SignIn } from './sign-in.js';
 import * as cluster from './pages/cluster.js';
 import * as history from './pages/history.js';
+import * as inbox from './pages/inbox.js';
 import * as keys from './pages/keys.js';
 import * as ledger from './pages/ledger.js';
 import * as market from './pages/market.js';
@@ -44,6 +46,9 @@ const PROFILE = { id: 'profile', name: 'Profile', icon: '', page: profile };
 /** Opened from an order. */
 const WHY = { id: 'why', name: 'Why', icon: '', page: why };
 
+/** Opened from the bell. */
+const INBOX = { id: 'inbox', name: 'Inbox', icon: '', page: inbox };
+
 const listed = () => (may('people') || may('audit') ? [...PAGES, KEYS, PEOPLE] : [...PAGES, KEYS]);
 
 const dialogs = { help: false };
@@ -54,7 +59,7 @@ function show(name, isOpen) {
   changed();
 }
 
-const present = () => [...listed(), PROFILE, WHY].find((each) => each.id === location.hash.slice(1).split('/')[0]) ?? PAGES[0];
+const present = () => [...listed(), PROFILE, WHY, INBOX].find((each) => each.id === location.hash.slice(1).split('/')[0]) ?? PAGES[0];
 
 function Lag() {
   const lag = cell.figures.summary?.lagMillis ?? 0;
@@ -103,6 +108,7 @@ function Top() {
     <${Lag} />
     <span class="space"></span>
     ${summary?.profit.map((each) => html`<span class="today" key=${each.asset} title=${today(each)}><small>today</small> <${Profit} value=${each.today} /> <small>${each.asset}</small></span>`)}
+    <${Bell} />
     <button class="icon" aria-label="toggle theme" title="Toggle theme ( t )" onClick=${turnTheme}><${Icon} d="M12 3a9 9 0 109 9 7 7 0 01-9-9z" /></button>
     <button class="icon" aria-label="profile of ${cell.me?.person}" title=${cell.me?.person} onClick=${() => location.assign('#profile')}><${Icon} d="M12 12a4 4 0 100-8 4 4 0 000 8zM4 21c0-4 4-6 8-6s8 2 8 6" /></button>
     ${may('halt') && html`<button class="halt" onClick=${haltEverything} title="Halt trading ( k k )">Halt<span class="wide"> trading</span></button>`}

@@ -232,9 +232,32 @@ final class DashboardTest {
         you.go("risk");
         you.awaitText("requested by operator");
         you.look("risk");
+        shouldListAlertsInTheInbox(you);
         second.go("risk");
         second.click("Approve");
         you.await("!" + Dashboard.shows("All trading is halted."));
+    }
+
+    private static void shouldListAlertsInTheInbox(Dashboard you) throws IOException {
+        final String active = "document.querySelector('section[aria-label=\"Active alerts\"]')?.innerText";
+        you.await("document.querySelector('.bell.critical b')");
+        you.ask("document.querySelector('.bell').click()");
+        you.await(active + "?.includes('needs approval: resume trading on the whole cell')");
+        you.awaitText("Trading halted on the whole cell: operator command");
+        you.awaitText("was elected leader");
+        you.look("inbox");
+        you.go("profile");
+        you.awaitText("Principal in the log");
+        you.fill("minSeverity", "critical");
+        you.click("Save preferences");
+        you.awaitText("Notification preferences saved");
+        you.go("inbox");
+        you.await(active + "?.includes('needs approval') === false");
+        final String halt =
+                "[...document.querySelectorAll('.inbox .unread')].some((each) => each.innerText.includes('Trading halted'))";
+        you.await(halt);
+        you.click("Mark all as read");
+        you.await("!" + halt);
     }
 
     private static void halt(Dashboard you) throws IOException {

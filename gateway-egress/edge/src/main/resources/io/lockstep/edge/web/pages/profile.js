@@ -2,6 +2,7 @@
 import { Component, html } from '../lib.js';
 import { call, cell, changed, explain, note } from '../live.js';
 import { Panel, State } from '../parts.js';
+import { NotificationPreferences } from './notification-preferences.js';
 
 export const channels = {};
 
@@ -119,5 +120,6 @@ export function Page() {
   return me && html`<div class="grid">
     <${Account} me=${me} />
     ${!me.isSingleSignOn && html`<${Password} me=${me} /><${SecondFactor} me=${me} />`}
+    <${NotificationPreferences} class="w4" />
   </div>`;
 }

@@ -1,0 +1,12 @@
+package io.lockstep.connect.notify.channel;
+
+import java.io.IOException;
+
+/** Sends messages to one recipient. Used by one thread at a time. */
+interface Channel {
+    /** Returns when the service has accepted the message. Secrets are read anew, so they can be rotated. */
+    void send(Message message) throws IOException, InterruptedException;
+
+    /** Loads libraries without contacting the service, so that the first alert is not delayed. */
+    default void warmUp() throws IOException {}
+}

@@ -1,0 +1,67 @@
+package io.lockstep.connect.notify.channel;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** One recipient on one channel. Each has its own queue, rate limit and retries. */
+public final class Destination {
+    private static final int MAX_ERROR_LENGTH = 400;
+
+    private final String channelName;
+    private final String type;
+    private final String recipient;
+    private final int maxPerMinute;
+    private final Channel channel;
+    private final List<CachedSecret> secrets;
+
+    /** @param section has just been used to create the channel */
+    Destination(String channelName, String type, String recipient, Channel channel, Section section) {
+        this.channelName = channelName;
+        this.type = type;
+        this.recipient = recipient;
+        this.channel = channel;
+        maxPerMinute = section.config().hasPath("max-per-minute") ? section.number("max-per-minute", 1, 600) : 1;
+        secrets = section.takeSecrets();
+    }
+
+    /** The name by which rules select it. */
+    public String channelName() {
+        return channelName;
+    }
+
+    public boolean isSms() {
+        return type.equals("sms");
+    }
+
+    /** Unique, and free of secrets: {@code slack}, or {@code email:ops@example.com}. */
+    public String id() {
+        return recipient.isEmpty() ? channelName : channelName + ":" + recipient;
+    }
+
+    public int maxPerMinute() {
+        return maxPerMinute;
+    }
+
+    /** Reads the secrets and loads libraries. It does not contact the service. */
+    public void warmUp() throws IOException {
+        for (final CachedSecret secret : secrets) {
+            secret.read();
+        }
+        channel.warmUp();
+    }
+
+    public void send(Message message) throws DeliveryException, InterruptedException {
+        try {
+            channel.send(message);
+        } catch (IOException | RuntimeException e) {
+            String text = e instanceof IOException && e.getMessage() != null ? e.getMessage() : e.toString();
+            for (final CachedSecret secret : secrets) {
+                text = secret.redact(text);
+            }
+            throw new DeliveryException(
+                    Message.truncate(text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip(), MAX_ERROR_LENGTH),
+                    e instanceof DeliveryException refusal ? refusal.retryAfter() : Duration.ZERO);
+        }
+    }
+}

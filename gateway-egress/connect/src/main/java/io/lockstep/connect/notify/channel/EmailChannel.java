@@ -1,0 +1,133 @@
+package io.lockstep.connect.notify.channel;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lockstep.process.net.Trust;
+import jakarta.mail.Message.RecipientType;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.Transport;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Properties;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/** Plain-text email over SMTP, with one connection for each message. */
+final class EmailChannel implements Channel {
+    private static final String TIMEOUT_MS = "10000";
+
+    private final String host;
+    private final int port;
+    private final String security;
+    private final Trust trust;
+    private final String user;
+    private final @Nullable CachedSecret password;
+    private final InternetAddress from;
+    private final InternetAddress to;
+
+    EmailChannel(Section section, String recipient) {
+        host = section.text(
+                "host",
+                "[\\w.-]+|[0-9A-Fa-f:]*:[0-9A-Fa-f]*:[0-9A-Fa-f:]*",
+                "the SMTP server's name or address, without a port");
+        port = section.number("port", 1, 65_535);
+        security = section.text("security", "starttls|tls|none", "starttls, tls or none");
+        trust = section.trust();
+        user = section.text("user");
+        if (user.isEmpty() && !section.text("password").isEmpty()) {
+            throw section.invalid("user", "is required, because password is set");
+        } else if (!user.isEmpty() && security.equals("none")) {
+            throw section.invalid(
+                    "security", "must be starttls or tls with a user: none would send the password unencrypted");
+        }
+        password = user.isEmpty() ? null : section.secret("password", _ -> {});
+        from = address(section, "from", section.text("from"));
+        to = address(section, "to", recipient);
+    }
+
+    private static InternetAddress address(Section section, String setting, String text) {
+        try {
+            final InternetAddress address = new InternetAddress(text, true);
+            if (!address.isGroup() && text.chars().noneMatch(Character::isISOControl)) {
+                return new InternetAddress(address.getAddress(), address.getPersonal(), UTF_8.name());
+            }
+        } catch (AddressException | IOException _) {
+            // reported below
+        }
+        throw section.invalid(setting, "must be an email address such as ops@example.com, but is \"" + text + "\"");
+    }
+
+    private String domain() {
+        return from.getAddress().substring(from.getAddress().lastIndexOf('@') + 1);
+    }
+
+    private Session session() {
+        final Properties properties = new Properties();
+        List.of("connectiontimeout", "timeout", "writetimeout")
+                .forEach(name -> properties.put("mail.smtp." + name, TIMEOUT_MS));
+        properties.put("mail.smtp.localhost", domain()); // looking up this machine's name can block for seconds
+        properties.put("mail.smtp.quitwait", "false");
+        properties.put("mail.smtp.auth", Boolean.toString(password != null));
+        if (!security.equals("none")) {
+            properties.put(security.equals("tls") ? "mail.smtp.ssl.enable" : "mail.smtp.starttls.required", "true");
+            properties.put("mail.smtp.ssl.socketFactory", trust.context().getSocketFactory());
+            properties.put("mail.smtp.socketFactory.fallback", "false");
+            properties.put("mail.smtp.ssl.checkserveridentity", "true");
+        }
+        return Session.getInstance(properties);
+    }
+
+    /** The Message-ID is the message's id, so mail systems can discard a repeated delivery. */
+    private MimeMessage compose(Session session, Message message) throws MessagingException {
+        final MimeMessage mail = new MimeMessage(session) {
+            @Override
+            protected void updateMessageID() throws MessagingException {
+                setHeader("Message-ID", "<" + message.id() + "@" + domain() + ">");
+            }
+        };
+        mail.setFrom(from);
+        mail.setRecipient(RecipientType.TO, to);
+        mail.setSubject(message.subject(), UTF_8.name());
+        mail.setHeader("Auto-Submitted", "auto-generated");
+        mail.setText(message.bodyWithLink() + "\n", UTF_8.name());
+        mail.saveChanges();
+        return mail;
+    }
+
+    @Override
+    public void warmUp() throws IOException {
+        try {
+            final Session session = session();
+            session.getTransport("smtp").close();
+            compose(session, new Message("0", "", "", "", "", List.of())).writeTo(OutputStream.nullOutputStream());
+        } catch (MessagingException e) {
+            throw new IOException("cannot load the mail library: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void send(Message message) throws IOException {
+        final Session session = session();
+        try {
+            final MimeMessage mail = compose(session, message);
+            final Transport transport = session.getTransport("smtp");
+            try {
+                transport.connect(
+                        host, port, password == null ? null : user, password == null ? null : password.read());
+                transport.sendMessage(mail, mail.getAllRecipients());
+            } finally {
+                CloseHelper.quietClose(transport); // a failed QUIT must not repeat an accepted message
+            }
+        } catch (MessagingException e) {
+            throw new IOException(
+                    "SMTP server " + host + ":" + port + ": " + e.getMessage()
+                            + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.lockstep.connect.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lockstep.events.alerts.Notification;
+import io.lockstep.services.MailpitServer;
+import io.lockstep.services.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Email through a real SMTP server. */
+@Tag("slow")
+final class EmailChannelTest {
+    @TempDir
+    private static Path directory;
+
+    /** Creates a certificate for 127.0.0.1, and its key. */
+    @BeforeAll
+    static void createCertificate() throws IOException, GeneralSecurityException {
+        final Path store = directory.resolve("store.p12");
+        final List<String> keytool = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-keystore", store.toString()));
+        keytool.addAll(
+                List.of("-genkeypair -storepass secret -alias smtp -keyalg EC -dname CN=smtp -ext san=ip:127.0.0.1"
+                        .split(" ")));
+        Programs.run(keytool, "");
+        final KeyStore keys = KeyStore.getInstance(store.toFile(), "secret".toCharArray());
+        writePem("CERTIFICATE", keys.getCertificate("smtp").getEncoded());
+        writePem("PRIVATE KEY", keys.getKey("smtp", "secret".toCharArray()).getEncoded());
+        Files.writeString(directory.resolve("users"), "lockstep:correct-password\n");
+    }
+
+    private static void writePem(String type, byte[] bytes) throws IOException {
+        final String base64 = Base64.getMimeEncoder().encodeToString(bytes);
+        Files.writeString(
+                directory.resolve(type), "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(type, base64, type));
+    }
+
+    private static void send(MailpitServer server, Notification notification, String... more) throws Exception {
+        final List<String> settings = Stream.concat(
+                        Stream.of(
+                                "host=127.0.0.1",
+                                "port=" + server.port(),
+                                "from=Händler <cell@example.com>",
+                                "to=ops@example.com"),
+                        Stream.of(more))
+                .map(each -> "notify.email." + each)
+                .toList();
+        Samples.send(Samples.settings(settings), notification);
+    }
+
+    private static JsonNode messages(MailpitServer server) throws IOException {
+        return StateFile.JSON.readTree(server.get("/api/v1/messages")).get("messages");
+    }
+
+    @Test
+    void shouldSendEachRecipientAMessageWithAStableIdAndNoInjectedHeader() throws Exception {
+        try (MailpitServer server = new MailpitServer()) {
+            server.start();
+            final Notification halt = Samples.halt("币安 halted\r\nBcc: other@example.com");
+            send(server, halt, "security=none", "to=ops@example.com, risk@example.com");
+
+            assertThat(messages(server)).hasSize(2).allSatisfy(mail -> {
+                assertThat(mail.get("Subject").asText())
+                        .isEqualTo("[lockstep] CRITICAL: 币安 halted  Bcc: other@example.com");
+                assertThat(mail.get("MessageID").asText()).isEqualTo(halt.id() + "@example.com");
+                assertThat(mail.at("/From/Name").asText()).isEqualTo("Händler");
+                assertThat(mail.get("Snippet").asText()).startsWith("Details.");
+            });
+            assertThat(messages(server).findValuesAsText("Address"))
+                    .containsOnly("cell@example.com", "ops@example.com", "risk@example.com");
+            assertThatThrownBy(() -> send(server, halt)).hasMessageContaining("STARTTLS is required");
+            server.kill();
+            assertThatThrownBy(() -> send(server, halt)).hasMessageContaining("SMTP server 127.0.0.1:" + server.port());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"starttls", "tls"})
+    void shouldVerifyTheServerAndAuthenticate(String security) throws Exception {
+        try (MailpitServer server = new MailpitServer(
+                "--smtp-tls-cert=" + directory.resolve("CERTIFICATE"),
+                "--smtp-tls-key=" + directory.resolve("PRIVATE KEY"),
+                "--smtp-auth-file=" + directory.resolve("users"),
+                "--smtp-require-" + security)) {
+            server.start();
+            final Notification halt = Samples.halt("halted");
+            final String mode = "security=" + security;
+            final String trust = "certificates=" + directory.resolve("CERTIFICATE");
+            final String password = "password=correct-password";
+
+            assertThatThrownBy(() -> send(server, halt, mode, "user=lockstep", password))
+                    .hasMessageContaining("certification path");
+            assertThatThrownBy(() -> send(server, halt, mode, trust, "user=lockstep", password, "host=localhost"))
+                    .hasMessageContaining("matching localhost");
+            assertThatThrownBy(() -> send(server, halt, mode, trust, "user=lockstep", "password=hunter2"))
+                    .hasMessageContaining("535")
+                    .hasMessageNotContaining("hunter2");
+            send(server, halt, mode, trust, "user=lockstep", password);
+            assertThat(messages(server)).hasSize(1);
+        }
+    }
+}

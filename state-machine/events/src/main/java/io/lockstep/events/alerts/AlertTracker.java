@@ -1,0 +1,92 @@
+package io.lockstep.events.alerts;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Deduplicates alerts: a condition fires once and resolves once, however often it is seen. */
+final class AlertTracker {
+    private static final Duration REPEAT_WINDOW = Duration.ofMinutes(5);
+
+    private final Duration delay;
+    private final Map<String, MonitorState.Condition> conditions = new TreeMap<>();
+    private final Map<String, Instant> recentEvents;
+
+    AlertTracker(Duration delay, MonitorState restored) {
+        this.delay = delay;
+        restored.conditions().forEach(each -> conditions.put(each.alert().key(), each));
+        recentEvents = new TreeMap<>(restored.recentEvents());
+    }
+
+    boolean isFiring(String key) {
+        final MonitorState.Condition condition = conditions.get(key);
+        return condition != null && condition.fired();
+    }
+
+    /**
+     * @param present all conditions that hold now
+     * @param outcomes by key: how a condition ended, if that is known
+     */
+    void update(Instant now, List<Alert> present, Map<String, String> outcomes, List<Notification> out) {
+        final Set<String> absent = new TreeSet<>(conditions.keySet());
+        for (final Alert alert : present) {
+            absent.remove(alert.key());
+            onPresent(now, alert, out);
+        }
+        absent.forEach(key -> onAbsent(now, key, outcomes.getOrDefault(key, ""), out));
+    }
+
+    /** The severity never falls, so the resolution reaches everyone who received the alert. */
+    private void onPresent(Instant now, Alert seen, List<Notification> out) {
+        final MonitorState.Condition known = conditions.get(seen.key());
+        final Instant since = known == null ? now : known.since();
+        final boolean hasFired = known != null && known.fired();
+        final Alert alert = known != null && known.alert().severity().isAtLeast(seen.severity())
+                ? seen.withSeverity(known.alert().severity())
+                : seen;
+        final boolean isSameTitle = known != null && known.alert().title().equals(seen.title());
+        final boolean fires = hasFired ? !isSameTitle : hasLasted(alert, since, now);
+        if (fires) {
+            out.add(alert.toNotification(Notification.Status.FIRING, now));
+        }
+        conditions.put(alert.key(), new MonitorState.Condition(alert, since, hasFired || fires, null));
+    }
+
+    private void onAbsent(Instant now, String key, String outcome, List<Notification> out) {
+        final MonitorState.Condition known = Objects.requireNonNull(conditions.remove(key));
+        if (!known.fired()) {
+            return;
+        }
+        final Instant endedAt = Objects.requireNonNullElse(known.endedAt(), now);
+        if (hasLasted(known.alert(), endedAt, now)) {
+            out.add(known.alert().toResolution(known.since(), endedAt, now, outcome));
+        } else {
+            conditions.put(key, new MonitorState.Condition(known.alert(), known.since(), true, endedAt));
+        }
+    }
+
+    private boolean hasLasted(Alert alert, Instant since, Instant now) {
+        return !alert.topic().isDebounced() || !now.isBefore(since.plus(delay));
+    }
+
+    /** Reports an event, unless one with the same key was reported in the last five minutes. */
+    void onRepeatableEvent(Instant now, Alert alert, List<Notification> out) {
+        recentEvents.values().removeIf(time -> !now.isBefore(time.plus(REPEAT_WINDOW)));
+        if (recentEvents.putIfAbsent(alert.key(), now) == null) {
+            out.add(alert.toNotification(Notification.Status.EVENT, now));
+        }
+    }
+
+    List<MonitorState.Condition> conditions() {
+        return List.copyOf(conditions.values());
+    }
+
+    Map<String, Instant> recentEvents() {
+        return Map.copyOf(recentEvents);
+    }
+}

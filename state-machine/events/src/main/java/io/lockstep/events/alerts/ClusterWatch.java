@@ -1,0 +1,61 @@
+package io.lockstep.events.alerts;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Detects the loss of the cluster, which the log cannot report. A healthy log grows ten times a second. Not thread-safe. */
+public final class ClusterWatch {
+    private static final Alert LOST = new Alert(
+            Topic.CLUSTER_LOST,
+            "log",
+            Severity.CRITICAL,
+            List.of(),
+            "The cluster is unreachable",
+            "No new log entries arrive: a majority of the members is down, or this process cannot read the log. Trading may"
+                    + " have stopped with orders open at the venues, and no other alert can be raised. Check the members'"
+                    + " /status and this process's log.");
+
+    private final Duration timeout;
+    private @Nullable Instant lostAt;
+    private @Nullable Instant checkedAt;
+    private Instant progressAt = Instant.EPOCH;
+    private long progress;
+
+    /** @param lostAt when the alert fired before a restart; null if it is not firing */
+    public ClusterWatch(Duration timeout, @Nullable Instant lostAt) {
+        this.timeout = timeout;
+        this.lostAt = lostAt;
+    }
+
+    /**
+     * To be called about once a second, or more often.
+     *
+     * @param newProgress changes whenever an entry was read
+     * @param logTime of the last entry. The replay of older entries does not resolve the alert
+     */
+    public List<Notification> check(Instant now, long newProgress, Instant logTime) {
+        final boolean hasProgress = newProgress != progress;
+        // If this process was suspended, its reader has had no chance yet.
+        if (hasProgress || checkedAt == null || now.isAfter(checkedAt.plus(timeout))) {
+            progressAt = now;
+        }
+        progress = newProgress;
+        checkedAt = now;
+        final Instant since = lostAt;
+        if (since == null && !now.isBefore(progressAt.plus(timeout))) {
+            lostAt = now;
+            return List.of(LOST.toNotification(Notification.Status.FIRING, now));
+        } else if (since != null && hasProgress && logTime.isAfter(since)) {
+            lostAt = null;
+            return List.of(LOST.toResolution(since.minus(timeout), now, now, ""));
+        }
+        return List.of();
+    }
+
+    /** When the alert fired; null if it is not firing. */
+    public @Nullable Instant lostAt() {
+        return lostAt;
+    }
+}

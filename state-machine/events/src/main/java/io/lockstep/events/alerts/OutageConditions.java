@@ -1,0 +1,133 @@
+package io.lockstep.events.alerts;
+
+import io.lockstep.events.stream.EventContext;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.outbox.OutboxEntry;
+import io.lockstep.statemachine.engine.risk.DiskSpace;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.wire.Names;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Finds stale market data, unreachable venues, orders in doubt and low disk space in the engine's state. */
+final class OutageConditions {
+    /** A venue that works responds to an order or cancel much sooner. */
+    private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final EngineState state;
+    private final Names names;
+    private final ScopeLabels labels;
+
+    OutageConditions(EventContext context) {
+        state = context.state();
+        names = context.names();
+        labels = new ScopeLabels(context);
+    }
+
+    /** @param disconnectedAccounts those whose gateway reports that it has no connection to the venue */
+    void addTo(List<Alert> alerts, Set<Integer> disconnectedAccounts) {
+        final Map<Integer, List<Shard>> staleByInstrument = new TreeMap<>();
+        for (final Shard shard : labels.shards()) {
+            if (isStale(shard)) {
+                staleByInstrument
+                        .computeIfAbsent(shard.instrument().instrumentId(), _ -> new ArrayList<>())
+                        .add(shard);
+            }
+            if (shard.inDoubt() > 0) {
+                alerts.add(doubt(shard));
+            }
+        }
+        staleByInstrument.forEach((id, shards) -> alerts.add(staleFeed(names.instrument(id), shards)));
+        for (final Account account : ScopeLabels.present(state.accounts().end(), state.accounts()::find)) {
+            final String problem = venueProblem(account, disconnectedAccounts);
+            if (problem != null && account.shardCount() > 0) {
+                alerts.add(venueDown(account.accountId(), problem));
+            }
+        }
+        addDisks(alerts);
+    }
+
+    private boolean isStale(Shard shard) {
+        final boolean hasMaxAge = shard.scope().limits().has(RiskLimit.STALE_AFTER_NS);
+        return !shard.book()
+                .isFresh(state.clock().nowNs(), hasMaxAge ? shard.limit(RiskLimit.STALE_AFTER_NS) : Long.MAX_VALUE);
+    }
+
+    private Alert staleFeed(String instrument, List<Shard> shards) {
+        return new Alert(
+                Topic.STALE_FEED,
+                instrument,
+                Severity.WARNING,
+                labels.of(shards),
+                "Market data of " + instrument + " is stale",
+                "New orders are rejected, and open orders stay at the venue. Check the feed's /status and log.");
+    }
+
+    private Alert doubt(Shard shard) {
+        final String name = names.shard(shard.shardId());
+        return new Alert(
+                Topic.ORDER_IN_DOUBT,
+                name,
+                Severity.CRITICAL,
+                labels.of(List.of(shard)),
+                "An order on " + name + " is in doubt",
+                "Orders without a definite response from the venue: " + shard.inDoubt()
+                        + ". The shard takes no new risk until the gateway has found their outcome.");
+    }
+
+    private @Nullable String venueProblem(Account account, Set<Integer> disconnectedAccounts) {
+        final OutboxEntry oldest = account.firstUnsettled();
+        if (!account.isLeased()) {
+            return "No gateway holds the account's lease.";
+        } else if (disconnectedAccounts.contains(account.accountId())) {
+            return "Gateway " + account.holderGatewayId() + " has no connection to the venue.";
+        } else if (oldest != null && state.clock().nowNs() - oldest.committedNs() > RESPONSE_TIMEOUT_NS) {
+            return "A request for order " + oldest.order().orderId() + " has no response from the venue.";
+        }
+        return null;
+    }
+
+    private Alert venueDown(int accountId, String problem) {
+        return new Alert(
+                Topic.VENUE_DOWN,
+                "account-" + accountId,
+                Severity.CRITICAL,
+                labels.of(Scope.ACCOUNT, accountId),
+                "The venue of account " + accountId + " is unreachable",
+                problem + " Orders and cancels may not reach the venue. Check the gateway's /status and log.");
+    }
+
+    private void addDisks(List<Alert> alerts) {
+        for (int id = 0; id < Levels.MEMBERS; id++) {
+            final DiskSpace space = state.disks().of(id);
+            if (space != DiskSpace.ENOUGH) {
+                alerts.add(new Alert(
+                        Topic.LOW_DISK,
+                        "member-" + id,
+                        space == DiskSpace.LITTLE ? Severity.WARNING : Severity.CRITICAL,
+                        List.of(),
+                        "The disk of member " + id
+                                + (space == DiskSpace.LITTLE ? " is low on space" : " is nearly full"),
+                        "Free space on it. The member's /health names the disk."));
+            }
+        }
+        if (state.disks().ofMajority() != DiskSpace.ENOUGH) {
+            alerts.add(new Alert(
+                    Topic.LOW_DISK,
+                    "majority",
+                    Severity.CRITICAL,
+                    List.of(),
+                    "Trading is reduce-only: most members are low on disk space",
+                    "Only orders that reduce a position are accepted until space is freed."));
+        }
+    }
+}
