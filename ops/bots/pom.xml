@@ -6,13 +6,14 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.1.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>bots</artifactId>
   <name>Lockstep bots</name>
-  <description>Runs Python bots and calculation workers on a live cell.</description>
+  <description>Runs and supervises Python bots, and runs calculation workers on a live cell.</description>
 
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>archive-tools</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>backtest</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>commands</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>edge</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-ingress</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>history</artifactId></dependency>
@@ -21,6 +22,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId></dependency>

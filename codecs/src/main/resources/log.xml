@@ -71,6 +71,13 @@
             <validValue name="RELEASE" description="As COMMIT; the process then exits, so the bot goes offline.">3</validValue>
             <validValue name="FAULT" description="As RELEASE, after an error in the bot's code. The strategy is faulted.">4</validValue>
         </enum>
+        <enum name="DeploymentAction" encodingType="uint8" description="A change to a supervised bot.">
+            <validValue name="PUSH" description="Adds a version and makes it current, unless the current one has this digest. A new bot is stopped.">1</validValue>
+            <validValue name="START" description="Assigns the bot to a runner, and starts or resumes its strategy.">2</validValue>
+            <validValue name="STOP" description="Also pauses its strategy.">3</validValue>
+            <validValue name="SELECT" description="Makes one of the last 16 versions current.">4</validValue>
+            <validValue name="REMOVE" description="Forgets a stopped bot. Its strategy and position remain.">5</validValue>
+        </enum>
         <set name="DepthFlags" encodingType="uint8">
             <choice name="snapshot" description="Forget the book first: these levels are all there is.">0</choice>
             <choice name="more" description="The update goes on in the next message; the book is not whole until then.">1</choice>
@@ -205,6 +212,15 @@
             <field name="closeTicks" id="4" type="Ticks"/>
             <field name="volumeLots" id="5" type="Lots"/>
         </group>
+    </sbe:message>
+
+    <sbe:message name="BotDeploymentChanged" id="83" sinceVersion="4" description="Changes the desired state of a supervised bot.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="action" id="2" type="DeploymentAction"/>
+        <field name="botVersion" id="3" type="int32" description="For SELECT."/>
+        <field name="bot" id="4" type="Name"/>
+        <field name="runner" id="5" type="Name" description="For START."/>
+        <field name="digest" id="6" type="PackageDigest" description="For PUSH."/>
     </sbe:message>
 
     <sbe:message name="StrategyParameterSet" id="15" description="A parameter of a strategy, at once.">

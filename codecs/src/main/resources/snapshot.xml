@@ -440,6 +440,19 @@
         <field name="isCompared" id="4" type="uint8"/>
     </sbe:message>
 
+    <sbe:message name="DeploymentRow" id="70" sinceVersion="4" description="The desired state of a supervised bot.">
+        <field name="bot" id="1" type="Name"/>
+        <field name="runner" id="2" type="Name"/>
+        <field name="currentVersion" id="3" type="int32"/>
+        <field name="isStarted" id="4" type="uint8"/>
+        <group name="versions" id="5" dimensionType="groupSizeEncoding" description="The oldest first.">
+            <field name="number" id="1" type="int32"/>
+            <field name="timeNs" id="2" type="TimeNs"/>
+            <field name="digest" id="3" type="PackageDigest"/>
+            <field name="principal" id="4" type="Name"/>
+        </group>
+    </sbe:message>
+
     <sbe:message name="SnapshotEnd" id="15" description="A snapshot without it is not one.">
         <field name="rowCount" id="1" type="Count" description="Messages before this one, SnapshotBegin included."/>
         <field name="checksum" id="2" type="Hash" description="Of the bytes of all of them."/>

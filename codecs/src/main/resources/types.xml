@@ -48,6 +48,7 @@
 
     <type name="Symbol" primitiveType="char" length="24" characterEncoding="UTF-8" description="UTF-8, padded with zero bytes."/>
     <type name="Name" primitiveType="char" length="32" description="ASCII, padded with zero bytes."/>
+    <type name="PackageDigest" primitiveType="char" length="64" description="The SHA-256 of a bot's package, in lowercase hex."/>
     <type name="Reason" primitiveType="char" length="160" characterEncoding="UTF-8" description="An operator's explanation: UTF-8, padded with zero bytes."/>
     <type name="Label" primitiveType="char" length="64" characterEncoding="UTF-8" description="The name of a signal, or a log line: UTF-8, padded with zero bytes."/>
     <type name="DoubleBits" primitiveType="int64" description="The bits of an IEEE 754 double."/>

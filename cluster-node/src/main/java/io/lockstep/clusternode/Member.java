@@ -1,7 +1,7 @@
 package io.lockstep.clusternode;
 
 import io.aeron.AeronCounters;
-import io.lockstep.clusternode.access.JarReceiver;
+import io.lockstep.clusternode.access.CodeStore;
 import io.lockstep.clusternode.aeron.LogSync;
 import io.lockstep.clusternode.maintenance.Maintenance;
 import io.lockstep.clusternode.maintenance.ReaderPositions;
@@ -19,7 +19,6 @@ import io.lockstep.clusternode.storage.LogTerms;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.StatusServer;
-import io.lockstep.process.log.JarUpload;
 import io.lockstep.process.status.MemberStatus;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
@@ -95,8 +94,9 @@ public final class Member implements AutoCloseable {
         statusServer.watch(free);
         statusServer.warnOf(() -> String.join("\n", node.peers().differences()));
         statusServer.route(ReaderPositions.ROUTE, upkeep.readers()::handle);
-        statusServer.route(
-                JarUpload.ROUTE, new JarReceiver(strategies, node.principals()::current, state::cellIdentity));
+        new CodeStore(strategies, config.dataDir())
+                .endpoints(node.principals()::current, state::cellIdentity)
+                .forEach(statusServer::route);
         statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogFingerprint.ROUTE, position -> LogFingerprint.answer(position, node.data()));

@@ -46,7 +46,7 @@ final class ModulesTest {
         gateway-egress/connect: archive-tools codecs commands events gateway-egress process state-machine strategies
         ops/backtest: archive-tools codecs events gateway-egress gateway-ingress history market-files process python\
          state-machine strategies venue-simulator
-        ops/bots: archive-tools backtest codecs commands gateway-egress gateway-ingress history process python state-machine\
+        ops/bots: archive-tools backtest codecs commands edge gateway-egress gateway-ingress history process python state-machine\
          strategies
         ops/cli: cluster-node codecs gateway-egress gateway-ingress
         ops/cell: archive-tools backtest bots cli cluster-node codecs edge events gateway-egress gateway-ingress history market-files\

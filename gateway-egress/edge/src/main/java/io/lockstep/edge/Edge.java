@@ -13,6 +13,7 @@ import io.lockstep.edge.api.Route;
 import io.lockstep.edge.api.StateRoutes;
 import io.lockstep.edge.api.StatementRoutes;
 import io.lockstep.edge.api.WhyRoutes;
+import io.lockstep.edge.bots.BotPackage;
 import io.lockstep.edge.desk.Desk;
 import io.lockstep.edge.http.Endpoint;
 import io.lockstep.edge.http.Request;
@@ -134,6 +135,11 @@ public final class Edge implements AutoCloseable {
         @Override
         public Response answer(Request request) {
             return request.path().startsWith("/v1") ? api.answer(request) : identity.answer(request);
+        }
+
+        @Override
+        public int bodyLimit(Request head) {
+            return api.isAuthorisedUpload(head) ? BotPackage.MAX_BYTES : BODY_LIMIT;
         }
 
         @Override

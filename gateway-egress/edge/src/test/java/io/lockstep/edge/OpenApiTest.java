@@ -85,6 +85,8 @@ final class OpenApiTest {
         // These need TOTP codes; SecondFactorTest validates them.
         seen.addAll(List.of(
                 "postSecondFactor", "putSecondFactor", "postSecondFactorRemoval", "deletePeopleByPersonSecondFactor"));
+        // These need a pushed bot; BotApiTest validates them.
+        seen.addAll(List.of("getBotsByBotLogs", "postRunnerReports", "getBotPackagesByDigest"));
         try (Edge edge = PlayMain.edge(cell, 0);
                 Browser operator = new Browser(edge.linkFor("operator"));
                 Browser admin = new Browser(edge.linkFor("admin"))) {

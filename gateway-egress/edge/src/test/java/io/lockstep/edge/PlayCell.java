@@ -15,6 +15,7 @@ import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.MarketDataWriter;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.process.log.MemberFiles;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -70,6 +71,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
     private final LogWriter.Ingress feedIngress;
     private final long[] ticks = FIRST_TICKS.clone();
     private final List<byte[]> operatorInputs = new ArrayList<>();
+    private final Map<String, byte[]> packages = new HashMap<>();
     private long position;
     private long nowNs;
     private long venueSequence;
@@ -256,6 +258,17 @@ final class PlayCell implements OutputSink, Replica, Desk {
         writer.commit(input.encode(writer::begin));
         send(writer, ingress);
         venue.tick();
+    }
+
+    @Override
+    public synchronized List<String> storePackage(String principal, byte[] zip) {
+        packages.put(MemberFiles.digest(zip), zip);
+        return List.of();
+    }
+
+    @Override
+    public synchronized byte[] loadPackage(String digest) {
+        return packages.getOrDefault(digest, new byte[0]);
     }
 
     @Override

@@ -53,6 +53,7 @@ public final class PlayMain {
                 new Person("operator-2", roles, "operator-2", null),
                 new Person("former", roles, "operator-3", null),
                 new Person("admin", Set.of(Role.ADMIN, Role.AUDITOR), null, null),
+                new Person("developer", Set.of(Role.DEVELOPER, Role.RUNNER), "operator-2", null),
                 new Person("guest", Set.of(Role.VIEWER), null, null));
         final Edge[] edge = new Edge[1];
         edge[0] = new Edge(

@@ -120,7 +120,8 @@ final class RoutesTest {
             }
             for (final Row row : table()) {
                 final int status = row.isOpenToAll() ? 0 : status(person, row.route());
-                final boolean isAllowed = row.roles().contains(name);
+                final boolean isAllowed =
+                        row.roles().contains(name) || row.roles().contains("viewer");
                 if ((status >= 500 && status != 503) || (!row.isOpenToAll() && isAllowed == (status == 403))) {
                     wrong.add(name + ": " + row.route() + " " + status);
                 }

@@ -31,6 +31,7 @@ final class ReferencePagesTest {
             "connect",
             "notify",
             "calc",
+            "runner",
             "operator",
             "record",
             "history",

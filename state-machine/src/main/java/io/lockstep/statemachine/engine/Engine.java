@@ -2,6 +2,8 @@ package io.lockstep.statemachine.engine;
 
 import io.lockstep.statemachine.engine.bot.BotDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
+import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
+import io.lockstep.statemachine.engine.deployment.Deployments;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
 import io.lockstep.statemachine.engine.ledger.Corrections;
@@ -70,6 +72,7 @@ public final class Engine implements Inputs {
     private final Triggers triggers = new Triggers();
     private final Proposals proposals = new Proposals(limits, orders);
     private final RecoveryState recoveryState = new RecoveryState();
+    private final Deployments deployments = new Deployments();
     private final StrategyRuntime strategies;
     private final Outbox outbox;
     private final Leases leases;
@@ -166,7 +169,8 @@ public final class Engine implements Inputs {
                 changes,
                 strategies,
                 outbox,
-                recoveryState);
+                recoveryState,
+                deployments);
     }
 
     @Override
@@ -286,6 +290,11 @@ public final class Engine implements Inputs {
     @Override
     public CalculationDesk calculations() {
         return new CalculationDesk(strategies);
+    }
+
+    @Override
+    public DeploymentDesk deployments() {
+        return new DeploymentDesk(state(), commands);
     }
 
     /** For backtests, which have no log. */

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.deployment.Deployments;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Ledger;
 import io.lockstep.statemachine.engine.market.Books;
@@ -38,4 +39,5 @@ public record EngineState(
         ChangeDesk changes,
         StrategyRuntime strategies,
         Outbox outbox,
-        RecoveryState recovery) {}
+        RecoveryState recovery,
+        Deployments deployments) {}

@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine;
 
 import io.lockstep.statemachine.engine.bot.BotDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
+import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
 import io.lockstep.statemachine.engine.ledger.LedgerDesk;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.session.Role;
@@ -69,4 +70,7 @@ public interface Inputs {
 
     /** The responses of calculation workers. */
     CalculationDesk calculations();
+
+    /** Changes to the desired state of supervised bots. */
+    DeploymentDesk deployments();
 }

@@ -61,6 +61,7 @@ final class ConfigurationText implements InputText.Family {
                         "StrategyParameterSet",
                         names.strategy(m.strategyId()) + " " + m.parameter() + " is " + m.value());
             }
+            case DeploymentMessages.TEMPLATE_ID -> DeploymentMessages.text(buffer, offset, header);
             default -> risk(buffer, offset, header);
         };
     }

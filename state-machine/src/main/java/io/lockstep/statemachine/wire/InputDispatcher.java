@@ -65,6 +65,7 @@ public final class InputDispatcher {
     private final CommandDispatcher commands;
     private final LedgerDispatcher ledger;
     private final ExternalDispatcher external;
+    private final DeploymentMessages deployments;
 
     private final MessageBuffer message = new MessageBuffer(LONG_MESSAGE);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -88,6 +89,7 @@ public final class InputDispatcher {
         configuration = new ConfigurationDispatcher(inputs.configuration(), targets);
         ledger = new LedgerDispatcher(inputs.ledger());
         external = new ExternalDispatcher(inputs);
+        deployments = new DeploymentMessages(inputs.deployments());
         commands = new CommandDispatcher(inputs.commands(), targets);
     }
 
@@ -267,7 +269,9 @@ public final class InputDispatcher {
             case MARKET -> market.dispatch(sourceId, templateId, buffer, body, length, blockLength, version);
             case GATEWAYS -> gateways.dispatch(sessionId, templateId, buffer, body, length, blockLength, version);
             case CONFIGURATION ->
-                configuration.dispatch(sessionId, templateId, buffer, body, length, blockLength, version);
+                templateId == DeploymentMessages.TEMPLATE_ID
+                        ? deployments.dispatch(sessionId, buffer, body, blockLength, version)
+                        : configuration.dispatch(sessionId, templateId, buffer, body, length, blockLength, version);
             case COMMANDS -> commands.dispatch(sessionId, templateId, buffer, body, length, blockLength, version);
             case HOST -> dispatchHost(templateId);
         };

@@ -105,6 +105,7 @@ final class InputTable {
         add(ToleranceSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
         add(PortfolioDefinedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
         add(HistorySuppliedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(DeploymentMessages.TEMPLATE_ID, CONFIGURATION, OPERATOR);
 
         add(StrategyCommandDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(TradingStateSetDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
@@ -159,7 +160,7 @@ final class InputTable {
      * same, so a new message takes an id that is reserved for its role.
      */
     private static void addReservedIds() {
-        reserve(CONFIGURATION, OPERATOR, 83, 84, 85, 86, 87, 88, 89);
+        reserve(CONFIGURATION, OPERATOR, 84, 85, 86, 87, 88, 89);
         reserve(COMMANDS, OPERATOR, 59);
         reserve(MARKET, FEED, 37, 38, 39, 70, 71, 73, 74, 75, 76, 77, 78, 79);
         reserve(GATEWAYS, GATEWAY, 60, 61, 63, 64, 66, 67, 68, 69);
@@ -190,6 +191,7 @@ final class InputTable {
     static int sinceLevel(int templateId) {
         return switch (templateId) {
             case ShardStatusQueryDecoder.TEMPLATE_ID,
+                    DeploymentMessages.TEMPLATE_ID,
                     PortfolioQueryDecoder.TEMPLATE_ID,
                     PortfolioDefinedDecoder.TEMPLATE_ID,
                     HistorySuppliedDecoder.TEMPLATE_ID -> Behaviour.PORTFOLIOS.level();

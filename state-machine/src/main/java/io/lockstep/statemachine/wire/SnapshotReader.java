@@ -9,6 +9,7 @@ import io.lockstep.codecs.snapshot.BookingRowDecoder;
 import io.lockstep.codecs.snapshot.BracketsRowDecoder;
 import io.lockstep.codecs.snapshot.ChangeRowDecoder;
 import io.lockstep.codecs.snapshot.ComparisonRowDecoder;
+import io.lockstep.codecs.snapshot.DeploymentRowDecoder;
 import io.lockstep.codecs.snapshot.DepthRowDecoder;
 import io.lockstep.codecs.snapshot.DiskRowDecoder;
 import io.lockstep.codecs.snapshot.EnvironmentRowDecoder;
@@ -209,6 +210,8 @@ public final class SnapshotReader {
                 PortfolioTables.read(wrap(new PortfolioRowDecoder(), buffer, at), engine);
             case PortfolioStateRowDecoder.TEMPLATE_ID ->
                 PortfolioTables.read(wrap(new PortfolioStateRowDecoder(), buffer, at), state);
+            case DeploymentRowDecoder.TEMPLATE_ID ->
+                DeploymentTables.read(wrap(new DeploymentRowDecoder(), buffer, at), state.deployments());
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
             case OrderRowDecoder.TEMPLATE_ID -> OrderTables.readOrder(wrap(orderRow, buffer, at), state);
             case OutboxRowDecoder.TEMPLATE_ID -> OrderTables.readOutbox(wrap(outboxRow, buffer, at), state);

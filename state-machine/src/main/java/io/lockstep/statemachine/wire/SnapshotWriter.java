@@ -66,6 +66,7 @@ public final class SnapshotWriter {
         writer.timers(state);
         new OrderTables.Writer(writer.rows).write(state);
         RecoveryTables.write(writer.rows, state);
+        DeploymentTables.write(writer.rows, state.deployments());
         writer.rows.end();
     }
 

@@ -128,6 +128,7 @@ public final class StoryWorld {
                 && !new StoryLevels(this).execute(w)
                 && !new StoryBooks(this).execute(w)
                 && !new StoryBots(this).execute(w)
+                && !new StoryDeployments(this).execute(w)
                 && !new StoryPortfolios(this).execute(w)) {
             executeConfiguration(w);
         }

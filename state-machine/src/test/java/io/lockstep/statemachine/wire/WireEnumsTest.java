@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.bot.DecisionEnd;
 import io.lockstep.statemachine.engine.bot.IntentKind;
 import io.lockstep.statemachine.engine.calculation.CalculationStatus;
+import io.lockstep.statemachine.engine.deployment.DeploymentAction;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.ledger.PostingReason;
@@ -59,6 +60,7 @@ final class WireEnumsTest {
         same(VenueEnvironment.values(), io.lockstep.codecs.log.VenueEnvironment.values());
         same(ExecutionKind.values(), io.lockstep.codecs.log.ExecutionKind.values());
         same(StrategyAction.values(), io.lockstep.codecs.log.StrategyAction.values());
+        same(DeploymentAction.values(), io.lockstep.codecs.log.DeploymentAction.values());
         same(TriggerBy.values(), io.lockstep.codecs.log.TriggerBy.values());
         same(Algorithm.values(), io.lockstep.codecs.log.Algorithm.values());
         same(ListKind.values(), io.lockstep.codecs.log.ListKind.values());

@@ -9,6 +9,7 @@ import io.lockstep.edge.people.Audit;
 import io.lockstep.edge.people.Credential;
 import io.lockstep.edge.people.Session;
 import io.lockstep.edge.view.Sections;
+import io.lockstep.process.log.MemberFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class Api {
     static final String SIGN_IN = "POST /v1/session";
 
-    /** Order previews are sent on every keystroke, and {@link SignInRoutes} records sign-ins itself. */
-    private static final Set<String> NOT_AUDITED = Set.of("POST /v1/order-checks", SIGN_IN);
+    /** Order previews are sent on every keystroke, reports every second, and {@link SignInRoutes} records sign-ins itself. */
+    private static final Set<String> NOT_AUDITED = Set.of("POST /v1/order-checks", RunnerRoutes.REPORT, SIGN_IN);
 
     /** The command is pending approval, or its outcome is unknown. */
     private static final int ACCEPTED = 202;
@@ -53,6 +54,19 @@ public final class Api {
             description = OpenApi.of(routes, sections.byName().values());
         }
         return description;
+    }
+
+    /** Whether a request, of which only the headers have arrived, is a package from a caller who may push it. */
+    public boolean isAuthorisedUpload(Request head) {
+        for (final Route route : routes) {
+            if (route.body() == Route.Zip.class
+                    && head.path().startsWith("/")
+                    && route.match(Route.segments(head.path())) != null) {
+                final Session session = access.session(head);
+                return session != null && route.scope() != null && session.may(route.scope());
+            }
+        }
+        return false;
     }
 
     /** @throws Problem if the route does not exist, or the caller may not use it */
@@ -104,8 +118,9 @@ public final class Api {
 
     /** The API key and the fields of a command that was accepted, so that it has no unknown fields. */
     private static String details(Route route, Request request, @Nullable Session session) {
-        final String fields =
-                route.body() == null ? "" : RequestBody.parse(request.body()).summary();
+        final String fields = route.body() == Route.Zip.class
+                ? "digest=" + MemberFiles.digest(request.body())
+                : route.body() == null ? "" : RequestBody.parse(request.body()).summary();
         if (session == null) {
             return fields;
         }

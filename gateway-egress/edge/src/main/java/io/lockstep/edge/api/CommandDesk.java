@@ -21,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Submits commands to the cell, at most once for each Idempotency-Key, and responds with the outcome that the log records. */
@@ -55,6 +56,19 @@ final class CommandDesk {
     }
 
     Reply<CommandResult> execute(Call call, OperatorCommand command, Function<ValidCommand, Receipt> receipts) {
+        return execute(call, () -> validator.validate(command), receipts, command instanceof ClosePosition);
+    }
+
+    /** For a command that only the API has. The validation may run again for a repeated request. */
+    Reply<CommandResult> execute(Call call, Supplier<ValidCommand> validation) {
+        return execute(call, validation, Receipt::of, false);
+    }
+
+    private Reply<CommandResult> execute(
+            Call call,
+            Supplier<ValidCommand> validation,
+            Function<ValidCommand, Receipt> receipts,
+            boolean closesPosition) {
         final Person person = call.caller().person();
         final String principal = principal(person);
         final String key = key(call);
@@ -62,15 +76,17 @@ final class CommandDesk {
         final long sharedId = CommandKeys.writerId(person.name(), key, call.request());
         if (outcomes.writerOfKey(-1L, sharedId) != null) {
             return replay(
-                    outcomes.of(sharedId), key, replayReceipt(command, receipts).withWarning(SHARED_KEY_WARNING));
+                    outcomes.of(sharedId),
+                    key,
+                    replayReceipt(validation, receipts, closesPosition).withWarning(SHARED_KEY_WARNING));
         }
         final long writerId = CommandKeys.writerId(CommandKeys.client(call), key, call.request());
         final Long known = writerOf(CommandKeys.client(call), key);
         if (known != null && known == writerId && outcomes.of(writerId).isDone()) {
-            return replay(outcomes.of(writerId), key, replayReceipt(command, receipts));
+            return replay(outcomes.of(writerId), key, replayReceipt(validation, receipts, closesPosition));
         }
         // An invalid command does not use up its key.
-        final ValidCommand valid = Problem.unlessInvalid(() -> validator.validate(command));
+        final ValidCommand valid = Problem.unlessInvalid(validation);
         final Receipt receipt = Problem.unlessInvalid(() -> receipts.apply(valid));
         if (known != null && known != writerId) {
             throw new Problem(
@@ -106,11 +122,12 @@ final class CommandDesk {
     }
 
     /** The command may have made itself invalid, for example by closing its position. Its first outcome still applies. */
-    private Receipt replayReceipt(OperatorCommand command, Function<ValidCommand, Receipt> receipts) {
+    private static Receipt replayReceipt(
+            Supplier<ValidCommand> validation, Function<ValidCommand, Receipt> receipts, boolean closesPosition) {
         try {
-            final Receipt receipt = receipts.apply(validator.validate(command));
-            return command instanceof ClosePosition ? receipt.withWarning(OPEN_POSITION_WARNING) : receipt;
-        } catch (InvalidCommandException _) {
+            final Receipt receipt = receipts.apply(validation.get());
+            return closesPosition ? receipt.withWarning(OPEN_POSITION_WARNING) : receipt;
+        } catch (InvalidCommandException | Problem _) {
             return Receipt.EMPTY;
         }
     }
@@ -132,7 +149,7 @@ final class CommandDesk {
     }
 
     /** The name under which the log records the user's commands. */
-    private String principal(Person person) {
+    String principal(Person person) {
         final String principal = person.principal();
         if (principal == null) {
             throw new Problem(ProblemType.NOT_ALLOWED, person.name() + " has no principal to send commands as")

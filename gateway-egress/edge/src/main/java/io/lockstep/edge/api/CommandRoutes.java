@@ -27,6 +27,7 @@ import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.commands.json.InPath;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
+import io.lockstep.edge.bots.Runners;
 import io.lockstep.edge.desk.Desk;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.RequestBody;
@@ -44,16 +45,28 @@ import java.util.stream.Stream;
 public final class CommandRoutes {
     private final CommandDesk desk;
     private final OrderRoutes orders;
+    private final BotRoutes bots;
+    private final RunnerRoutes runners;
 
     public CommandRoutes(Replica replica, CellHistory history, Desk desk) {
         final CommandValidator validator =
                 new CommandValidator(new EngineQueries(replica::ask), Conventions.JSON, ProcessClock::epochNs);
         this.desk = new CommandDesk(desk, history.outcomes(), validator);
         orders = new OrderRoutes(replica, new OrderPreview(replica, history.feeRates()), validator, this.desk);
+        final Runners connected = new Runners(System::nanoTime);
+        bots = new BotRoutes(replica, desk, this.desk, connected);
+        runners = new RunnerRoutes(replica, desk, connected);
     }
 
     public List<Route> routes() {
-        return Stream.of(orders.routes(), trading(), risk(), configuration(), List.of(desk.outcome()))
+        return Stream.of(
+                        orders.routes(),
+                        trading(),
+                        risk(),
+                        configuration(),
+                        List.of(desk.outcome()),
+                        bots.routes(),
+                        runners.routes())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -73,7 +73,7 @@ final class OpenApi {
         content(problem, "application/problem+json", ProblemDetails.class);
         final ObjectNode all = schemas.components();
         for (final Route route : routes) {
-            if (route.body() != null) {
+            if (route.hasJsonBody()) {
                 final String name = operationOf(route)
                         .at("/requestBody/content/application~1json/schema/$ref")
                         .asText();
@@ -125,7 +125,9 @@ final class OpenApi {
             parameter(operation, "Idempotency-Key", "header", String.class)
                     .put("description", "A command that is repeated with the same key is executed at most once");
         }
-        if (route.body() != null) {
+        if (route.body() == Route.Zip.class) {
+            content(operation.putObject("requestBody").put("required", true), Route.Zip.TYPE, String.class);
+        } else if (route.body() != null) {
             content(operation.putObject("requestBody").put("required", true), Response.JSON, route.body());
         }
         for (final int status : success.statuses()) {

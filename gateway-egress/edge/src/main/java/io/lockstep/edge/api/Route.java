@@ -47,6 +47,15 @@ public record Route(
             String mediaType,
             @Nullable Type type) {}
 
+    /** Declares a request body that is a bot's package instead of JSON. */
+    record Zip() {
+        static final String TYPE = "application/zip";
+    }
+
+    boolean hasJsonBody() {
+        return body != null && body != Zip.class;
+    }
+
     static Builder get(String path, String summary) {
         return new Builder("GET", path, summary);
     }

@@ -66,6 +66,19 @@ public final class ClusterDesk implements Desk {
         desks.computeIfAbsent(principal, this::open).add(writerId, input, isUrgent);
     }
 
+    @Override
+    public List<String> storePackage(String principal, byte[] zip) throws IOException {
+        return MemberPackages.store(cluster, principals.require(principal), zip);
+    }
+
+    @Override
+    public byte[] loadPackage(String digest) throws IOException {
+        if (names.isEmpty()) {
+            throw new IOException("the edge needs an operator in its principals file to download packages");
+        }
+        return MemberPackages.load(cluster, principals.require(names.getFirst()), digest);
+    }
+
     private OperatorQueue open(String principal) {
         final int source = history.firstSource() + names.indexOf(principal);
         try {

@@ -1,6 +1,7 @@
 package io.lockstep.edge.desk;
 
 import io.lockstep.commands.input.LogInput;
+import java.io.IOException;
 import java.util.List;
 
 /** Sends commands to the cell. Their outcomes are read from the log. */
@@ -13,6 +14,17 @@ public interface Desk extends AutoCloseable {
      *     executed twice
      */
     void submit(String principal, long writerId, LogInput input, boolean isUrgent);
+
+    /**
+     * Stores a bot's package on the members.
+     *
+     * @return why some members did not store it
+     * @throws IOException unless a majority did
+     */
+    List<String> storePackage(String principal, byte[] zip) throws IOException;
+
+    /** @throws IOException if no member returns the package with this digest */
+    byte[] loadPackage(String digest) throws IOException;
 
     /** The operators that commands can be sent as. */
     List<String> principals();

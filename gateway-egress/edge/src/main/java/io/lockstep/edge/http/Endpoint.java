@@ -4,6 +4,13 @@ import io.netty.channel.ChannelHandler;
 
 /** The application behind the web server. */
 public interface Endpoint {
+    int BODY_LIMIT = 64 * 1024;
+
+    /** The longest body, in bytes, for a request whose headers have arrived. It runs on the event loop, and must not block. */
+    default int bodyLimit(Request head) {
+        return BODY_LIMIT;
+    }
+
     /** Handles a request for anything but a static file, and may block. An exception becomes a problem response. */
     Response answer(Request request);
 

@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
@@ -78,7 +79,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                 throw malformed(http.decoderResult().cause());
             }
             originCheck.check(http.headers());
-            final Request request = request(context, http);
+            final Request request = request(context, http, ByteBufUtil.getBytes(http.content()));
             path = request.path();
             if (path.equals(STREAM)) {
                 stream(context, http, request);
@@ -117,7 +118,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
     }
 
-    private static Request request(ChannelHandlerContext context, FullHttpRequest http) {
+    static Request request(ChannelHandlerContext context, HttpRequest http, byte[] body) {
         final HttpHeaders headers = http.headers();
         final Map<String, String> query = new HashMap<>();
         final String path;
@@ -150,7 +151,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                 headers.get("Idempotency-Key"),
                 from,
                 port,
-                ByteBufUtil.getBytes(http.content()));
+                body);
     }
 
     private static Map<String, String> cookies(HttpHeaders headers) {

@@ -22,7 +22,10 @@ public enum ProblemType {
     REFUSED(409, "Command rejected", "Resolve the reason, then send the command again with a new Idempotency-Key."),
     CONFLICT(409, "Conflict with the current state", "Resolve the cause, then send the request again."),
     KEY_REUSED(409, "Idempotency-Key already used", "Use a new Idempotency-Key for each command."),
-    TOO_LARGE(413, "Request body too large", "Send a smaller body: no command needs more than a few hundred bytes."),
+    TOO_LARGE(
+            413,
+            "Request body too large",
+            "Send a smaller body. Only a bot's package, with the right push, may exceed 64 KB."),
     HEAD_TOO_LARGE(431, "Request headers too large", "Shorten the URL, or send fewer cookies and headers."),
     TOO_MANY(429, "Too many attempts", "Wait for the number of seconds in the Retry-After header, then try again."),
     BROKEN(500, "Internal error", "Report the error together with the edge's log."),

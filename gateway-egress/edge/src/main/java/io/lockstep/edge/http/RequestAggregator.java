@@ -9,10 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Aggregates a request, and responds with a problem if its body is too large. */
 final class RequestAggregator extends HttpObjectAggregator {
-    private static final int BODY_LENGTH = 64 * 1024;
-
-    RequestAggregator() {
-        super(BODY_LENGTH, true);
+    RequestAggregator(int limit) {
+        super(limit, true);
     }
 
     /** An oversized request that expects 100 Continue gets the same problem as any other, not an empty response. */
@@ -25,7 +23,7 @@ final class RequestAggregator extends HttpObjectAggregator {
 
     @Override
     protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage oversized) {
-        final Problem problem = new Problem(ProblemType.TOO_LARGE, "the body exceeds " + BODY_LENGTH + " bytes");
+        final Problem problem = new Problem(ProblemType.TOO_LARGE, "the body exceeds " + maxContentLength() + " bytes");
         HttpHandler.writeAndClose(context, problem.answer(""));
     }
 }

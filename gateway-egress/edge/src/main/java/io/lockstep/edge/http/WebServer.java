@@ -61,7 +61,7 @@ public final class WebServer implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel socket) {
-                        serve(socket, tls, new HttpHandler(endpoint, files, workers, tls != null));
+                        serve(socket, tls, endpoint, new HttpHandler(endpoint, files, workers, tls != null));
                     }
                 })
                 .bind(host, port)
@@ -75,7 +75,7 @@ public final class WebServer implements AutoCloseable {
         channel = bound.channel();
     }
 
-    private void serve(SocketChannel socket, @Nullable SslContext tls, HttpHandler handler) {
+    private void serve(SocketChannel socket, @Nullable SslContext tls, Endpoint endpoint, HttpHandler handler) {
         connections.add(socket);
         if (connections.size() > CONNECTIONS) {
             socket.close();
@@ -93,7 +93,8 @@ public final class WebServer implements AutoCloseable {
                         .setMaxInitialLineLength(LINE_LENGTH)
                         .setMaxHeaderSize(HEAD_LENGTH)
                         .setMaxChunkSize(CHUNK_LENGTH)))
-                .addLast(new RequestAggregator())
+                .addLast(new BodyLimitHandler(endpoint))
+                .addLast(new RequestAggregator(Endpoint.BODY_LIMIT))
                 .addLast(new FlowControlHandler())
                 .addLast(handler);
     }

@@ -15,7 +15,9 @@ public enum Role {
     RISK(Scope.READ, Scope.HALT, Scope.RISK),
     OPERATOR(Scope.READ, Scope.HALT, Scope.STRATEGIES, Scope.CLUSTER),
     ADMIN(Scope.READ, Scope.PEOPLE),
-    AUDITOR(Scope.READ, Scope.AUDIT);
+    AUDITOR(Scope.READ, Scope.AUDIT),
+    DEVELOPER(Scope.READ, Scope.PUSH),
+    RUNNER(Scope.READ, Scope.RUN);
 
     @SuppressWarnings("ImmutableEnumChecker") // never modified
     private final Set<Scope> scopes;
@@ -50,6 +52,6 @@ public enum Role {
 
     /** Whether the role sends commands, and therefore needs a principal. */
     public boolean commands() {
-        return scopes.contains(Scope.HALT);
+        return scopes.contains(Scope.HALT) || scopes.contains(Scope.PUSH);
     }
 }

@@ -15,14 +15,18 @@ public enum Scope {
     HALT,
     /** Set limits, resume trading, approve changes, correct the ledger and define shards. */
     RISK,
-    /** Define, start, stop and configure strategies. */
+    /** Define, start, stop and configure strategies; start, stop and roll back bots. */
     STRATEGIES,
     /** Raise capacities and the behaviour level, request checkpoints, and kill processes of a demo. */
     CLUSTER,
     /** Manage users. */
     PEOPLE,
     /** Read the audit log. */
-    AUDIT;
+    AUDIT,
+    /** Push and remove bots' code. */
+    PUSH,
+    /** Act as a runner: receive assignments and download bots' code. */
+    RUN;
 
     /** Its name in the API. */
     @JsonValue

@@ -7,6 +7,7 @@ import { call, cell, changed, command, connect, explain, follow, forget, may, no
 import { Bell } from './notifications.js';
 import { Profit, State, today } from './parts.js';
 import { SignIn } from './sign-in.js';
+import * as bots from './pages/bots.js';
 import * as cluster from './pages/cluster.js';
 import * as history from './pages/history.js';
 import * as inbox from './pages/inbox.js';
@@ -35,6 +36,8 @@ const PAGES = [
   { id: 'history', name: 'History', icon: 'M12 21a9 9 0 100-18 9 9 0 000 18zM12 7v5l3 2', page: history },
 ];
 
+const BOTS = { id: 'bots', name: 'Bots', icon: 'M5 8h14v11H5zM12 8V4M9 12v2M15 12v2M2 12v3M22 12v3', page: bots };
+
 const KEYS = { id: 'keys', name: 'API keys', icon: 'M8 19a4 4 0 100-8 4 4 0 000 8zM11 12l9-9M17 6l3 3', page: keys };
 
 /** Only for administrators and auditors. */
@@ -49,7 +52,7 @@ const WHY = { id: 'why', name: 'Why', icon: '', page: why };
 /** Opened from the bell. */
 const INBOX = { id: 'inbox', name: 'Inbox', icon: '', page: inbox };
 
-const listed = () => (may('people') || may('audit') ? [...PAGES, KEYS, PEOPLE] : [...PAGES, KEYS]);
+const listed = () => (may('people') || may('audit') ? [...PAGES, BOTS, KEYS, PEOPLE] : [...PAGES, BOTS, KEYS]);
 
 const dialogs = { help: false };
 

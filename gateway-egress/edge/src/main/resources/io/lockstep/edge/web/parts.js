@@ -27,11 +27,11 @@ export function Panel(props) {
 }
 
 const GOOD = new Set(['RUNNING', 'ACTIVE', 'FILLED', 'LEADER', 'FOLLOWER', 'SYNCED', 'WORKING']);
-const BAD = new Set(['HALTED', 'FAULTED', 'REJECTED', 'SILENT', 'STALE', 'IN_DOUBT']);
-const CARE = new Set(['REDUCING', 'EXITING', 'PAUSED', 'PENDING', 'PARTIALLY_FILLED', 'SYNCHRONISING', 'JOINING', 'CANDIDATE']);
+const BAD = new Set(['HALTED', 'FAULTED', 'REJECTED', 'SILENT', 'STALE', 'IN_DOUBT', 'BACKOFF', 'NO_RUNNER']);
+const CARE = new Set(['REDUCING', 'EXITING', 'PAUSED', 'PENDING', 'PARTIALLY_FILLED', 'SYNCHRONISING', 'JOINING', 'CANDIDATE', 'STARTING', 'STOPPING']);
 
 /** @type {Record<string, string>} */
-const STATE_NAMES = { SILENT: 'Unreachable', REDUCING: 'Reduce-only' };
+const STATE_NAMES = { SILENT: 'Unreachable', REDUCING: 'Reduce-only', BACKOFF: 'Restarting', NO_RUNNER: 'Runner unreachable' };
 
 /** @param {{state: string, text?: string}} props a word with a colour, never the colour alone */
 export function State({ state, text }) {

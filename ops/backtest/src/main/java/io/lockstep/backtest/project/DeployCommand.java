@@ -10,7 +10,7 @@ import io.lockstep.gatewayingress.command.OperatorDesk;
 import io.lockstep.history.command.CacheOption;
 import io.lockstep.process.SettingsFile;
 import io.lockstep.process.log.ClusterAddress;
-import io.lockstep.process.log.JarUpload;
+import io.lockstep.process.log.MemberFiles;
 import io.lockstep.strategies.StrategyJar;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -91,8 +91,8 @@ final class DeployCommand implements Callable<Integer> {
         final HistorySource history =
                 new CachedWarmUp.Cache().open(cache.folder(), historyConfig, !isOffline, this::warn);
         StrategyJar.read(jar);
-        if (Files.size(jar) > JarUpload.MAX_BYTES) {
-            throw new IOException(jar + " is larger than " + (JarUpload.MAX_BYTES >> 20)
+        if (Files.size(jar) > MemberFiles.MAX_BYTES) {
+            throw new IOException(jar + " is larger than " + (MemberFiles.MAX_BYTES >> 20)
                     + " MiB: leave libraries and data out of it");
         }
         final PrintWriter out = spec.commandLine().getOut();
@@ -120,7 +120,12 @@ final class DeployCommand implements Callable<Integer> {
         for (int id = 0; id < cluster.members().size(); id++) {
             try {
                 out.println("member " + id + ": stored "
-                        + JarUpload.send(cluster.status(id), cluster.cellIdentity(), principal, content));
+                        + MemberFiles.text(MemberFiles.send(
+                                cluster.status(id),
+                                MemberFiles.STRATEGY_JARS,
+                                cluster.cellIdentity(),
+                                principal,
+                                content)));
                 out.flush();
             } catch (IOException e) {
                 warn("member " + id + ": " + e.getMessage());

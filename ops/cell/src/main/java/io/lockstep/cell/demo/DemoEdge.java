@@ -1,5 +1,7 @@
 package io.lockstep.cell.demo;
 
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValueFactory;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellObserver;
 import io.lockstep.edge.Edge;
@@ -11,7 +13,10 @@ import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.edge.view.CellHistory;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -23,7 +28,7 @@ final class DemoEdge implements AutoCloseable {
     private static final int SOURCE = 200;
     private static final String YOU = "operator";
     private static final String SECOND = "operator-2";
-    private static final Set<Role> ROLES = Set.of(Role.TRADER, Role.RISK, Role.OPERATOR);
+    private static final Set<Role> ROLES = Set.of(Role.TRADER, Role.RISK, Role.OPERATOR, Role.DEVELOPER, Role.RUNNER);
 
     private final String market;
     private final CellHistory history = new CellHistory(SOURCE);
@@ -58,6 +63,33 @@ final class DemoEdge implements AutoCloseable {
         final ClusterDesk desk =
                 new ClusterDesk(cell.address(), aeronDirectory, history, observer::ask, config.principals());
         edge = new Edge(config, observer::ask, history, people, desk, new Wishes());
+        writeRunnerSettings(cell, edge.address());
+    }
+
+    /** For {@code bot runner --config}. The demo's gateways have no real keys, so bots may run beside them. */
+    private static void writeRunnerSettings(Cell cell, String edgeUrl) throws IOException {
+        final Path directory = cell.directory().toAbsolutePath();
+        final Map<String, Object> settings = Map.of(
+                "name",
+                "demo",
+                "edge-url",
+                edgeUrl,
+                "members",
+                cell.address().members(),
+                "principals",
+                cell.principals().toAbsolutePath().toString(),
+                "data-dir",
+                directory.resolve("runner").toString(),
+                "offline",
+                true,
+                "beside-gateway",
+                true,
+                "http-port",
+                0);
+        Files.writeString(
+                directory.resolve("runner.conf"),
+                ConfigValueFactory.fromMap(Map.of("runner", settings))
+                        .render(ConfigRenderOptions.concise().setFormatted(true).setJson(false)));
     }
 
     /** Lets one browser in; when it was used there is another. */

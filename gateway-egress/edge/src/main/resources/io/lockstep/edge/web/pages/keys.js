@@ -12,10 +12,12 @@ const RIGHTS = {
   trade: 'place, amend and cancel orders',
   halt: 'halt trading',
   risk: 'set limits, resume trading, approve changes, correct the ledger, define shards',
-  strategies: 'define, start, stop and configure strategies',
+  strategies: 'define, start, stop and configure strategies; start, stop and roll back bots',
   cluster: 'raise capacities and the behaviour level, kill processes of a demo',
   people: 'manage users',
   audit: 'read the audit log',
+  push: 'push and remove the code of bots',
+  run: 'act as a runner of bots',
 };
 
 /** The user's API keys. A new key's secret is kept only while this page is open. */

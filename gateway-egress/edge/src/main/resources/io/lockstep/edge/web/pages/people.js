@@ -11,9 +11,11 @@ const ROLES = {
   viewer: 'read-only access',
   trader: 'place and cancel orders, halt trading',
   risk: 'set limits, halt trading, approve changes',
-  operator: 'control strategies, halt trading',
+  operator: 'control strategies and bots, halt trading',
   admin: 'manage users; cannot trade',
   auditor: 'read the audit log',
+  developer: 'push the code of bots',
+  runner: 'connect runners, which download and run bots',
 };
 
 /** How the last invited user signs in, and a counter that reloads the list. */
@@ -75,7 +77,7 @@ function Invite() {
   return html`<${Panel} title="Invite a user or change roles" class="w5"><form class="ticket" onSubmit=${invite}>
     <label>Name<input name="name" required autocomplete="off" /></label>
     <fieldset>${Object.entries(ROLES).map(([role, what]) => html`<label class="tick"><input type="checkbox" name="role" value=${role} /> <span><b>${role}:</b> <small>${what}</small></span></label>`)}</fieldset>
-    <label>Principal (for trader, risk and operator)<input name="principal" placeholder="same as the name" autocomplete="off" /></label>
+    <label>Principal (for trader, risk, operator and developer)<input name="principal" placeholder="same as the name" autocomplete="off" /></label>
     <button class="primary">Invite</button>
     ${view.next && html`<p role="status">Saved: ${view.next}.</p>`}
   </form><//>`;

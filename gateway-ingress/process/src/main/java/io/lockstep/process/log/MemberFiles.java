@@ -16,11 +16,15 @@ import java.time.Duration;
 import java.util.HexFormat;
 
 /**
- * Uploads a strategy jar to a member's status port. {@code GET} returns a single-use challenge. {@code PUT} carries the jar, with a
- * proof that binds the operator's secret to that challenge and to the jar's SHA-256 digest.
+ * Transfers strategy jars and bot packages to and from a member's status port. {@code GET} returns a single-use challenge. {@code PUT}
+ * carries the request, with a proof that binds the operator's secret to that challenge, the route and the body's SHA-256 digest.
  */
-public final class JarUpload {
-    public static final String ROUTE = "/strategy-jars";
+public final class MemberFiles {
+    public static final String STRATEGY_JARS = "/strategy-jars";
+    public static final String BOT_PACKAGES = "/bot-packages";
+    /** The request is a package's digest, and the response is the package. */
+    public static final String BOT_DOWNLOADS = "/bot-downloads";
+
     public static final int MAX_BYTES = 16 << 20;
     public static final String PRINCIPAL = "Lockstep-Principal";
     public static final String CHALLENGE = "Lockstep-Challenge";
@@ -31,7 +35,7 @@ public final class JarUpload {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private JarUpload() {}
+    private MemberFiles() {}
 
     /** The SHA-256 digest in hex. */
     public static String digest(byte[] content) {
@@ -43,25 +47,27 @@ public final class JarUpload {
     }
 
     /** Names contain no space, so the answer to a session's handshake is never a valid proof. */
-    public static String proof(Principals.Principal principal, String challenge, String digest) {
-        final byte[] bound = HEX.parseHex(digest((challenge + " " + digest).getBytes(StandardCharsets.UTF_8)));
+    public static String proof(Principals.Principal principal, String route, String challenge, String digest) {
+        final byte[] bound =
+                HEX.parseHex(digest((route + " " + challenge + " " + digest).getBytes(StandardCharsets.UTF_8)));
         return HEX.formatHex(Handshake.answer("upload " + principal.name(), principal.secret(), bound));
     }
 
     /**
      * @param status the member's status address, {@code host:port}
      * @param cellIdentity the expected cell; {@link CellIdentity#NONE} accepts any
-     * @return the versions of the strategies that the member has stored
+     * @return the response; for a jar, the versions of the strategies that the member has stored
      * @throws IOException with the member's reason, if it refuses
      */
-    public static String send(String status, long cellIdentity, Principals.Principal principal, byte[] jar)
+    public static byte[] send(
+            String status, String route, long cellIdentity, Principals.Principal principal, byte[] body)
             throws IOException {
-        final URI uri = URI.create("http://" + status + ROUTE);
+        final URI uri = URI.create("http://" + status + route);
         try (HttpClient http = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(CONNECT_TIMEOUT)
                 .build()) {
-            final String challenge = request(http, HttpRequest.newBuilder(uri));
+            final String challenge = text(request(http, HttpRequest.newBuilder(uri)));
             if (!challenge.matches("([0-9a-f]{2}){" + Handshake.CHALLENGE_LENGTH + ",100}")) {
                 throw new IOException(status + " is not the status port of a member: check the setting members");
             }
@@ -70,23 +76,28 @@ public final class JarUpload {
                 throw new IOException("it belongs to cell " + CellIdentity.format(found) + ", but cell-identity is "
                         + CellIdentity.format(cellIdentity));
             }
-            final String digest = digest(jar);
+            final String digest = digest(body);
             return request(
                     http,
                     HttpRequest.newBuilder(uri)
                             .header(PRINCIPAL, principal.name())
                             .header(CHALLENGE, challenge)
                             .header(DIGEST, digest)
-                            .header(PROOF, proof(principal, challenge, digest))
-                            .PUT(HttpRequest.BodyPublishers.ofByteArray(jar)));
+                            .header(PROOF, proof(principal, route, challenge, digest))
+                            .PUT(HttpRequest.BodyPublishers.ofByteArray(body)));
         }
     }
 
-    private static String request(HttpClient http, HttpRequest.Builder builder) throws IOException {
+    /** A response that is text. */
+    public static String text(byte[] response) {
+        return new String(response, StandardCharsets.UTF_8).strip();
+    }
+
+    private static byte[] request(HttpClient http, HttpRequest.Builder builder) throws IOException {
         final HttpRequest request = builder.timeout(TIMEOUT).build();
-        final HttpResponse<String> response;
+        final HttpResponse<byte[]> response;
         try {
-            response = http.send(request, HttpResponse.BodyHandlers.ofString());
+            response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -98,11 +109,11 @@ public final class JarUpload {
         }
         if (response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND) {
             throw new IOException(
-                    "its release does not accept uploads: upgrade it, or copy the jar into its strategies folder");
+                    "its release does not accept uploads: upgrade it, or copy a strategy's jar into its strategies folder");
         }
         if (response.statusCode() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(response.body().strip());
+            throw new IOException(text(response.body()));
         }
-        return response.body().strip();
+        return response.body();
     }
 }

@@ -5,9 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.lockstep.codecs.Handshake;
 import io.lockstep.codecs.Principals;
-import io.lockstep.process.log.JarUpload;
-import io.lockstep.strategies.StrategyFolder;
-import io.lockstep.strategies.StrategyJarException;
+import io.lockstep.process.log.MemberFiles;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -22,21 +20,33 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The member's side of a {@link JarUpload}. A jar is checked and stored only after its sender has proved the operator's role. */
-public final class JarReceiver implements HttpHandler {
-    private static final Logger LOG = LoggerFactory.getLogger(JarReceiver.class);
+/** The member's side of one route of {@link MemberFiles}. It reads a request only after its sender has proved the operator's role. */
+public final class FileEndpoint implements HttpHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(FileEndpoint.class);
     private static final int MAX_CHALLENGES = 256;
     private static final int UNPROCESSABLE = 422;
 
-    private final StrategyFolder folder;
+    /** Executes an authenticated request. */
+    @FunctionalInterface
+    public interface Action {
+        /**
+         * @param sender for the member's log
+         * @throws IOException with the reason for the sender
+         */
+        byte[] apply(byte[] body, String sender) throws IOException;
+    }
+
+    private final String route;
+    private final Action action;
     private final Supplier<Principals> principals;
     private final LongSupplier cellIdentity;
     private final SecureRandom random = new SecureRandom();
     /** Issued and not yet used, oldest first. Only the status server's thread uses it. */
     private final LinkedHashSet<String> challenges = new LinkedHashSet<>();
 
-    public JarReceiver(StrategyFolder folder, Supplier<Principals> principals, LongSupplier cellIdentity) {
-        this.folder = folder;
+    public FileEndpoint(String route, Action action, Supplier<Principals> principals, LongSupplier cellIdentity) {
+        this.route = route;
+        this.action = action;
         this.principals = principals;
         this.cellIdentity = cellIdentity;
     }
@@ -48,9 +58,13 @@ public final class JarReceiver implements HttpHandler {
             case "PUT" -> {
                 final Principals.Principal sender = authenticate(exchange.getRequestHeaders());
                 // A slow upload must not block /health, which shares the server's thread.
-                Thread.ofVirtual().name("jar-upload").start(() -> receive(exchange, sender));
+                Thread.ofVirtual().name("file-transfer").start(() -> receive(exchange, sender));
             }
-            default -> respond(exchange, HttpURLConnection.HTTP_BAD_METHOD, "use ./lockstep strategy deploy");
+            default ->
+                respond(
+                        exchange,
+                        HttpURLConnection.HTTP_BAD_METHOD,
+                        "use ./lockstep strategy deploy, or ./lockstep bot push");
         }
     }
 
@@ -69,16 +83,16 @@ public final class JarReceiver implements HttpHandler {
     }
 
     private Principals.@Nullable Principal authenticate(Headers headers) {
-        final String challenge = header(headers, JarUpload.CHALLENGE);
+        final String challenge = header(headers, MemberFiles.CHALLENGE);
         if (!challenges.remove(challenge)) {
             return null;
         }
-        final byte[] proof = header(headers, JarUpload.PROOF).getBytes(StandardCharsets.UTF_8);
+        final byte[] proof = header(headers, MemberFiles.PROOF).getBytes(StandardCharsets.UTF_8);
         return principals.get().all().stream()
-                .filter(each -> each.name().equals(header(headers, JarUpload.PRINCIPAL)))
+                .filter(each -> each.name().equals(header(headers, MemberFiles.PRINCIPAL)))
                 .filter(each -> MessageDigest.isEqual(
                         proof,
-                        JarUpload.proof(each, challenge, header(headers, JarUpload.DIGEST))
+                        MemberFiles.proof(each, route, challenge, header(headers, MemberFiles.DIGEST))
                                 .getBytes(StandardCharsets.UTF_8)))
                 .findFirst()
                 .orElse(null);
@@ -87,7 +101,8 @@ public final class JarReceiver implements HttpHandler {
     private void receive(HttpExchange exchange, Principals.@Nullable Principal sender) {
         try (exchange) {
             if (sender == null) {
-                LOG.warn("rejected a strategy jar from {}: authentication failed", exchange.getRemoteAddress());
+                LOG.warn(
+                        "rejected a request for {} from {}: authentication failed", route, exchange.getRemoteAddress());
                 refuse(
                         exchange,
                         HttpURLConnection.HTTP_UNAUTHORIZED,
@@ -98,49 +113,48 @@ public final class JarReceiver implements HttpHandler {
                         HttpURLConnection.HTTP_FORBIDDEN,
                         sender.name() + " has the role " + sender.role() + ", but deploying needs OPERATOR");
             } else {
-                store(exchange, sender.name());
+                execute(exchange, sender.name());
             }
         } catch (IOException e) {
-            LOG.warn("the upload of a strategy jar from {} failed: {}", exchange.getRemoteAddress(), e.getMessage());
+            LOG.warn("the request for {} from {} failed: {}", route, exchange.getRemoteAddress(), e.getMessage());
         }
     }
 
     /** Discards the body first: a client that is still sending would see a reset instead of the reason. */
     private static void refuse(HttpExchange exchange, int status, String reason) throws IOException {
         final byte[] buffer = new byte[8_192];
-        for (int left = JarUpload.MAX_BYTES, length = 0; left > 0 && length >= 0; left -= length) {
+        for (int left = MemberFiles.MAX_BYTES, length = 0; left > 0 && length >= 0; left -= length) {
             length = exchange.getRequestBody().read(buffer);
         }
         respond(exchange, status, reason);
     }
 
-    private void store(HttpExchange exchange, String sender) throws IOException {
-        final byte[] jar = exchange.getRequestBody().readNBytes(JarUpload.MAX_BYTES);
-        if (!JarUpload.digest(jar).equals(header(exchange.getRequestHeaders(), JarUpload.DIGEST))) {
+    private void execute(HttpExchange exchange, String sender) throws IOException {
+        final byte[] body = exchange.getRequestBody().readNBytes(MemberFiles.MAX_BYTES);
+        if (!MemberFiles.digest(body).equals(header(exchange.getRequestHeaders(), MemberFiles.DIGEST))) {
             respond(
                     exchange,
                     HttpURLConnection.HTTP_BAD_REQUEST,
-                    "the jar was damaged in transit, or is larger than " + (JarUpload.MAX_BYTES >> 20) + " MiB");
+                    "the file was damaged in transit, or is larger than " + (MemberFiles.MAX_BYTES >> 20) + " MiB");
             return;
         }
-        final String ids;
+        final byte[] response;
         try {
-            ids = String.join(", ", folder.add(jar));
-        } catch (StrategyJarException e) {
+            response = action.apply(body, sender + " at " + exchange.getRemoteAddress());
+        } catch (IOException e) {
             respond(exchange, UNPROCESSABLE, String.valueOf(e.getMessage()));
             return;
-        } catch (IOException e) {
-            respond(exchange, HttpURLConnection.HTTP_INTERNAL_ERROR, "cannot store the jar: " + e.getMessage());
-            return;
         }
-        LOG.info("{} deployed {} from {}", sender, ids, exchange.getRemoteAddress());
-        respond(exchange, HttpURLConnection.HTTP_OK, ids);
+        respond(exchange, HttpURLConnection.HTTP_OK, "application/octet-stream", response);
     }
 
     private static void respond(HttpExchange exchange, int status, String text) throws IOException {
+        respond(exchange, status, "text/plain; charset=utf-8", (text + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void respond(HttpExchange exchange, int status, String type, byte[] body) throws IOException {
         try (exchange) {
-            final byte[] body = (text + "\n").getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+            exchange.getResponseHeaders().set("Content-Type", type);
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
-import io.lockstep.process.log.JarUpload;
+import io.lockstep.process.log.MemberFiles;
 import io.lockstep.strategies.JarBuilder;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class JarReceiverTest {
+final class FileEndpointTest {
     private static final long CELL = 7;
 
     @TempDir
@@ -61,7 +61,7 @@ final class JarReceiverTest {
         principals = principals("principals");
         folder = new StrategyFolder(directory.resolve("jars").toString(), new KeptStrategies(directory), _ -> {});
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext(JarUpload.ROUTE, new JarReceiver(folder, () -> principals, () -> CELL));
+        new CodeStore(folder, directory).endpoints(() -> principals, () -> CELL).forEach(server::createContext);
         server.start();
         address = "127.0.0.1:" + server.getAddress().getPort();
     }
@@ -76,10 +76,33 @@ final class JarReceiverTest {
         return Principals.read(directory.resolve(name));
     }
 
+    private String sendJar(long cell, Principals.Principal principal, byte[] content) throws IOException {
+        return MemberFiles.text(MemberFiles.send(address, MemberFiles.STRATEGY_JARS, cell, principal, content));
+    }
+
+    private byte[] download(String principal, String digest) throws IOException {
+        return MemberFiles.send(
+                address,
+                MemberFiles.BOT_DOWNLOADS,
+                CELL,
+                principals.require(principal),
+                digest.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void shouldReturnABotPackageOnlyToAnOperator() throws IOException {
+        final String digest = MemberFiles.digest(jar);
+        assertThatThrownBy(() -> download("operator", digest)).hasMessageContaining("has no package");
+        MemberFiles.send(address, MemberFiles.BOT_PACKAGES, CELL, principals.require("operator"), jar);
+        assertThat(download("operator", digest)).isEqualTo(jar);
+        assertThatThrownBy(() -> download("feed", digest)).hasMessageContaining("needs OPERATOR");
+        assertThatThrownBy(() -> download("operator", "../principals")).hasMessageContaining("has no package");
+    }
+
     @Test
     void shouldStoreTheJarOfAnOperatorOnce() throws IOException {
-        final String id = JarUpload.send(address, CELL, principals.require("operator"), jar);
-        assertThat(JarUpload.send(address, CellIdentity.NONE, principals.require("operator"), jar))
+        final String id = sendJar(CELL, principals.require("operator"), jar);
+        assertThat(sendJar(CellIdentity.NONE, principals.require("operator"), jar))
                 .isEqualTo(id)
                 .startsWith("idle@");
         assertThat(folder.ids()).containsExactly(id);
@@ -87,14 +110,13 @@ final class JarReceiverTest {
 
     @Test
     void shouldRefuseOtherRolesSecretsCellsAndFiles() throws IOException {
-        assertThatThrownBy(() -> JarUpload.send(address, CELL, principals.require("feed"), jar))
+        assertThatThrownBy(() -> sendJar(CELL, principals.require("feed"), jar))
                 .hasMessage("feed has the role FEED, but deploying needs OPERATOR");
-        assertThatThrownBy(
-                        () -> JarUpload.send(address, CELL, principals("other").require("operator"), jar))
+        assertThatThrownBy(() -> sendJar(CELL, principals("other").require("operator"), jar))
                 .hasMessageContaining("authentication failed");
-        assertThatThrownBy(() -> JarUpload.send(address, CELL + 1, principals.require("operator"), jar))
+        assertThatThrownBy(() -> sendJar(CELL + 1, principals.require("operator"), jar))
                 .hasMessageContaining("but cell-identity is");
-        assertThatThrownBy(() -> JarUpload.send(address, CELL, principals.require("operator"), new byte[100]))
+        assertThatThrownBy(() -> sendJar(CELL, principals.require("operator"), new byte[100]))
                 .hasMessageContaining("cannot be read as a jar");
         assertThat(directory.resolve("jars")).isEmptyDirectory();
     }
@@ -115,8 +137,9 @@ final class JarReceiverTest {
     }
 
     private HttpURLConnection connect() throws IOException {
-        return (HttpURLConnection)
-                URI.create("http://" + address + JarUpload.ROUTE).toURL().openConnection();
+        return (HttpURLConnection) URI.create("http://" + address + MemberFiles.STRATEGY_JARS)
+                .toURL()
+                .openConnection();
     }
 
     private String challenge() throws IOException {
@@ -129,11 +152,13 @@ final class JarReceiverTest {
     private int put(String challenge, byte[] body) throws IOException {
         final HttpURLConnection connection = connect();
         connection.setRequestMethod("PUT");
-        connection.setRequestProperty(JarUpload.PRINCIPAL, "operator");
-        connection.setRequestProperty(JarUpload.CHALLENGE, challenge);
-        connection.setRequestProperty(JarUpload.DIGEST, JarUpload.digest(jar));
+        connection.setRequestProperty(MemberFiles.PRINCIPAL, "operator");
+        connection.setRequestProperty(MemberFiles.CHALLENGE, challenge);
+        connection.setRequestProperty(MemberFiles.DIGEST, MemberFiles.digest(jar));
         connection.setRequestProperty(
-                JarUpload.PROOF, JarUpload.proof(principals.require("operator"), challenge, JarUpload.digest(jar)));
+                MemberFiles.PROOF,
+                MemberFiles.proof(
+                        principals.require("operator"), MemberFiles.STRATEGY_JARS, challenge, MemberFiles.digest(jar)));
         connection.setDoOutput(true);
         connection.getOutputStream().write(body);
         return connection.getResponseCode();

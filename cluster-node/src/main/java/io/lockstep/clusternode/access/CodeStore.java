@@ -1,0 +1,81 @@
+package io.lockstep.clusternode.access;
+
+import io.lockstep.codecs.Principals;
+import io.lockstep.process.log.MemberFiles;
+import io.lockstep.strategies.StrategyFolder;
+import io.lockstep.strategies.StrategyJarException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The code that operators upload to a member: strategy jars, which it runs, and bot packages, which it only keeps for runners. */
+public final class CodeStore {
+    private static final Logger LOG = LoggerFactory.getLogger(CodeStore.class);
+
+    private final StrategyFolder strategies;
+    private final Path packages;
+
+    public CodeStore(StrategyFolder strategies, Path dataDir) {
+        this.strategies = strategies;
+        packages = dataDir.resolve("bot-packages");
+    }
+
+    /** The handlers for the status server, by route. */
+    public Map<String, FileEndpoint> endpoints(Supplier<Principals> principals, LongSupplier cellIdentity) {
+        return Map.<String, FileEndpoint.Action>of(
+                        MemberFiles.STRATEGY_JARS, this::storeJar,
+                        MemberFiles.BOT_PACKAGES, this::storePackage,
+                        MemberFiles.BOT_DOWNLOADS, (digest, _) -> loadPackage(MemberFiles.text(digest)))
+                .entrySet()
+                .stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        each -> new FileEndpoint(each.getKey(), each.getValue(), principals, cellIdentity)));
+    }
+
+    private byte[] storeJar(byte[] jar, String sender) throws IOException {
+        try {
+            final String ids = String.join(", ", strategies.add(jar));
+            LOG.info("{} deployed {}", sender, ids);
+            return ids.getBytes(StandardCharsets.UTF_8);
+        } catch (StrategyJarException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (IOException e) {
+            throw new IOException("cannot store the jar: " + e.getMessage(), e);
+        }
+    }
+
+    private synchronized byte[] storePackage(byte[] zip, String sender) throws IOException {
+        final String digest = MemberFiles.digest(zip);
+        try {
+            final Path part = Files.createDirectories(packages).resolve("upload.part");
+            Files.write(
+                    part,
+                    zip,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    StandardOpenOption.SYNC);
+            Files.move(part, packages.resolve(digest + ".zip"), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new IOException("cannot store the package in " + packages + ": " + e, e);
+        }
+        LOG.info("{} pushed the bot package {}", sender, digest);
+        return digest.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private byte[] loadPackage(String digest) throws IOException {
+        if (!digest.matches("[0-9a-f]{64}") || Files.notExists(packages.resolve(digest + ".zip"))) {
+            throw new IOException("it has no package with this digest");
+        }
+        return Files.readAllBytes(packages.resolve(digest + ".zip"));
+    }
+}

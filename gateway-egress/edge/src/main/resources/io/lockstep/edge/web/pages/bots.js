@@ -1,0 +1,85 @@
+// @ts-check
+import { confirmed } from '../dialogs.js';
+import { clock, sum, words } from '../format.js';
+import { html } from '../lib.js';
+import { cell, command, may } from '../live.js';
+import { Fetched, Panel, Profit, State } from '../parts.js';
+
+export const channels = { profit: 1000 };
+
+/** @param {Api<'Bot'>} bot */
+const start = ({ name }) => command(`Start ${name}`, 'POST', `/v1/bots/${name}/start`, {});
+
+/** @param {Api<'Bot'>} bot */
+async function stop({ name }) {
+  if (await confirmed(`Stop ${name}?`, 'Its resting orders are cancelled. Its position and protective stops remain.', 'Stop bot')) {
+    await command(`Stop ${name}`, 'POST', `/v1/bots/${name}/stop`);
+  }
+}
+
+/** @param {Api<'Bot'>} bot @param {number} version */
+async function select({ name, isStarted }, version) {
+  if (await confirmed(`Use version ${version} of ${name}?`, isStarted ? 'The bot restarts with it, and keeps its position.' : 'The bot stays stopped.', 'Use version')) {
+    await command(`Roll back ${name}`, 'POST', `/v1/bots/${name}/rollback`, { version });
+  }
+}
+
+/** @param {{name: string}} props */
+function Pnl({ name }) {
+  const rows = (cell.figures.profit?.data ?? []).filter((row) => row.strategy === name);
+  const assets = [...new Set(rows.map((row) => row.asset))];
+  return assets.length === 0 ? '–' : assets.map((asset) => html`<div key=${asset}>
+    <${Profit} value=${sum(rows.filter((row) => row.asset === asset).map((row) => row.profit))} /> <small>${asset}</small></div>`);
+}
+
+/** @param {{bot: Api<'Bot'>, isChosen: boolean}} props */
+function Row({ bot, isChosen }) {
+  const isHeld = bot.state === 'RUNNING' && bot.strategyState && bot.strategyState !== 'RUNNING';
+  return html`<tr class=${isChosen ? 'chosen' : ''}>
+    <td class="wrap"><a href="#bots/${bot.name}">${bot.name}</a></td>
+    <td>${isHeld ? html`<${State} state="PAUSED" text="Strategy ${words(bot.strategyState ?? '').toLowerCase()}" />` : html`<${State} state=${bot.state} />`}</td>
+    <td class="num">${bot.version}</td><td class="wide">${bot.runner ?? '–'}</td><td class="num wide">${bot.restarts}</td>
+    <td class="num wide"><${Pnl} name=${bot.name} /></td>
+    <td class="num">${may('strategies') && (bot.isStarted
+      ? html`<button class="small danger" onClick=${() => stop(bot)}>Stop</button>`
+      : html`<button class="small primary" onClick=${() => start(bot)}>Start</button>`)}</td></tr>`;
+}
+
+/** The list is reversed in CSS, which keeps it scrolled to its newest line. @param {{bot: Api<'Bot'>}} props */
+function Log({ bot }) {
+  const show = (/** @type {Api<'BotLogLine'>[] | undefined} */ lines, /** @type {Problem | undefined} */ problem) => html`
+    <${Panel} title="Log of ${bot.name}" value=${lines} problem=${problem} isEmpty=${lines?.length === 0} why="No runner has reported a line." class="w8">
+      ${bot.state === 'BACKOFF' && html`<p class="verdict bad" role="status">Last failure: ${bot.failure}</p>`}
+      <div class="log" tabindex="0"><div>${lines?.map((line) => html`<p key=${line.timeMicros}><time>${clock(line.timeMicros / 1000)}</time><span>${line.text}</span></p>`)}</div></div>
+    <//>`;
+  return html`<${Fetched} path="/v1/bots/${bot.name}/logs?limit=300" every=${1000} show=${show} />`;
+}
+
+/** @param {{bot: Api<'Bot'>}} props */
+function Versions({ bot }) {
+  return html`<${Panel} title="Versions of ${bot.name}" class="w4"><ul class="lines">${bot.versions.map((each) => html`<li key=${each.number}>
+    <span title=${each.digest}><b>${each.number}</b> <small>${clock(each.pushed)} by ${each.pushedBy}</small></span>
+    ${each.number === bot.version ? html`<small>current</small>` : may('strategies') && html`<button class="small" onClick=${() => select(bot, each.number)}>Use</button>`}</li>`)}</ul><//>`;
+}
+
+/** @param {Api<'Runner'>[] | undefined} runners @param {Problem | undefined} problem */
+const runnerList = (runners, problem) => html`
+  <${Panel} title="Runners" value=${runners} problem=${problem} isEmpty=${runners?.length === 0} why="No runner is connected. Start one with ./lockstep bot runner." class="w4">
+    <ul class="lines">${runners?.map((each) => html`<li key=${each.name}><span><b>${each.name}</b> <small>${each.address}</small></span>
+      <span class="num">${each.bots} ${each.bots === 1 ? 'bot' : 'bots'}</span></li>`)}</ul><//>`;
+
+/** @param {{about?: string}} props the name of the bot whose log is shown */
+export function Page({ about }) {
+  const show = (/** @type {Api<'Bot'>[] | undefined} */ bots, /** @type {Problem | undefined} */ problem) => {
+    const chosen = bots?.find((each) => each.name === about) ?? bots?.[0];
+    return html`<div class="grid">
+      <${Panel} title="Bots" value=${bots} problem=${problem} isEmpty=${bots?.length === 0} class="w8"
+        why="No bot has been pushed. Create one with ./lockstep bot new, and upload it with ./lockstep bot push."><div class="scroll" tabindex="0"><table>
+        <thead><tr><th>Bot</th><th>State</th><th class="num">Version</th><th class="wide">Runner</th><th class="num wide">Restarts</th><th class="num wide">PnL</th><td></td></tr></thead>
+        <tbody>${bots?.map((bot) => html`<${Row} key=${bot.name} bot=${bot} isChosen=${bots.length > 1 && bot === chosen} />`)}</tbody></table></div><//>
+      <${Fetched} path="/v1/runners" every=${2000} show=${runnerList} />
+      ${chosen && html`<${Log} bot=${chosen} /><${Versions} bot=${chosen} />`}
+    </div>`;
+  };
+  return html`<${Fetched} path="/v1/bots" every=${1000} show=${show} />`;
+}

@@ -1,0 +1,148 @@
+package io.lockstep.bots.runner;
+
+import io.lockstep.bots.supervisor.EdgeClient;
+import io.lockstep.codecs.CellIdentity;
+import io.lockstep.edge.bots.Assignments;
+import io.lockstep.edge.bots.BotPackage;
+import io.lockstep.edge.model.Json;
+import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.log.MemberFiles;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+
+/** Starts {@code lockstep bot run} for an assignment. Each bot has a folder with its package, unpacked code, log and process ID. */
+final class BotLauncher {
+    private static final Pattern INHERITED_OPTION = Pattern.compile(
+            "(--add-opens|--sun-misc|--enable-native-access|-Xmx|-Xlog:aot|-XX:\\+Use|-XX:Tiered|-XX:AOTCache=|-Dlockstep\\.(home|log)=).*");
+    private static final String PID = "pid";
+
+    private final RunnerConfig config;
+    private final EdgeClient edge;
+
+    /** @throws IOException if bots cannot run with these settings */
+    BotLauncher(RunnerConfig config, EdgeClient edge) throws IOException {
+        this.config = config;
+        this.edge = edge;
+        checkIsolation();
+        config.principals().read().require(config.principal());
+    }
+
+    private void checkIsolation() throws IOException {
+        if (!config.mayRunBesideGateway()) {
+            KeyIsolation.requireNoGateway(RuntimeDirectory.parents());
+        }
+    }
+
+    /** To be called while this process holds the data directory's lock. */
+    void killOrphans() throws IOException {
+        try (Stream<Path> folders =
+                Files.list(Files.createDirectories(config.dataDir().resolve("bots")))) {
+            for (final Path folder : folders.filter(Files::isDirectory).toList()) {
+                ChildProcess.killOrphan(folder.resolve(PID));
+            }
+        }
+    }
+
+    Path folder(String bot) {
+        return config.dataDir().resolve("bots").resolve(bot);
+    }
+
+    Child launch(Assignments.Bot bot, BotLog log) {
+        return new ChildProcess(() -> prepare(bot), folder(bot.name()).resolve(PID), log);
+    }
+
+    /** The code is unpacked for every start, so that a bot always runs what was pushed. */
+    private ProcessBuilder prepare(Assignments.Bot bot) throws IOException {
+        checkIsolation();
+        final Path folder = Files.createDirectories(folder(bot.name()));
+        final BotPackage content = BotPackage.read(zip(bot, folder.resolve("package.zip")));
+        final Path code = folder.resolve("code");
+        IoUtil.delete(code.toFile(), true);
+        content.unpack(code);
+        final Path principals = folder.resolve("principal");
+        Files.deleteIfExists(principals);
+        Files.createFile(
+                principals, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(
+                principals,
+                KeyIsolation.principalsFile(config.principals().read().require(config.principal())));
+
+        final ProcessBuilder builder =
+                new ProcessBuilder(command(bot, content.manifest(), principals)).directory(code.toFile());
+        final Map<String, String> environment = builder.environment();
+        environment.clear();
+        environment.putAll(KeyIsolation.environment(System.getenv(), config.environment()));
+        if (!config.python().isEmpty()) {
+            environment.put("LOCKSTEP_PYTHON", config.python());
+        }
+        environment.computeIfPresent(
+                "LOCKSTEP_PYTHON", (_, python) -> python.contains("/") ? absolute(python) : python);
+        environment.put("CLASSPATH", System.getProperty("java.class.path"));
+        environment.compute(
+                "LOCKSTEP_HISTORY",
+                (_, given) ->
+                        given == null ? config.dataDir().resolve("history").toString() : absolute(given));
+        return builder;
+    }
+
+    /** A bot has another working directory than its runner. */
+    private static String absolute(String path) {
+        return Path.of(path).toAbsolutePath().toString();
+    }
+
+    /** The cached package lets a bot restart while the edge is down. */
+    private byte[] zip(Assignments.Bot bot, Path cache) throws IOException {
+        final byte[] cached = Files.exists(cache) ? Files.readAllBytes(cache) : new byte[0];
+        if (MemberFiles.digest(cached).equals(bot.digest())) {
+            return cached;
+        }
+        final byte[] zip;
+        try {
+            zip = edge.download("/v1/bot-packages/" + bot.digest());
+        } catch (IOException e) {
+            throw new IOException("cannot download version " + bot.version() + ": " + e.getMessage(), e);
+        }
+        if (!MemberFiles.digest(zip).equals(bot.digest())) {
+            throw new IOException(
+                    "the download of version " + bot.version() + " does not have the digest from the log");
+        }
+        Files.write(cache, zip);
+        return zip;
+    }
+
+    private List<String> command(Assignments.Bot bot, BotPackage.Manifest manifest, Path principals)
+            throws IOException {
+        final List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(INHERITED_OPTION.asMatchPredicate())
+                .forEach(command::add);
+        command.addAll(List.of(
+                "io.lockstep.bots.BotMain", "run", "./" + manifest.entry(), "--name=" + bot.name(), "--keep-stopped"));
+        manifest.params().forEach((name, value) -> command.add("--param=" + name + "=" + value));
+        if (config.isOffline()) {
+            command.add("--offline");
+        }
+        final long cell = config.cluster().cellIdentity();
+        Stream.of(
+                        "members="
+                                + Json.MAPPER.writeValueAsString(
+                                        config.cluster().members()),
+                        "egress-host=" + config.cluster().egressHost(),
+                        "cell-identity=" + (cell == CellIdentity.NONE ? "" : CellIdentity.format(cell)),
+                        "strategies=" + absolute(config.strategies()),
+                        "principals=" + principals,
+                        "principal=" + config.principal())
+                .forEach(setting -> command.add("--set=" + setting));
+        return command;
+    }
+}

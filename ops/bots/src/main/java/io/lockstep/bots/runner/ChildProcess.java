@@ -1,0 +1,116 @@
+package io.lockstep.bots.runner;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** Prepares, starts and awaits a bot's process on a thread of its own. */
+final class ChildProcess implements Child {
+    /** A process that the bot left behind could keep the pipe open. */
+    private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final int SIGNAL_BASE = 128;
+
+    private final Thread thread;
+    private volatile @Nullable Process process;
+    private volatile @Nullable String exit;
+    private boolean isCancelled;
+
+    /** @param preparation may block, for example to download the package */
+    ChildProcess(Callable<ProcessBuilder> preparation, Path pidFile, BotLog log) {
+        thread = Thread.ofVirtual().name("bot").unstarted(() -> exit = run(preparation, pidFile, log));
+        thread.start();
+    }
+
+    private String run(Callable<ProcessBuilder> preparation, Path pidFile, BotLog log) {
+        try {
+            final Process started = start(preparation.call(), pidFile);
+            final Thread reader =
+                    Thread.ofPlatform().daemon().start(() -> log.copy(started.inputReader(StandardCharsets.UTF_8)));
+            final int code = started.waitFor();
+            reader.join(OUTPUT_TIMEOUT);
+            Files.deleteIfExists(pidFile);
+            return code > SIGNAL_BASE ? "ended by signal " + (code - SIGNAL_BASE) : "exit code " + code;
+        } catch (Exception e) {
+            kill();
+            return e.getClass() == IOException.class || e.getCause() instanceof IOException
+                    ? String.valueOf(e.getMessage())
+                    : e.toString();
+        }
+    }
+
+    private synchronized Process start(ProcessBuilder builder, Path pidFile) throws IOException {
+        if (isCancelled) {
+            throw new IOException("cancelled before it started");
+        }
+        final Process started = builder.redirectErrorStream(true).start();
+        process = started;
+        started.getOutputStream().close();
+        Files.writeString(pidFile, identity(started.toHandle()));
+        return started;
+    }
+
+    /** The start time distinguishes a process from a later one with the same number. */
+    private static String identity(ProcessHandle handle) {
+        return handle.pid() + " "
+                + handle.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
+    }
+
+    /** Kills the process that a killed runner has left, which nothing else would stop or upgrade. */
+    static void killOrphan(Path pidFile) throws IOException {
+        try {
+            final String recorded = Files.readString(pidFile);
+            if (recorded.matches("[0-9]{1,18} [1-9][0-9]*")) {
+                ProcessHandle.of(Long.parseLong(recorded.substring(0, recorded.indexOf(' '))))
+                        .filter(handle -> identity(handle).equals(recorded))
+                        .ifPresent(ChildProcess::killTree);
+            }
+            Files.delete(pidFile);
+        } catch (NoSuchFileException _) {
+            // the bot had ended before its runner did
+        }
+    }
+
+    private static void killTree(ProcessHandle handle) {
+        final List<ProcessHandle> descendants = handle.descendants().toList();
+        handle.destroyForcibly();
+        descendants.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    @Override
+    public boolean isRunning() {
+        return process != null;
+    }
+
+    @Override
+    public @Nullable String exit() {
+        return exit;
+    }
+
+    /** It signals the handle, because Process.destroy would also close the pipe, and lose the last lines. */
+    @Override
+    public synchronized void terminate() {
+        isCancelled = true;
+        final Process started = process;
+        if (started != null) {
+            started.toHandle().destroy();
+        } else {
+            thread.interrupt();
+        }
+    }
+
+    @Override
+    public void kill() {
+        final Process started = process;
+        if (started != null) {
+            killTree(started.toHandle());
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.lockstep.bots.supervisor;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lockstep.edge.model.Json;
+import io.lockstep.edge.oidc.OidcSettings;
+import io.lockstep.process.net.Trust;
+import io.lockstep.process.secrets.Secret;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** A client of the edge's API, for the supervisor's commands and for runners. */
+public final class EdgeClient implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /** The edge may have to wait for members that do not respond. */
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(3);
+
+    private static final int COMMAND_ATTEMPTS = 3;
+
+    /** The edge responded with an error. The message is its detail and remedy. */
+    public static final class ProblemException extends IOException {
+        private final int status;
+
+        private ProblemException(int status, String message) {
+            super(message);
+            this.status = status;
+        }
+
+        public int status() {
+            return status;
+        }
+    }
+
+    private final String url;
+    private final String key;
+    private final HttpClient http;
+
+    /**
+     * @param caFile null trusts the JVM's certificates
+     * @throws IOException if an argument is unusable
+     */
+    public EdgeClient(String url, Secret apiKey, @Nullable Path caFile) throws IOException {
+        if (!OidcSettings.isSecure(url)) {
+            throw new IOException("the edge's URL must begin with https:// (http:// only for this machine), but is \""
+                    + url.replaceFirst("#.*", "") + '"');
+        }
+        this.url = URI.create(url).getScheme() + "://" + URI.create(url).getRawAuthority();
+        try {
+            key = apiKey.read();
+        } catch (IOException e) {
+            throw new IOException("no API key: " + e.getMessage() + ". Create one on the dashboard's API keys page", e);
+        }
+        if (!key.matches("[!-~]+")) { // HttpRequest would print the key in its own error
+            throw new IOException("the API key in " + apiKey + " must be one word of ASCII characters");
+        }
+        final HttpClient.Builder builder =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
+        http = (caFile == null ? builder : builder.sslContext(Trust.only(caFile).context())).build();
+    }
+
+    /** The path of a bot. */
+    static String path(String bot) {
+        return "/v1/bots/" + URLEncoder.encode(bot, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    JsonNode get(String path) throws IOException {
+        return json(send(request("GET", path, new byte[0]), TIMEOUT));
+    }
+
+    public <T> T post(String path, Object body, Class<T> response) throws IOException {
+        return Json.MAPPER.treeToValue(json(send(request("POST", path, Json.bytes(body)), TIMEOUT)), response);
+    }
+
+    public byte[] download(String path) throws IOException {
+        return send(request("GET", path, new byte[0]), TRANSFER_TIMEOUT);
+    }
+
+    /** Sends a command, and repeats it under the same idempotency key while its outcome is unknown. */
+    JsonNode command(String method, String path, byte[] body) throws IOException {
+        final HttpRequest.Builder request = request(method, path, body)
+                .header("Idempotency-Key", UUID.randomUUID().toString());
+        for (int attempt = 0; attempt < COMMAND_ATTEMPTS; attempt++) {
+            final JsonNode result = json(send(request, TRANSFER_TIMEOUT));
+            if (!result.path("outcome").asText().equals("unknown")) {
+                return result;
+            }
+        }
+        throw new IOException(
+                "the cell did not respond, so the command may or may not be executed: check with ./lockstep bot list");
+    }
+
+    private HttpRequest.Builder request(String method, String path, byte[] body) {
+        return HttpRequest.newBuilder(URI.create(url + path))
+                .header("Authorization", "Bearer " + key)
+                .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+    }
+
+    /** A request's own timeout would not cover the body of the response. */
+    private byte[] send(HttpRequest.Builder request, Duration timeout) throws IOException {
+        final CompletableFuture<HttpResponse<byte[]>> pending =
+                http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+        try {
+            final HttpResponse<byte[]> response = pending.get(timeout.toSeconds(), TimeUnit.SECONDS);
+            if (response.statusCode() >= 300) {
+                final JsonNode problem = json(response.body());
+                throw new ProblemException(
+                        response.statusCode(),
+                        problem.path("detail").asText() + ". "
+                                + problem.path("remedy").asText());
+            }
+            return response.body();
+        } catch (ExecutionException | TimeoutException e) {
+            pending.cancel(true);
+            throw new IOException(
+                    "no response from the edge at " + url + " (" + (e.getCause() == null ? "timeout" : e.getCause())
+                            + "): check that it runs, and its URL and certificate",
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for the edge");
+        }
+    }
+
+    private JsonNode json(byte[] body) throws IOException {
+        try {
+            final JsonNode tree = Json.MAPPER.readTree(body);
+            if (tree.isObject()) {
+                return tree;
+            }
+        } catch (JsonProcessingException _) {
+            // reported below
+        }
+        throw new IOException(url + " did not respond with JSON: check that it is the edge's URL");
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}
