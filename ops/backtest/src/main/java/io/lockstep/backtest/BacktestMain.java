@@ -14,6 +14,7 @@ import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.Plan;
 import io.lockstep.backtest.search.Search;
+import io.lockstep.backtest.search.SearchPart;
 import io.lockstep.codecs.Release;
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.command.ReadArguments;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,9 @@ public final class BacktestMain implements Callable<Integer> {
     @Mixin
     private final SearchArguments searching = new SearchArguments();
 
+    @Mixin
+    private final SplitArguments split = new SplitArguments();
+
     @Option(
             names = "--progress",
             negatable = true,
@@ -109,6 +114,12 @@ public final class BacktestMain implements Callable<Integer> {
     private int run() throws IOException {
         final Grid grid = Grid.ofAnySize(arguments.parameters);
         final Search.Options searchOptions = searching.options(grid);
+        split.check(searchOptions, arguments.report != null);
+        if (searchOptions != null && split.isMerge()) {
+            return report(Search.merge(
+                    searchOptions,
+                    split.files(spec.commandLine().getParseResult()).readAll()));
+        }
         final Backtest.Span span = Setup.span(arguments);
         final PastMarket market =
                 arguments.bot.open(arguments, () -> cached.open(arguments, span, reading.options(), this::warn));
@@ -155,10 +166,20 @@ public final class BacktestMain implements Callable<Integer> {
 
     private int search(PastMarket market, Plan plan, Search.Options options, Backtest.Span span) throws IOException {
         final int threads = Cores.threads(options.sample(), Search.BYTES_EACH);
-        final Search search;
+        final SplitArguments.Part own = Objects.requireNonNullElse(split.part(), new SplitArguments.Part(0, 1));
+        final SearchPart part;
         try (ProgressReport progress = progress()) {
-            search = Search.run(market, plan, options, span, threads, progress::onSearch);
+            part = Search.runPart(market, plan, options, span, threads, progress::onSearch, own.index(), own.count());
         }
+        if (split.part() == null) {
+            return report(Search.merge(options, List.of(part)));
+        }
+        final Path file = split.files(spec.commandLine().getParseResult()).write(part);
+        spec.commandLine().getErr().println("wrote " + part.trials().size() + " combinations to " + file);
+        return 0;
+    }
+
+    private int report(Search search) throws IOException {
         final PrintWriter out = spec.commandLine().getOut();
         if (arguments.isJson) {
             out.println(SearchJson.of(search, command()));

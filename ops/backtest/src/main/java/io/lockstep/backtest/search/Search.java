@@ -9,6 +9,7 @@ import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.Plan;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,10 @@ public record Search(
             return new Options(grid, Metric.PROFIT, Grid.MOST, 0);
         }
 
+        public List<Map<String, String>> combinations() {
+            return grid.sample(sample, seed);
+        }
+
         public boolean isSampled() {
             return grid.isLargerThan(sample);
         }
@@ -69,13 +74,28 @@ public record Search(
     public static Search run(
             PastMarket market, Plan plan, Options options, Backtest.Span span, int threads, Progress progress)
             throws IOException {
-        final List<Map<String, String>> combinations = options.grid.sample(options.sample, options.seed);
-        final Tally tally = new Tally(combinations.size(), progress);
+        return merge(options, List.of(runPart(market, plan, options, span, threads, progress, 0, 1)));
+    }
+
+    /** Runs every {@code count}-th combination, beginning with number {@code index}. */
+    public static SearchPart runPart(
+            PastMarket market,
+            Plan plan,
+            Options options,
+            Backtest.Span span,
+            int threads,
+            Progress progress,
+            int index,
+            int count)
+            throws IOException {
+        final List<Map<String, String>> combinations = options.combinations();
+        final int size = Math.ceilDiv(combinations.size() - index, count);
+        final Tally tally = new Tally(size, progress);
         final List<Finished> finished;
         try (StepCache cache = new StepCache(market, span.toNs())) {
             final PastMarket cached = new CachedMarket(market, cache);
             final Cores.Work<Finished> backtest = (number, _) -> {
-                final Map<String, String> values = combinations.get(number);
+                final Map<String, String> values = combinations.get(index + number * count);
                 final Result result = Backtest.play(
                                 cached,
                                 List.of(plan.with(values)),
@@ -84,24 +104,43 @@ public record Search(
                                 (_, _, part) -> tally.set(number, part))
                         .getFirst();
                 tally.set(number, 1);
-                return new Finished(Trial.of(number, values, result), result.asset(), result.fromNs(), result.toNs());
+                return new Finished(
+                        Trial.of(index + number * count, values, result),
+                        result.asset(),
+                        result.fromNs(),
+                        result.toNs());
             };
-            finished = Cores.share(combinations.size(), threads, 1, backtest, (_, _) -> {});
+            finished = Cores.share(size, threads, 1, backtest, (_, _) -> {});
         }
-        final List<Trial> trials =
-                new ArrayList<>(finished.stream().map(Finished::trial).toList());
+        final Finished last = finished.getLast();
+        return new SearchPart(
+                index,
+                count,
+                last.asset,
+                last.fromNs,
+                last.toNs,
+                finished.stream().map(Finished::trial).toList(),
+                market.warnings());
+    }
+
+    /** The result does not depend on how the search was split. */
+    public static Search merge(Options options, List<SearchPart> parts) {
+        final List<Trial> trials = new ArrayList<>();
+        parts.forEach(part -> trials.addAll(part.trials()));
+        trials.sort(Comparator.comparingInt(Trial::number));
         final Forward forward = Forward.of(trials);
         trials.sort(bestFirst(options.rankBy));
-        final Finished any = finished.getLast();
+        final SearchPart last = Collections.max(
+                parts, Comparator.comparingInt(part -> part.trials().getLast().number()));
         return new Search(
-                any.asset,
-                any.fromNs,
-                any.toNs,
+                last.asset(),
+                last.fromNs(),
+                last.toNs(),
                 options,
                 trials,
                 forward,
                 Chance.of(trials, trials.getFirst()),
-                market.warnings());
+                last.warnings());
     }
 
     /** An undefined value ranks last. So does a combination without fills where less is better, or it would always win. */

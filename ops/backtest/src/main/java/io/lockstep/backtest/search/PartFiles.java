@@ -1,0 +1,96 @@
+package io.lockstep.backtest.search;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.lockstep.archivetools.metrics.Returns;
+import io.lockstep.codecs.Release;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/**
+ * A directory with the parts of one search, each in a file {@code part-I-of-N.json}.
+ *
+ * @param options those of the command line that influence a result, which all parts must share
+ */
+public record PartFiles(Path directory, Map<String, List<String>> options) {
+    private static final ObjectMapper JSON =
+            JsonMapper.builder().addMixIn(Returns.class, StoredReturns.class).build();
+
+    record Content(String version, Map<String, List<String>> options, SearchPart part) {}
+
+    /** The deflated Sharpe ratio needs the exact moments. */
+    @JsonAutoDetect(
+            fieldVisibility = JsonAutoDetect.Visibility.ANY,
+            getterVisibility = JsonAutoDetect.Visibility.NONE,
+            isGetterVisibility = JsonAutoDetect.Visibility.NONE)
+    abstract static class StoredReturns {
+        @JsonCreator
+        StoredReturns(@JsonProperty("periodNs") long periodNs) {}
+    }
+
+    /** Replaces the file atomically, so a part can be retried. */
+    public Path write(SearchPart part) throws IOException {
+        final Path file = directory.resolve("part-" + part.index() + "-of-" + part.count() + ".json");
+        final Path next = Files.createDirectories(directory).resolve("." + UUID.randomUUID());
+        Files.write(next, JSON.writeValueAsBytes(new Content(Release.VERSION, options, part)));
+        return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** @throws IOException unless the directory has all parts of this search, and no others */
+    public List<SearchPart> readAll() throws IOException {
+        final List<SearchPart> parts = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "part-*-of-*.json")) {
+            for (final Path file : files) {
+                parts.add(read(file));
+            }
+        }
+        final List<Integer> counts =
+                parts.stream().map(SearchPart::count).distinct().sorted().toList();
+        if (counts.size() != 1) {
+            throw new IOException(
+                    counts.isEmpty()
+                            ? directory + " has no file part-I-of-N.json: write them with --part I/N --parts-dir "
+                                    + directory
+                            : directory + " mixes splits into " + counts + " parts: delete the files of all but one");
+        }
+        final Set<Integer> missing =
+                new TreeSet<>(IntStream.range(0, counts.getFirst()).boxed().toList());
+        parts.forEach(part -> missing.remove(part.index()));
+        if (!missing.isEmpty() || parts.size() != counts.getFirst()) {
+            throw new IOException(directory + " must have each of the " + counts.getFirst() + " parts once, but has "
+                    + parts.size() + " files, and lacks the parts " + missing);
+        }
+        return parts;
+    }
+
+    private SearchPart read(Path file) throws IOException {
+        final Content content;
+        try {
+            content = JSON.readValue(file.toFile(), Content.class);
+        } catch (JsonProcessingException e) {
+            throw new IOException(file + " is damaged, or of another version: run that part again", e);
+        }
+        if (content == null || content.part() == null || !Release.VERSION.equals(content.version())) {
+            throw new IOException(file + " was not written by " + Release.NAME + ": run that part again");
+        }
+        if (!options.equals(content.options())) {
+            throw new IOException(file + " is of a search with the options " + content.options() + ", but this one has "
+                    + options + ". Give --merge and every --part the same options");
+        }
+        return content.part();
+    }
+}
