@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import java.util.List;
 import org.slf4j.Logger;
@@ -28,15 +29,27 @@ public final class ProcessLogs extends ContextAwareBase implements Configurator 
     private static final List<String> FILES = List.of("logback-test.xml", "logback.xml");
     private static final List<String> TALKATIVE = List.of("io.netty", "org.apache.curator", "org.apache.zookeeper");
 
+    private static Encoder<ILoggingEvent> encoder(String format) {
+        if (format.equalsIgnoreCase("json")) {
+            return new JsonLogEncoder();
+        }
+        if (!format.isEmpty() && !format.equalsIgnoreCase("text")) {
+            System.err.println(
+                    "warning: LOCKSTEP_LOG_FORMAT must be text or json, but is \"" + format + "\". Logging as text");
+        }
+        final PatternLayoutEncoder text = new PatternLayoutEncoder();
+        text.setPattern(PATTERN);
+        return text;
+    }
+
     @Override
     public ExecutionStatus configure(LoggerContext context) {
         if (System.getProperty(FILE) != null
                 || FILES.stream().anyMatch(file -> ClassLoader.getSystemResource(file) != null)) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
-        final PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        final Encoder<ILoggingEvent> encoder = encoder(System.getenv().getOrDefault("LOCKSTEP_LOG_FORMAT", ""));
         encoder.setContext(context);
-        encoder.setPattern(PATTERN);
         encoder.start();
         final ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
         appender.setContext(context);
