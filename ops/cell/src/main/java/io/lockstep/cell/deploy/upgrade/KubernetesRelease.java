@@ -71,6 +71,7 @@ final class KubernetesRelease implements Platform {
                 .asText()) {
             case "member" -> Group.MEMBER;
             case "gateway" -> Group.GATEWAY;
+            case "feed" -> Group.FEED;
             default -> Group.OTHER;
         };
         return new Unit(

@@ -9,6 +9,7 @@ import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.status.ProcessInfo;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,7 @@ final class Machines implements Platform {
             final Group group = switch (process.kind()) {
                 case MEMBER -> Group.MEMBER;
                 case GATEWAY -> Group.GATEWAY;
+                case FEED -> Group.FEED;
                 default -> Group.OTHER;
             };
             processes.put(new Unit(process.name(), group, true), process);
@@ -66,19 +68,6 @@ final class Machines implements Platform {
         if (restartCommand != null) {
             shell.require(
                     List.of("env", "HOST=" + process.host(), "NAME=" + process.name(), "sh", "-c", restartCommand));
-        } else if (!process.isLocal()) {
-            final String host = process.host().replaceAll("[\\[\\]]", "");
-            shell.require(List.of(
-                    "ssh",
-                    "-o",
-                    "BatchMode=yes",
-                    "--",
-                    host,
-                    "sudo",
-                    "-n",
-                    "systemctl",
-                    "restart",
-                    SystemdUnits.name(process)));
         } else if (child != null) {
             if (!child.destroy()) {
                 throw new IOException(
@@ -86,7 +75,28 @@ final class Machines implements Platform {
             }
             signalled.put(unit, child); // `up` starts it again
         } else {
-            shell.require(List.of("systemctl", "restart", SystemdUnits.name(process)));
+            restartService(process);
+        }
+    }
+
+    private void restartService(DeployedProcess process) throws IOException {
+        final List<String> command = new ArrayList<>();
+        if (!process.isLocal()) {
+            command.addAll(
+                    List.of("ssh", "-o", "BatchMode=yes", "--", process.host().replaceAll("[\\[\\]]", "")));
+        }
+        if (!process.isLocal() || !"root".equals(System.getProperty("user.name"))) {
+            command.addAll(List.of("sudo", "-n"));
+        }
+        command.addAll(List.of("systemctl", "restart", SystemdUnits.name(process)));
+        try {
+            shell.require(command);
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot restart " + process.name() + ": " + e.getMessage()
+                            + ". This needs the services of ./lockstep up --systemd,"
+                            + " and ssh and sudo without a password. For any other set-up, pass --restart-command",
+                    e);
         }
     }
 

@@ -10,6 +10,7 @@ interface Platform {
     enum Group {
         MEMBER,
         GATEWAY,
+        FEED,
         OTHER
     }
 

@@ -6,11 +6,11 @@ import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,10 +19,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Restarts followers, then the leader, then gateways, then the other processes, one at a time. A member is stopped only while all other
+ * Restarts followers, then the leader, then gateways, then feeds and the other processes, one at a time. A member is stopped only while all other
  * members have the committed log, so the cell keeps its majority, and any of them can succeed the leader.
  */
 final class RollingUpgrade {
+    private static final String SYNCED = "SYNCED";
+
+    /** The part of a feed's {@code /status} that matters here. */
+    record FeedBooks(List<Book> books) {
+        record Book(String phase) {}
+    }
+
     @FunctionalInterface
     private interface Obstacle {
         /** Empty if there is none. */
@@ -53,13 +60,17 @@ final class RollingUpgrade {
     int run() throws IOException {
         final List<Platform.Unit> remaining = new ArrayList<>(plan());
         final int count = remaining.size();
+        final Set<Integer> traded = tradedAccounts(group(Platform.Group.GATEWAY));
         while (!remaining.isEmpty()) {
             final Platform.Unit next = inOrder(remaining).getFirst();
             switch (next.group()) {
                 case MEMBER -> restartMember(next);
-                case GATEWAY -> restartGateway(next);
+                case GATEWAY ->
+                    restart(next, tradedAccounts(List.of(next)).isEmpty() ? ", a standby" : ", which trades");
+                case FEED -> restartFeed(next);
                 case OTHER -> restart(next, "");
             }
+            awaitTrading(traded, next.name() + " was restarted");
             remaining.remove(next);
         }
         return count;
@@ -86,7 +97,7 @@ final class RollingUpgrade {
                                 + 1)
                         .orElse(0);
             case GATEWAY -> tradedAccounts(List.of(unit)).size();
-            case OTHER -> 0;
+            case FEED, OTHER -> 0;
         };
     }
 
@@ -130,13 +141,46 @@ final class RollingUpgrade {
         });
     }
 
-    private void restartGateway(Platform.Unit unit) throws IOException {
-        final List<Platform.Unit> gateways = group(Platform.Group.GATEWAY);
-        final Set<Integer> traded = tradedAccounts(gateways);
-        restart(unit, tradedAccounts(List.of(unit)).isEmpty() ? ", a standby" : ", which trades");
+    /** A feed is ready before its books are, and the next feed must not stop until then. */
+    private void restartFeed(Platform.Unit unit) throws IOException {
+        final int synced = Collections.frequency(bookPhases(unit), SYNCED);
+        restart(unit, "");
         await(unit.name() + " was restarted", () -> {
+            final List<String> phases = bookPhases(unit);
+            final int now = Collections.frequency(phases, SYNCED);
+            return now >= synced || (now > 0 && now == phases.size())
+                    ? Optional.empty()
+                    : Optional.of("it has " + now + " books in sync instead of " + synced);
+        });
+    }
+
+    private List<String> bookPhases(Platform.Unit feed) throws IOException {
+        return platform
+                .status(feed)
+                .flatMap(json -> StatusJson.read(json, FeedBooks.class))
+                .map(FeedBooks::books)
+                .orElse(List.of())
+                .stream()
+                .map(FeedBooks.Book::phase)
+                .toList();
+    }
+
+    /** Waits until these accounts are traded again, except those that new settings have removed from every gateway. */
+    private void awaitTrading(Set<Integer> traded, String outcome) throws IOException {
+        await(outcome, () -> {
             final Set<Integer> idle = new TreeSet<>(traded);
-            idle.removeAll(tradedAccounts(gateways));
+            final Set<Integer> configured = new TreeSet<>();
+            for (final Platform.Unit gateway : group(Platform.Group.GATEWAY)) {
+                final List<GatewayStatus.Account> accounts = accounts(gateway);
+                configured.addAll(
+                        accounts.isEmpty()
+                                ? traded
+                                : accounts.stream()
+                                        .map(GatewayStatus.Account::id)
+                                        .toList());
+                accounts.stream().filter(GatewayStatus.Account::trading).forEach(account -> idle.remove(account.id()));
+            }
+            idle.retainAll(configured);
             return idle.isEmpty() ? Optional.empty() : Optional.of("no gateway trades the accounts " + idle);
         });
     }
@@ -180,12 +224,18 @@ final class RollingUpgrade {
                 .max(Comparator.comparingLong(leader -> leader.getValue().leadershipTerm()));
     }
 
+    /** Empty while the gateway is down or starting. */
+    private List<GatewayStatus.Account> accounts(Platform.Unit gateway) throws IOException {
+        return platform.status(gateway)
+                .flatMap(json -> StatusJson.read(json, GatewayStatus.class))
+                .map(GatewayStatus::accounts)
+                .orElse(List.of());
+    }
+
     private Set<Integer> tradedAccounts(List<Platform.Unit> gateways) throws IOException {
         final Set<Integer> accounts = new TreeSet<>();
         for (final Platform.Unit gateway : gateways) {
-            platform.status(gateway).flatMap(json -> StatusJson.read(json, GatewayStatus.class)).stream()
-                    .flatMap(status ->
-                            Objects.requireNonNullElse(status.accounts(), List.<GatewayStatus.Account>of()).stream())
+            accounts(gateway).stream()
                     .filter(GatewayStatus.Account::trading)
                     .forEach(account -> accounts.add(account.id()));
         }

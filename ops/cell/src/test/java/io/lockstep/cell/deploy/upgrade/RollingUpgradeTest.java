@@ -23,12 +23,14 @@ final class RollingUpgradeTest {
         private final Set<String> lagging = new HashSet<>();
         private String leader = "member-0";
         private String trader = "gateway-1";
+        private int account = 7;
+        private String bookPhase = "SYNCED";
         private Consumer<String> onRestart = _ -> {};
 
         @Override
         public List<Unit> units() {
             return List.of(
-                    new Unit("feed-1", Group.OTHER, true),
+                    new Unit("feed-1", Group.FEED, true),
                     new Unit("edge", Group.OTHER, false),
                     new Unit("gateway-1", Group.GATEWAY, true),
                     new Unit("gateway-2", Group.GATEWAY, true),
@@ -40,14 +42,14 @@ final class RollingUpgradeTest {
         @Override
         public Optional<String> status(Unit unit) {
             final String name = unit.name();
-            return Optional.of(
-                            unit.group() == Group.GATEWAY
-                                    ? "{\"accounts\":[{\"id\":7,\"trading\":%s}]}".formatted(name.equals(trader))
-                                    : "{\"role\":\"%s\",\"commitPosition\":100,\"position\":%d}"
-                                            .formatted(
-                                                    name.equals(leader) ? "LEADER" : "FOLLOWER",
-                                                    lagging.contains(name) ? 50 : 100))
-                    .filter(_ -> !down.contains(name));
+            final String json = switch (unit.group()) {
+                case GATEWAY -> "{\"accounts\":[{\"id\":%d,\"trading\":%s}]}".formatted(account, name.equals(trader));
+                case FEED -> "{\"books\":[{\"phase\":\"%s\"}]}".formatted(bookPhase);
+                case MEMBER, OTHER ->
+                    "{\"role\":\"%s\",\"commitPosition\":100,\"position\":%d}"
+                            .formatted(name.equals(leader) ? "LEADER" : "FOLLOWER", lagging.contains(name) ? 50 : 100);
+            };
+            return Optional.of(json).filter(_ -> !down.contains(name));
         }
 
         @Override
@@ -106,6 +108,30 @@ final class RollingUpgradeTest {
 
         assertThatThrownBy(this::upgrade).hasMessageContaining("member-1 was restarted, and after 0 s it is not ready");
         assertThat(cell.restarted).containsExactly("member-1");
+    }
+
+    @Test
+    void shouldStopIfTradingEndsWithTheLeadersRestart() {
+        cell.onRestart = name -> cell.trader = name.equals(cell.leader) ? "" : cell.trader;
+
+        assertThatThrownBy(this::upgrade).hasMessageContaining("no gateway trades the accounts [7]");
+        assertThat(cell.restarted).endsWith("member-0");
+    }
+
+    @Test
+    void shouldNotWaitForAnAccountThatWasRemoved() throws IOException {
+        cell.onRestart = name -> cell.account = name.equals("gateway-1") ? 8 : cell.account;
+        upgrade();
+
+        assertThat(cell.restarted).endsWith("feed-1");
+    }
+
+    @Test
+    void shouldWaitForTheBooksOfAFeed() {
+        cell.onRestart = name -> cell.bookPhase = name.equals("feed-1") ? "BUFFERING" : "SYNCED";
+
+        assertThatThrownBy(this::upgrade)
+                .hasMessageContainingAll("feed-1 was restarted", "0 books in sync instead of 1");
     }
 
     @Test
