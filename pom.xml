@@ -31,6 +31,7 @@
     <module>gateway-egress/connect</module>
     <module>ops/backtest</module>
     <module>ops/bots</module>
+    <module>ops/offsite</module>
     <module>ops/cli</module>
     <module>ops/cell</module>
     <module>chaos-tests</module>
@@ -53,6 +54,7 @@
     <arrow.version>19.0.0</arrow.version>
     <commons-io.version>2.20.0</commons-io.version>
     <config.version>1.4.9</config.version>
+    <aws.version>2.59.7</aws.version>
     <curator.version>5.9.0</curator.version>
     <dropwizard.version>4.1.12.1</dropwizard.version>
     <flyway.version>13.13.0</flyway.version>
@@ -144,6 +146,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>chaos-tests</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>offsite</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>connect</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId><version>${project.version}</version></dependency>
 

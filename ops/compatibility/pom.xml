@@ -12,6 +12,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>cell</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>benchmarks</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>offsite</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>connect</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

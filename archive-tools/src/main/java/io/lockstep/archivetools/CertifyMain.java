@@ -1,5 +1,6 @@
 package io.lockstep.archivetools;
 
+import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.archivetools.verify.MemberReplay;
 import io.lockstep.archivetools.verify.Verification;
 import io.lockstep.codecs.FileErrors;
@@ -31,9 +32,11 @@ import picocli.CommandLine.Option;
 public final class CertifyMain implements Callable<Integer> {
     @Option(
             names = "--data-dir",
+            converter = RemoteLog.Converter.class,
             defaultValue = "data",
             paramLabel = "DIR",
-            description = "The directory that contains node-0, node-1, …, or one of these (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The directory that contains node-0, node-1, …, one of these, or s3://BUCKET/PREFIX (default: ${DEFAULT-VALUE}).")
     @SuppressWarnings("NullAway.Init")
     private Path dataDir;
 

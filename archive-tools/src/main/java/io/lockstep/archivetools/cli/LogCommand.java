@@ -7,6 +7,7 @@ import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.log.LogTypes;
 import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.MemberLog;
+import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.archivetools.print.LogFilter;
 import io.lockstep.archivetools.print.LogPrinter;
 import io.lockstep.archivetools.print.ShardFilter;
@@ -49,10 +50,11 @@ import picocli.CommandLine.Spec;
 public final class LogCommand implements Callable<Integer> {
     @Option(
             names = "--data-dir",
+            converter = RemoteLog.Converter.class,
             defaultValue = "data",
             paramLabel = "DIR",
             description =
-                    "A member's directory, or the directory that contains node-0, node-1, … (default: ${DEFAULT-VALUE}).")
+                    "A member's directory, the directory that contains node-0, node-1, …, or s3://BUCKET/PREFIX (default: ${DEFAULT-VALUE}).")
     @SuppressWarnings("NullAway.Init")
     private Path dataDir;
 

@@ -1,6 +1,7 @@
 package io.lockstep.archivetools.cli;
 
 import io.lockstep.archivetools.history.History;
+import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.archivetools.range.LogPoint;
 import io.lockstep.archivetools.range.LogRange;
 import java.io.IOException;
@@ -14,10 +15,11 @@ import picocli.CommandLine.Option;
 final class LogSource {
     @Option(
             names = "--data-dir",
+            converter = RemoteLog.Converter.class,
             defaultValue = "data",
             paramLabel = "DIR",
             description =
-                    "A member's directory, or the directory that contains node-0, node-1, … (default: ${DEFAULT-VALUE}).")
+                    "A member's directory, the directory that contains node-0, node-1, …, or s3://BUCKET/PREFIX (default: ${DEFAULT-VALUE}).")
     private Path dataDir = Path.of("data");
 
     @Option(

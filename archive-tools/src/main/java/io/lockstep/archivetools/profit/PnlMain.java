@@ -7,6 +7,7 @@ import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.MemberLog;
+import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
 import io.lockstep.events.Event;
@@ -47,10 +48,11 @@ import picocli.CommandLine.Spec;
 public final class PnlMain implements Callable<Integer> {
     @Option(
             names = "--data-dir",
+            converter = RemoteLog.Converter.class,
             defaultValue = "data",
             paramLabel = "DIR",
             description =
-                    "A member's directory, or the directory that contains node-0, node-1, … (default: ${DEFAULT-VALUE}).")
+                    "A member's directory, the directory that contains node-0, node-1, …, or s3://BUCKET/PREFIX (default: ${DEFAULT-VALUE}).")
     private Path dataDir = Path.of("data");
 
     @Option(names = "--from", paramLabel = "DAY", description = "First day, such as 2026-11-21 (UTC).")

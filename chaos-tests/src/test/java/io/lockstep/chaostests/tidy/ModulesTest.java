@@ -48,6 +48,7 @@ final class ModulesTest {
          state-machine strategies venue-simulator
         ops/bots: archive-tools backtest codecs commands edge gateway-egress gateway-ingress history process python state-machine\
          strategies
+        ops/offsite: archive-tools cluster-node codecs process
         ops/cli: cluster-node codecs gateway-egress gateway-ingress
         ops/cell: archive-tools backtest bots cli cluster-node codecs edge events gateway-egress gateway-ingress history market-files\
          process python state-machine strategies venue-simulator

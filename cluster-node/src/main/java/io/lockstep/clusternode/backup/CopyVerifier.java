@@ -13,7 +13,7 @@ import java.util.List;
 import org.agrona.collections.MutableLong;
 
 /** Checks that a member can start from a copy: its last snapshot and its log are present, and every frame is intact. */
-final class CopyVerifier {
+public final class CopyVerifier {
     private CopyVerifier() {}
 
     /**
@@ -22,7 +22,7 @@ final class CopyVerifier {
      * @return the log
      * @throws IOException that names what is damaged or missing
      */
-    static Recording check(Path copy) throws IOException {
+    public static Recording check(Path copy) throws IOException {
         final File archive = copy.resolve("archive").toFile();
         try (RecordingLog raft = new RecordingLog(copy.resolve("cluster").toFile(), false)) {
             long snapshotPosition = 0;

@@ -30,6 +30,7 @@ final class ReferencePagesTest {
             "edge",
             "connect",
             "notify",
+            "offsite",
             "calc",
             "runner",
             "operator",

@@ -102,6 +102,7 @@ public record Deployment(
         all.addAll(numbered(config, "feeds", ProcessKind.FEED, MAX_FEED_ID));
         all.addAll(numbered(config, "gateways", ProcessKind.GATEWAY, MAX_GATEWAY_ID));
         all.addAll(single(config, "backup", ProcessKind.BACKUP));
+        all.addAll(single(config, "offsite", ProcessKind.OFFSITE));
         all.addAll(single(config, "edge", ProcessKind.EDGE));
         all.addAll(listed(config, "connectors", ProcessKind.CONNECT, 1));
         return List.copyOf(all);

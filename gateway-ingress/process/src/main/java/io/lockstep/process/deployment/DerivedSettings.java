@@ -57,6 +57,7 @@ public final class DerivedSettings {
     private void deriveCommon(String section) {
         derived.put("members", addresses(ProcessKind.MEMBER));
         derived.put("backup", String.join("", addresses(ProcessKind.BACKUP)));
+        derived.put("backup-dir", deployment.dataDir().resolve("backup").toString());
         derived.put("cell-identity", CellIdentity.format(deployment.cellIdentity()));
         derived.put("create-before", Objects.toString(deployment.createBefore(), ""));
         derived.put("principals", deployment.secrets());
@@ -129,7 +130,7 @@ public final class DerivedSettings {
                 derived.put("port", process.address().port());
             }
             case EDGE -> deriveEdge(process);
-            case MEMBER, BACKUP, CONNECT -> {}
+            case MEMBER, BACKUP, OFFSITE, CONNECT -> {}
         }
     }
 

@@ -9,6 +9,7 @@ public enum ProcessKind {
     FEED("feed", "feed", 0),
     GATEWAY("gateway", "gateway", 0),
     BACKUP("backup", "node", 6),
+    OFFSITE("offsite", "offsite", 0),
     EDGE("edge", "edge", 0),
     CONNECT("connect", "connect", 0);
 

@@ -88,9 +88,10 @@ final class NewCellTest {
                     TimeUnit.MINUTES)) {
                 started.get();
             }
-            assertThat(Cli.run(new StatusMain(), "--config", config, "--wait", "90s")
+            assertThat(Cli.run(new StatusMain(), "--config", config, "--wait", "90s", "--processes-only")
                             .expect(0))
                     .contains("LEADER", "FOLLOWER");
+            assertThat(Cli.run(new StatusMain(), "--config", config).expect(1)).contains("NOT READY");
             Cli.run(new CommandMain(), "--config", config, "--set", "timeout=60s", "checkpoint")
                     .expect(0);
             assertThat(Cli.run(new DoctorMain(), "--config", config).output())

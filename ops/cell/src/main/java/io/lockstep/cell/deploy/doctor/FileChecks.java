@@ -69,6 +69,7 @@ final class FileChecks {
             case FEED -> FeedConfig.load(file, List.of("source-id=" + process.id(), egress));
             case VENUE -> VenueConfig.load(file, List.of());
             case EDGE -> EdgeConfig.load(file, List.of(egress));
+            case OFFSITE -> ConfigFiles.load(process.kind().section(), file, List.of());
             case CONNECT -> ConfigFiles.load(process.kind().section(), file, List.of(egress));
         }
     }

@@ -14,26 +14,27 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state of all processes of a deployment, as {@code status --json} prints it.
  *
- * @param ready whether no process is down or not ready
+ * @param ready whether {@code processesReady} holds, and there are no {@code obstacles}
+ * @param processesReady whether there is a leader, and no process is down or not ready
+ * @param obstacles why the cell cannot trade, apart from halts
  * @param leader null if there is none
- * @param restrictions the scopes that are halted or reduce-only, with the cause
+ * @param restrictions the scopes that are halted or reduce-only, and other parts of the cell that do not trade
  */
 public record CellStatus(
         String name,
         String cellIdentity,
         boolean ready,
+        boolean processesReady,
+        List<String> obstacles,
         @Nullable String leader,
         List<String> restrictions,
         List<Row> processes) {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern RESTRICTION =
-            Pattern.compile("(?m)^lockstep_trading_restriction\\{scope=\"(.*?)\",state=\"(.*?)\",cause=\"(.*?)\"");
 
     /** @param status the process's own {@code /status}; null if it does not respond */
     public record Row(
@@ -50,20 +51,27 @@ public record CellStatus(
         final Optional<Row> leader = rows.stream()
                 .filter(row -> field(row, "role").equals("LEADER"))
                 .max(Comparator.comparingLong(row -> Long.parseLong(field(row, "leadershipTerm"))));
-        final String metrics = leader.flatMap(
-                        row -> client.body(deployment.processes().get(rows.indexOf(row)), "/metrics"))
-                .orElse("");
+        final TradingState trading = new TradingState(
+                leader.flatMap(row -> client.body(deployment.processes().get(rows.indexOf(row)), "/metrics"))
+                        .orElse(null),
+                rows);
+        final boolean processesReady =
+                leader.isPresent() && rows.stream().noneMatch(row -> row.state().isFaulty());
+        final List<String> obstacles = leader.isPresent() ? trading.obstacles() : List.of();
         return new CellStatus(
                 deployment.name(),
                 leader.map(row -> field(row, "cellIdentity")).orElse(CellIdentity.format(deployment.cellIdentity())),
-                leader.isPresent() && rows.stream().noneMatch(row -> row.state().isFaulty()),
+                processesReady && obstacles.isEmpty(),
+                processesReady,
+                obstacles,
                 leader.map(Row::name).orElse(null),
-                RESTRICTION
-                        .matcher(metrics)
-                        .results()
-                        .map(match -> match.group(1) + " is " + match.group(2) + " (" + match.group(3) + ")")
-                        .toList(),
+                trading.restrictions(),
                 rows);
+    }
+
+    /** False once the cell is known to have shards. */
+    public boolean mayBeNew() {
+        return obstacles.contains(TradingState.NO_ACCOUNTS) || obstacles.contains(TradingState.NO_METRICS);
     }
 
     private static String field(Row row, String name) {
@@ -103,7 +111,7 @@ public record CellStatus(
                                 status.path("leadershipTerm"),
                                 status.path("position"),
                                 status.path("openOrders"));
-            case BACKUP -> "position " + status.path("position");
+            case BACKUP, OFFSITE -> "position " + status.path("position");
             case GATEWAY ->
                 "trades %d of %d accounts, %s orders sent, %d in doubt"
                         .formatted(
@@ -135,6 +143,7 @@ public record CellStatus(
                 row.state().name().toLowerCase(Locale.ROOT).replace('_', ' '),
                 row.summary())));
         TextTable.write(table, table.getFirst().size(), lines);
+        obstacles.forEach(obstacle -> lines.accept("cannot trade: " + obstacle));
         restrictions.forEach(restriction -> lines.accept("trading: " + restriction));
         processes.forEach(row -> row.warnings().forEach(warning -> lines.accept(row.name() + ": " + warning)));
     }

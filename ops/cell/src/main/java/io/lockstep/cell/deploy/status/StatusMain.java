@@ -18,7 +18,11 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = "Shows every process of the deployment on all machines, the leader, and any trading halts.",
-        footer = {"", "Exit codes: 0 all processes are ready, 1 some are not, 2 invalid options or settings."})
+        footer = {
+            "",
+            "Exit codes: 0 the cell is ready: all processes are, its accounts are traded, and it has market data; 1 it is not; 2 invalid"
+                    + " options or settings. A halt is listed, and does not change the exit code."
+        })
 public final class StatusMain extends DeploymentCommand {
     @Option(names = "--json", description = "Print JSON, which includes each process's own status.")
     private boolean isJson;
@@ -27,8 +31,18 @@ public final class StatusMain extends DeploymentCommand {
             names = "--wait",
             paramLabel = "DURATION",
             converter = Durations.class,
-            description = "Wait up to this long for all processes to be ready, such as 90s.")
+            description = "Wait up to this long for the cell to be ready, such as 90s.")
     private Duration timeout = Duration.ZERO;
+
+    @Option(
+            names = "--processes-only",
+            description =
+                    "For --wait and the exit code, only the processes must be ready. Use it before the first command apply.")
+    private boolean checksOnlyProcesses;
+
+    private boolean isSatisfied(CellStatus status) {
+        return checksOnlyProcesses ? status.processesReady() : status.ready();
+    }
 
     public static void main(String[] args) {
         System.exit(new CommandLine(new StatusMain()).execute(args));
@@ -40,7 +54,7 @@ public final class StatusMain extends DeploymentCommand {
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
         try (StatusClient client = new StatusClient(deployment)) {
             CellStatus status = CellStatus.query(deployment, client);
-            while (!status.ready() && System.nanoTime() - deadlineNs < 0) {
+            while (!isSatisfied(status) && System.nanoTime() - deadlineNs < 0) {
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
                 status = CellStatus.query(deployment, client);
             }
@@ -48,11 +62,11 @@ public final class StatusMain extends DeploymentCommand {
                 print(JsonOutput.of(status));
             } else {
                 status.print(this::print);
-                if (!status.ready()) {
+                if (!status.processesReady()) {
                     print("To find the cause, run ./lockstep doctor on the machine of a process that is not ready.");
                 }
             }
-            return status.ready() ? 0 : 1;
+            return isSatisfied(status) ? 0 : 1;
         }
     }
 }

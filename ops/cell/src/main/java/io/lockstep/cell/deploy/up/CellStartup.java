@@ -16,55 +16,81 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Waits until the cell is ready, gives a new paper cell its shards and strategies, and prints the status. */
+/** Waits until all processes are ready, gives a new paper cell its shards and strategies, and prints the status. */
 record CellStartup(Launcher launcher, Consumer<String> lines) {
     private static final long POLL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final Duration APPLY_TIMEOUT = Duration.ofMinutes(5);
 
-    /** @return whether the cell became ready before it was told to stop */
+    /** After this time, the status is printed with the reasons why the cell cannot trade. */
+    private static final long TRADING_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
+
+    /** @return whether the processes became ready before it was told to stop */
     boolean await(BooleanSupplier isStopping) {
-        final Deployment deployment = launcher.deployment();
-        try (StatusClient client = new StatusClient(deployment)) {
-            long reportNs = System.nanoTime() + REPORT_NS;
-            while (!isStopping.getAsBoolean()) {
-                final CellStatus status = CellStatus.query(deployment, client);
-                if (status.ready()) {
-                    applyCellIfNew(deployment);
-                    CellStatus.query(deployment, client).print(lines);
+        try (StatusClient client = new StatusClient(launcher.deployment())) {
+            CellStatus status = awaitProcesses(client, isStopping);
+            if (!status.processesReady()) {
+                return false;
+            }
+            final boolean willTrade = status.ready() || configureIfNew(status);
+            final long startNs = System.nanoTime();
+            while (willTrade && !status.ready() && System.nanoTime() - startNs < TRADING_TIMEOUT_NS) {
+                if (isStopping.getAsBoolean()) {
                     return true;
                 }
-                if (System.nanoTime() - reportNs > 0) {
-                    reportNs += REPORT_NS;
-                    lines.accept("waiting for "
-                            + status.processes().stream()
-                                    .filter(row -> row.state().isFaulty())
-                                    .map(row -> row.name() + " at " + row.address())
-                                    .collect(Collectors.joining(", ")));
-                }
                 LockSupport.parkNanos(POLL_NS);
+                status = CellStatus.query(launcher.deployment(), client);
             }
-            return false;
+            status.print(lines);
+            return true;
         }
     }
 
-    /** Only the machine of member 0 does it. Strategies that trade at an exchange are always started by a person. */
-    private void applyCellIfNew(Deployment deployment) {
-        if (!deployment.all(ProcessKind.MEMBER).getFirst().isLocal()) {
-            return;
+    private CellStatus awaitProcesses(StatusClient client, BooleanSupplier isStopping) {
+        long reportNs = System.nanoTime() + REPORT_NS;
+        while (true) {
+            final CellStatus status = CellStatus.query(launcher.deployment(), client);
+            if (status.processesReady() || isStopping.getAsBoolean()) {
+                return status;
+            }
+            if (System.nanoTime() - reportNs > 0) {
+                reportNs += REPORT_NS;
+                final String faulty = status.processes().stream()
+                        .filter(row -> row.state().isFaulty())
+                        .map(row -> row.name() + " at " + row.address())
+                        .collect(Collectors.joining(", "));
+                lines.accept("waiting for " + (faulty.isEmpty() ? "a leader" : faulty));
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+    }
+
+    /**
+     * Only the machine of member 0 applies the section {@code cell}. Strategies that trade at an exchange are always started by a person.
+     *
+     * @return false if the cell needs a person before it can trade
+     */
+    private boolean configureIfNew(CellStatus status) {
+        final Deployment deployment = launcher.deployment();
+        if (!status.mayBeNew()) {
+            return true;
         }
         try {
             if (!isOnPaper(deployment)) {
                 lines.accept(
                         "the cell is not on the paper venue, so its strategies are started only by ./lockstep command apply");
-                return;
+                return false;
             }
-            Shell.withTimeout(APPLY_TIMEOUT)
-                    .require(launcher.applyIfNew())
-                    .lines()
-                    .forEach(lines);
+            if (deployment.all(ProcessKind.MEMBER).getFirst().isLocal()) {
+                Shell.withTimeout(APPLY_TIMEOUT)
+                        .require(launcher.applyIfNew())
+                        .lines()
+                        .forEach(lines);
+            }
+            return true;
         } catch (IOException | ConfigException e) {
             lines.accept("the section cell was not applied; run ./lockstep command apply. " + e.getMessage());
+            return false;
         }
     }
 

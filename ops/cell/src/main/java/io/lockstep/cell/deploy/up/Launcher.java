@@ -37,7 +37,7 @@ public record Launcher(Deployment deployment) {
                                 deployment.dataDirOf(process).toString());
                     case CONNECT ->
                         List.of("--set", "http-port=" + process.status().port());
-                    case VENUE, EDGE -> List.<String>of();
+                    case VENUE, OFFSITE, EDGE -> List.<String>of();
                 });
         return lockstep(arguments);
     }

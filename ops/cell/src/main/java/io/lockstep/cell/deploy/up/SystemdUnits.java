@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Installs and starts one systemd service for each process of this machine. */
 public final class SystemdUnits {
@@ -100,7 +101,7 @@ public final class SystemdUnits {
         final List<Path> owned = new ArrayList<>(List.of(Files.createDirectories(deployment.dataDir())));
         deployment.secretsDirectory().ifPresent(owned::add);
         for (final Path directory : owned) {
-            if (!Files.getOwner(directory).equals(owner)) {
+            if (!belongsTo(directory, owner)) {
                 shell.require(List.of("chown", "-R", user, directory.toString()));
                 lines.accept(directory + " now belongs to the user " + user);
             }
@@ -113,6 +114,18 @@ public final class SystemdUnits {
         shell.require(List.of("systemctl", "daemon-reload"));
         shell.require(enable);
         lines.accept("the services are enabled and started. Their logs: journalctl -u 'lockstep-*'");
+    }
+
+    /** Also checks the entries, because root may have restored a member into the user's directory. */
+    private static boolean belongsTo(Path directory, UserPrincipal owner) throws IOException {
+        try (Stream<Path> files = Files.walk(directory, 1)) {
+            for (final Path file : files.toList()) {
+                if (!Files.getOwner(file).equals(owner)) {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 
     private UserPrincipal owner() throws IOException {

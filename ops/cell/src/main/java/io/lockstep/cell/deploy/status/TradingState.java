@@ -1,0 +1,115 @@
+package io.lockstep.cell.deploy.status;
+
+import io.lockstep.gatewayegress.GatewayStatus;
+import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.status.StatusJson;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Whether a cell can trade. A gateway's own readiness does not show this, because a standby is ready too. */
+final class TradingState {
+    static final String NO_ACCOUNTS = "the cell has no shards yet; ./lockstep command apply creates them";
+    static final String NO_METRICS = "the leader did not return its metrics, so the state of trading is unknown";
+
+    private static final Pattern ACCOUNT = Pattern.compile("(?m)^lockstep_account_leased\\{account=\"(\\d+)\"");
+    private static final Pattern BOOK =
+            Pattern.compile("(?m)^lockstep_market_data_state\\{instrument=\"(.*?)\",state=\"SYNCED\",?} (\\d)");
+    private static final Pattern RESTRICTION =
+            Pattern.compile("(?m)^lockstep_trading_restriction\\{scope=\"(.*?)\",state=\"(.*?)\",cause=\"(.*?)\"");
+
+    private final @Nullable String metrics;
+
+    /** For each account of the cell, its state at every gateway that is configured for it. */
+    private final Map<Integer, Map<String, GatewayStatus.Account>> accounts = new TreeMap<>();
+
+    /** @param metrics the leader's; null if it did not return them */
+    TradingState(@Nullable String metrics, List<CellStatus.Row> processes) {
+        this.metrics = metrics;
+        samples(ACCOUNT).forEach(sample -> accounts.put(Integer.valueOf(sample.group(1)), new LinkedHashMap<>()));
+        for (final CellStatus.Row row : processes) {
+            if (row.kind().equals(ProcessKind.GATEWAY.label()) && row.status() != null) {
+                StatusJson.read(row.status().toString(), GatewayStatus.class).map(GatewayStatus::accounts).stream()
+                        .flatMap(List::stream)
+                        .forEach(account -> Optional.ofNullable(accounts.get(account.id()))
+                                .ifPresent(gateways -> gateways.put(row.name(), account)));
+            }
+        }
+    }
+
+    private Stream<MatchResult> samples(Pattern metric) {
+        return metric.matcher(Objects.toString(metrics, "")).results();
+    }
+
+    /** Empty if every account that has a gateway is traded, and the engine has market data. */
+    List<String> obstacles() {
+        if (metrics == null) {
+            return List.of(NO_METRICS);
+        }
+        if (accounts.isEmpty()) {
+            return List.of(NO_ACCOUNTS);
+        }
+        final List<String> obstacles = new ArrayList<>();
+        if (accounts.values().stream().allMatch(Map::isEmpty)) {
+            obstacles.add("no running gateway is configured for any of the accounts " + accounts.keySet());
+        }
+        accounts.forEach((id, gateways) -> {
+            if (!gateways.isEmpty()
+                    && gateways.values().stream()
+                            .allMatch(account -> cause(account).isPresent())) {
+                obstacles.add("no gateway trades account " + id + ": "
+                        + gateways.entrySet().stream()
+                                .map(gateway -> gateway.getKey() + " "
+                                        + cause(gateway.getValue()).orElseThrow())
+                                .collect(Collectors.joining("; ")));
+            }
+        });
+        if (samples(BOOK).noneMatch(book -> book.group(2).equals("1"))) {
+            obstacles.add("no order book is in sync; check the feeds");
+        }
+        return obstacles;
+    }
+
+    /** Why a gateway sends no orders for an account; empty if it does. */
+    private static Optional<String> cause(GatewayStatus.Account account) {
+        if (!account.venue().up()) {
+            return Optional.of("is not connected to the venue");
+        }
+        if (account.epoch() == 0) {
+            return Optional.of("does not hold the lease");
+        }
+        if (!account.killFiles().isEmpty()) {
+            return Optional.of(
+                    "is stopped by the kill file " + account.killFiles().getFirst());
+        }
+        if (account.gateClosed()) {
+            return Optional.of("is blocked by its pre-trade check");
+        }
+        return account.trading() ? Optional.empty() : Optional.of("is reconciling with the venue");
+    }
+
+    /** Halts, and single accounts or instruments that are out of use. A retired one must not make the cell unready forever. */
+    List<String> restrictions() {
+        final List<String> all = new ArrayList<>();
+        samples(RESTRICTION)
+                .forEach(halt -> all.add(halt.group(1) + " is " + halt.group(2) + " (" + halt.group(3) + ")"));
+        accounts.forEach((id, gateways) -> {
+            if (gateways.isEmpty()) {
+                all.add("account " + id + " has no running gateway");
+            }
+        });
+        samples(BOOK)
+                .filter(book -> book.group(2).equals("0"))
+                .forEach(book -> all.add("the order book of " + book.group(1) + " is not in sync"));
+        return all;
+    }
+}

@@ -1,0 +1,97 @@
+package io.lockstep.cell.deploy.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.gatewayegress.GatewayStatus;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class TradingStateTest {
+    private static final String METRICS = """
+            lockstep_account_leased{account="0",} 1.0
+            lockstep_market_data_state{instrument="BTCUSDT.spot",state="SYNCED",} 1.0
+            lockstep_market_data_state{instrument="BTCUSDT.spot",state="STALE",} 0.0
+            """;
+
+    private static final CellStatus.Row ACTIVE = gateway(1, account(0, true, 5, true, false, List.of()));
+    private static final CellStatus.Row STANDBY = gateway(2, account(0, true, 0, false, false, List.of()));
+
+    private static GatewayStatus.Account account(
+            int id, boolean isUp, long epoch, boolean isTrading, boolean isGateClosed, List<String> killFiles) {
+        final GatewayStatus.Session venue = new GatewayStatus.Session(isUp, "", 0, 0, 0, 0, 0, 0, 0, 0, 0, Map.of());
+        return new GatewayStatus.Account(id, true, epoch, isTrading, 0, isGateClosed, killFiles, venue);
+    }
+
+    private static CellStatus.Row gateway(int id, GatewayStatus.Account account) {
+        final GatewayStatus status =
+                new GatewayStatus(true, 0, 0, 0, new GatewayStatus.WireJournal(0, 0), List.of(account));
+        return new CellStatus.Row(
+                "gateway-" + id,
+                "gateway",
+                "",
+                Health.State.READY,
+                "",
+                List.of(),
+                new ObjectMapper().valueToTree(status));
+    }
+
+    @Test
+    void shouldAcceptAStandbyAndAnAccountThatTheCellDoesNotHave() {
+        final CellStatus.Row spare = gateway(3, account(9, true, 0, false, false, List.of()));
+        final TradingState state = new TradingState(METRICS, List.of(STANDBY, ACTIVE, spare));
+
+        assertThat(state.obstacles()).isEmpty();
+        assertThat(state.restrictions()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true,  5, false, false,     , is reconciling with the venue",
+        "true,  0, false, false,     , does not hold the lease",
+        "false, 5, false, false,     , is not connected to the venue",
+        "true,  5, true,  true,      , is blocked by its pre-trade check",
+        "true,  5, true,  false, KILL, is stopped by the kill file KILL"
+    })
+    void shouldNameWhyNoGatewayTrades(
+            boolean isUp, long epoch, boolean isTrading, boolean isGateClosed, String killFile, String cause) {
+        final CellStatus.Row holder = gateway(
+                1, account(0, isUp, epoch, isTrading, isGateClosed, killFile == null ? List.of() : List.of(killFile)));
+
+        assertThat(new TradingState(METRICS, List.of(holder, STANDBY)).obstacles())
+                .containsExactly(
+                        "no gateway trades account 0: gateway-1 " + cause + "; gateway-2 does not hold the lease");
+    }
+
+    @Test
+    void shouldRequireShardsAGatewayAndMarketData() {
+        assertThat(new TradingState("", List.of(ACTIVE)).obstacles()).containsExactly(TradingState.NO_ACCOUNTS);
+        assertThat(new TradingState(null, List.of(ACTIVE)).obstacles())
+                .singleElement()
+                .asString()
+                .contains("unknown");
+        assertThat(new TradingState(METRICS, List.of()).obstacles())
+                .containsExactly("no running gateway is configured for any of the accounts [0]");
+        assertThat(new TradingState(METRICS.replace("SYNCED\",} 1", "SYNCED\",} 0"), List.of(ACTIVE)).obstacles())
+                .containsExactly("no order book is in sync; check the feeds");
+    }
+
+    @Test
+    void shouldOnlyListHaltsAndUnusedParts() {
+        final TradingState state = new TradingState(METRICS + """
+                lockstep_trading_restriction{scope="everything",state="HALTED",cause="LOG_LOSS",} 1.0
+                lockstep_account_leased{account="4",} 0.0
+                lockstep_market_data_state{instrument="OLD.spot",state="SYNCED",} 0.0
+                """, List.of(ACTIVE));
+
+        assertThat(state.obstacles()).isEmpty();
+        assertThat(state.restrictions())
+                .containsExactly(
+                        "everything is HALTED (LOG_LOSS)",
+                        "account 4 has no running gateway",
+                        "the order book of OLD.spot is not in sync");
+    }
+}

@@ -1,0 +1,70 @@
+package io.lockstep.offsite;
+
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Uploads the chunks of files that the bucket lacks. */
+final class FileUploader {
+    /** Small for a file that changes, so that each upload is small; large otherwise, so that the manifest is. */
+    private static final int SMALL_CHUNK = 1 << 20;
+
+    private static final int LARGE_CHUNK = 64 << 20;
+    private static final long SETTLED_AFTER_MS = 2_000;
+
+    private final Chunks chunks;
+    private final Set<String> stored;
+
+    /** @param stored the chunks that the bucket has; each uploaded one is added */
+    FileUploader(Chunks chunks, Set<String> stored) {
+        this.chunks = chunks;
+        this.stored = stored;
+    }
+
+    /** For a file that Aeron maps into memory, whose modification time is unreliable, or that still grows. */
+    Manifest.Entry uploadChanging(Path file) throws IOException {
+        return upload(file, SMALL_CHUNK, 0);
+    }
+
+    /** Skips a file that has not changed since the previous upload. */
+    Manifest.Entry uploadComplete(Path file, Manifest.@Nullable Entry previous) throws IOException {
+        final long modifiedMs = Files.getLastModifiedTime(file).toMillis();
+        if (previous != null && previous.modifiedMs() == modifiedMs && previous.length() == Files.size(file)) {
+            return previous;
+        }
+        return upload(file, LARGE_CHUNK, System.currentTimeMillis() - modifiedMs > SETTLED_AFTER_MS ? modifiedMs : 0);
+    }
+
+    /** Reads from the end, so that a file that is appended to meanwhile has no gap before its last chunk. */
+    private Manifest.Entry upload(Path file, int chunkLength, long modifiedMs) throws IOException {
+        final Map<Long, String> parts = new TreeMap<>();
+        try (FileChannel channel = FileChannel.open(file)) {
+            final long length = channel.size();
+            for (long offset = (length - 1) / chunkLength * chunkLength; offset >= 0; offset -= chunkLength) {
+                final byte[] content = Channels.newInputStream(channel.position(offset))
+                        .readNBytes((int) Math.min(chunkLength, length - offset));
+                if (!isZero(content)) {
+                    final String sha256 = Chunks.sha256(content);
+                    if (!stored.contains(sha256)) {
+                        chunks.put(sha256, content);
+                        stored.add(sha256);
+                    }
+                    parts.put(offset, sha256);
+                }
+            }
+            return new Manifest.Entry(length, modifiedMs, parts);
+        }
+    }
+
+    private static boolean isZero(byte[] content) {
+        return content.length == 0
+                || (content[0] == 0 && Arrays.equals(content, 0, content.length - 1, content, 1, content.length));
+    }
+}

@@ -1,0 +1,87 @@
+package io.lockstep.offsite;
+
+import io.lockstep.process.status.StatusJson;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One consistent state of a backup. It is written after all its chunks, so a reader never sees a partial upload.
+ *
+ * @param capturedAt when the upload began to read the backup
+ * @param position up to which it has the log
+ * @param logRecording the id in the names of the log's segment files
+ * @param logBegin where the log begins that a member needs; earlier segments are cold
+ * @param segments of the log, by position
+ * @param files all others, by their path in a member's directory
+ */
+record Manifest(
+        int format,
+        String cellIdentity,
+        String capturedAt,
+        long position,
+        long logRecording,
+        long logBegin,
+        NavigableMap<Long, Entry> segments,
+        Map<String, Entry> files) {
+    static final int FORMAT = 1;
+
+    private static final String KEY = "manifest.json.gz";
+
+    /**
+     * A file. Ranges without a chunk are zero.
+     *
+     * @param modifiedMs 0 if the file may still have been changing
+     * @param chunks the SHA-256 of each, by offset
+     */
+    record Entry(long length, long modifiedMs, Map<Long, String> chunks) {}
+
+    record Versioned(Manifest manifest, String tag) {}
+
+    static Optional<Versioned> read(Bucket bucket) throws IOException {
+        final Bucket.Stored stored = bucket.get(KEY).orElse(null);
+        if (stored == null) {
+            return Optional.empty();
+        }
+        final String json = new String(Chunks.decompress(stored, bucket.url() + KEY), StandardCharsets.UTF_8);
+        return Optional.of(new Versioned(
+                StatusJson.read(json, Manifest.class)
+                        .filter(manifest -> manifest.format() == FORMAT)
+                        .orElseThrow(() -> new IOException(bucket.url() + KEY + " is not a manifest of format " + FORMAT
+                                + ": use the version of Lockstep that wrote it")),
+                stored.tag()));
+    }
+
+    static Manifest require(Bucket bucket) throws IOException {
+        return read(bucket)
+                .orElseThrow(() ->
+                        new IOException("there is no backup at " + bucket.url() + ": check the bucket and the prefix"))
+                .manifest();
+    }
+
+    /** @param previousTag null for the first manifest */
+    void write(Bucket bucket, @Nullable String previousTag) throws IOException {
+        bucket.replace(KEY, Chunks.compress(StatusJson.write(this).getBytes(StandardCharsets.UTF_8)), previousTag);
+    }
+
+    /** The log from a position on and all other files, by their path in a member's directory. */
+    Map<String, Entry> filesFrom(long begin) {
+        final Map<String, Entry> all = new LinkedHashMap<>(files);
+        segments.tailMap(begin, true)
+                .descendingMap()
+                .forEach((at, entry) -> all.put("archive/" + logRecording + "-" + at + ".rec", entry));
+        return all;
+    }
+
+    Set<String> chunks() {
+        return filesFrom(0).values().stream()
+                .flatMap(entry -> entry.chunks().values().stream())
+                .collect(Collectors.toSet());
+    }
+}

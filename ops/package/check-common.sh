@@ -1,0 +1,91 @@
+# shellcheck shell=bash
+# Sourced by the checks that run a package in network namespaces, which have no route to any other host. They set `archive` and `prefix`.
+# shellcheck disable=SC2154
+
+work=$(mktemp -d)
+ledger=''
+children=()
+namespaces=()
+
+fail() {
+    echo "$*" >&2
+    exit 1
+}
+
+create_namespace() {
+    ip netns add "$prefix-$1"
+    namespaces+=("$prefix-$1")
+    ip -n "$prefix-$1" link set lo up
+}
+
+# create_machine N   creates its namespace, and unpacks the package into its directory.
+create_machine() {
+    create_namespace "$1"
+    mkdir "$work/$1"
+    tar -C "$work/$1" -xf "$archive"
+}
+
+# on MACHINE ARGUMENTS…   runs lockstep there.
+on() {
+    local directory=$work/$1
+    ip netns exec "$prefix-$1" env -C "$directory" LOCKSTEP_CONFIG=cell/lockstep.conf "$directory"/lockstep-*/bin/lockstep "${@:2}"
+}
+
+# up MACHINE…
+up() {
+    local n
+    for n; do
+        ip netns exec "$prefix-$n" "$work/$n"/lockstep-*/bin/lockstep up --config "$work/$n/cell/lockstep.conf" >>"$work/up-$n.log" 2>&1 &
+        children+=($!)
+    done
+}
+
+stop() {
+    [ ${#children[@]} = 0 ] || kill "${children[@]}" 2>/dev/null || true
+    wait
+    children=()
+}
+
+# await DESCRIPTION COMMAND…
+await() {
+    local deadline=$((SECONDS + 120))
+    until "${@:2}"; do
+        [ "$SECONDS" -lt "$deadline" ] || fail "timed out after 120 s, waiting for $1"
+        sleep 0.5
+    done
+}
+
+# count FACT   in the paper venue's ledger.
+count() {
+    cat "$ledger" 2>/dev/null | grep -c "\"fact\":\"$1\"" || true
+}
+
+exceeds() {
+    [ "$(count "$1")" -gt "$2" ]
+}
+
+# A fill alone could be that of an order which was left open.
+await_trading() {
+    await "a new order" exceeds accepted "$(count accepted)"
+    await "a fill" exceeds fill "$(count fill)"
+    echo "== trading after $SECONDS s: the venue has $(count accepted) orders and $(count fill) fills"
+}
+
+require_no_duplicate_order() {
+    local repeated
+    repeated=$(grep '"fact":"order"' "$ledger" | grep -o '"clientOrderId":"[^"]*"' | sort | uniq -d)
+    [ -z "$repeated" ] || fail "the venue received these orders twice: $repeated"
+}
+
+clean_up() {
+    local code=$? name
+    stop
+    for name in "${namespaces[@]}"; do
+        ip netns pids "$name" | xargs -r kill -KILL || true # left by an `up` that the check has killed
+        ip netns delete "$name"
+    done
+    if [ "$code" = 0 ]; then rm -rf "$work" && echo PASSED; else echo "FAILED: the logs are in $work" >&2; fi
+}
+
+trap clean_up EXIT
+trap 'exit 1' INT TERM
