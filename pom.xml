@@ -193,6 +193,7 @@
           <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>org.apache.curator</groupId><artifactId>curator-x-discovery</artifactId><version>${curator.version}</version></dependency>
       <dependency>
         <groupId>org.apache.curator</groupId><artifactId>curator-test</artifactId><version>${curator.version}</version>
         <exclusions>

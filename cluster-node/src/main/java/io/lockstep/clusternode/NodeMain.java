@@ -5,6 +5,7 @@ import io.lockstep.clusternode.peers.EmptyMemberException;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.SettingsOptions;
+import io.lockstep.process.discovery.ServiceKind;
 import io.lockstep.statemachine.wire.CorruptSnapshotException;
 import io.lockstep.statemachine.wire.DivergenceException;
 import io.lockstep.strategies.MissingStrategyError;
@@ -68,7 +69,7 @@ public final class NodeMain implements Callable<Integer> {
     public Integer call() {
         settings.set("id", id);
         settings.set("data-dir", dataDir);
-        return settings.run((file, all) -> {
+        return settings.runRegistered(ServiceKind.MEMBER, (file, all) -> {
             final NodeConfig config = NodeConfig.load(file, all);
             return () -> run(config);
         });

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.discovery.ServiceKind;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ public final class GatewayMain implements Callable<Integer> {
         settings.set("data-dir", dataDir);
         settings.set("venue-environment", live ? GatewayConfig.Environment.LIVE : null);
         settings.set("venue-url", venueUrl);
-        return settings.run((file, all) -> {
+        return settings.runRegistered(ServiceKind.GATEWAY, (file, all) -> {
             final GatewayConfig config = GatewayConfig.load(file, all);
             final String refusal = LiveConsent.refusal(config, live, LiveConsent::askAtTerminal);
             if (refusal != null) {

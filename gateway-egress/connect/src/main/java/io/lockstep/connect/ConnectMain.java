@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.discovery.ServiceKind;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
@@ -45,7 +46,7 @@ public final class ConnectMain implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return settings.run((file, overrides) -> {
+        return settings.runRegistered(ServiceKind.CONNECT, (file, overrides) -> {
             final ConnectConfig config = ConnectConfig.load(file, overrides);
             if (rebuild && config.postgres() == null) {
                 throw new IllegalArgumentException("--rebuild refills PostgreSQL, but postgres.url is not set");

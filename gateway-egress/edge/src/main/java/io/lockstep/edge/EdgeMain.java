@@ -9,6 +9,7 @@ import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.discovery.ServiceKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class EdgeMain implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return settings.run((file, all) -> {
+        return settings.runRegistered(ServiceKind.EDGE, (file, all) -> {
             final EdgeConfig config = EdgeConfig.load(file, all);
             return () -> WorkLoop.run("edge", () -> new Running(config, linkFor, resetSecondFactor));
         });

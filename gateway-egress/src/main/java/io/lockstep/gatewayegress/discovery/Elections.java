@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.discovery;
 
 import io.lockstep.process.ProcessClock;
+import io.lockstep.process.discovery.Registry;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.apache.curator.framework.CuratorFramework;
@@ -8,7 +9,6 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.framework.state.SessionConnectionStateErrorPolicy;
 import org.apache.curator.retry.RetryForever;
-import org.apache.zookeeper.client.ConnectStringParser;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +28,9 @@ public final class Elections implements AutoCloseable {
      */
     public record Settings(String zooKeeper, long sessionTimeoutNs, boolean isPreferred, long unreachableAfterNs) {
         public Settings {
-            checkServers(zooKeeper);
+            if (!zooKeeper.isEmpty()) {
+                Registry.checkServers(zooKeeper);
+            }
             if (sessionTimeoutNs < TimeUnit.MILLISECONDS.toNanos(100)
                     || sessionTimeoutNs > TimeUnit.MINUTES.toNanos(10)) {
                 throw new IllegalArgumentException("election.session-timeout must be between 100ms and 10m");
@@ -36,18 +38,6 @@ public final class Elections implements AutoCloseable {
             if (unreachableAfterNs < 0) {
                 throw new IllegalArgumentException("election.unreachable-after must not be negative");
             }
-        }
-    }
-
-    private static void checkServers(String zooKeeper) {
-        try {
-            if (!zooKeeper.isEmpty()
-                    && new ConnectStringParser(zooKeeper).getServerAddresses().isEmpty()) {
-                throw new IllegalArgumentException("the setting zookeeper must list at least one host:port");
-            }
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "zookeeper must have the form host:port,host:port, but is " + zooKeeper + ": " + e.getMessage(), e);
         }
     }
 

@@ -160,6 +160,16 @@ final class KillFromLauncherTest {
     }
 
     @Test
+    void shouldLeaveACellThatIsFoundByNameToTheJvm() throws Exception {
+        assertThat(command(0, "--cell-name", "other", "kill")).isEmpty();
+        assertThat(command(0, "--set", "cell-name=other", "kill")).isEmpty();
+        final Path file = Files.writeString(home.resolve("mine.conf"), "operator { cell-name = \"other\" }");
+        assertThat(command(0, "--config", file.toString(), "kill")).isEmpty();
+        Files.writeString(file, "operator { cell-name = \"\", timeout = 3s }");
+        assertThat(command(0, "--config", file.toString(), "kill")).containsExactly("a/kill.d/everything");
+    }
+
+    @Test
     void shouldStopNobodyWhereItIsNotSureWhatIsMeant() throws Exception {
         final Path file = Files.writeString(home.resolve("mine.conf"), "include \"other.conf\"");
         for (final List<String> arguments : List.of(

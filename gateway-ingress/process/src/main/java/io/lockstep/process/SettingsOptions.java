@@ -1,5 +1,7 @@
 package io.lockstep.process;
 
+import io.lockstep.process.discovery.Registration;
+import io.lockstep.process.discovery.ServiceKind;
 import io.lockstep.process.status.ProcessInfo;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +71,11 @@ public final class SettingsOptions {
             return WRONG_SETTINGS;
         }
         return process.getAsInt();
+    }
+
+    /** As {@link #run}, and keeps the process registered for service discovery. */
+    public int runRegistered(ServiceKind kind, Preparation preparation) {
+        return run((chosen, all) -> Registration.during(kind, chosen, all, preparation.prepare(chosen, all)));
     }
 
     private static void inspect(Path chosen) {

@@ -91,6 +91,12 @@ public final class CommandMain {
             description = "Changes one setting of operator.conf; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
+    @Option(
+            names = "--cell-name",
+            paramLabel = "NAME",
+            description = "Find the cell by name at ZooKeeper ($LOCKSTEP_ZOOKEEPER); same as --set cell-name=NAME.")
+    private @Nullable String cellName;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -133,6 +139,12 @@ public final class CommandMain {
     }
 
     int withConfig(ToIntFunction<OperatorConfig> command) {
+        if (cellName != null) {
+            if (cellName.isEmpty()) { // an undefined shell variable must not select the default cell
+                return fail(2, new IllegalArgumentException("--cell-name must not be empty"));
+            }
+            settings.add("cell-name=" + cellName);
+        }
         final OperatorConfig operatorConfig;
         try {
             operatorConfig = OperatorConfig.load(SettingsFile.orDefault(config), settings);

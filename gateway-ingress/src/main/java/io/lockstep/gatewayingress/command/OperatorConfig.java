@@ -2,6 +2,7 @@ package io.lockstep.gatewayingress.command;
 
 import com.typesafe.config.Config;
 import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.discovery.CellLookup;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.process.secrets.Secrets;
@@ -16,11 +17,15 @@ public record OperatorConfig(
         this(cluster, PrincipalsSource.inFile(principals), principal, sourceId, timeoutNs);
     }
 
-    /** @throws RuntimeException that names the invalid setting */
+    /**
+     * Queries ZooKeeper if the settings name a cell.
+     *
+     * @throws RuntimeException that names the invalid setting, or the reason why the cell was not found
+     */
     public static OperatorConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("operator", file, settings);
         return new OperatorConfig(
-                ClusterAddress.of(config),
+                CellLookup.resolve(config),
                 PrincipalsSource.of(config, Secrets.of(config)),
                 config.getString("principal"),
                 config.getInt("source-id"),

@@ -6,6 +6,7 @@ import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.process.SettingsFile;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.discovery.ServiceKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -73,7 +74,7 @@ public final class FeedMain implements Callable<Integer> {
         settings.set("source-id", id);
         settings.set("source", source);
         settings.set("speed", speed);
-        return settings.run((file, all) -> {
+        return settings.runRegistered(ServiceKind.FEED, (file, all) -> {
             final FeedConfig config = FeedConfig.load(file, all);
             cell = cell == null ? SettingsFile.ifDeployment(file) : cell;
             final List<InstrumentKey> keys = instruments();

@@ -60,7 +60,7 @@ final class SettingsFuzzTest {
             case 'f' -> FeedConfig.load(file, List.of());
             case 'g' -> GatewayConfig.load(file, List.of());
             case 'n' -> NodeConfig.load(file, List.of());
-            case 'o' -> OperatorConfig.load(file, List.of());
+            case 'o' -> OperatorConfig.load(file, List.of("cell-name=")); // no lookup at a fuzzed address
             case 'v' -> VenueConfig.load(file, List.of());
             default -> CellConfig.load(file, List.of());
         };

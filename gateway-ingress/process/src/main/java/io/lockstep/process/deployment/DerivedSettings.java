@@ -124,7 +124,7 @@ public final class DerivedSettings {
         derived.put("http-port", process.status().port());
         switch (process.kind()) {
             case FEED -> deriveVenueClient(process, "source");
-            case GATEWAY -> deriveVenueClient(process, "venue-url");
+            case GATEWAY -> deriveGateway(process);
             case VENUE -> {
                 derived.put("host", process.host());
                 derived.put("port", process.address().port());
@@ -132,6 +132,16 @@ public final class DerivedSettings {
             case EDGE -> deriveEdge(process);
             case MEMBER, BACKUP, OFFSITE, CONNECT -> {}
         }
+    }
+
+    /** ZooKeeper may be there only for service discovery, so a gateway must be able to start trading without it. */
+    private void deriveGateway(DeployedProcess gateway) {
+        deriveVenueClient(gateway, "venue-url");
+        final List<DeployedProcess> gateways = deployment.all(ProcessKind.GATEWAY);
+        if (gateways.size() == 1) {
+            derived.remove("zookeeper");
+        }
+        derived.put("election.preferred", gateway.equals(gateways.getFirst()));
     }
 
     private void deriveVenueClient(DeployedProcess process, String venuePath) {

@@ -72,6 +72,17 @@ final class DeploymentTest {
     }
 
     @Test
+    void shouldLetAGatewayStartTradingWithoutZooKeeper() throws IOException {
+        assertThat(ConfigFiles.load("gateway", write(""), List.of("id=3")).getBoolean("election.preferred"))
+                .isTrue();
+        assertThat(ConfigFiles.load("gateway", write(""), List.of("id=4")).getBoolean("election.preferred"))
+                .isFalse();
+        final Path single = write("deployment { gateways = null, gateways { 3 = \"127.0.0.1:21110\" } }");
+        assertThat(ConfigFiles.load("gateway", single, List.of()).getString("zookeeper"))
+                .isEmpty();
+    }
+
+    @Test
     void shouldPreferTheSectionToDerivedValuesAndOptionsToBoth() throws IOException {
         final Path file = write("feed { http-host = \"0.0.0.0\", source = binance }");
         final Config feed = ConfigFiles.load("feed", file, List.of("source-id=2", "source=okx"));

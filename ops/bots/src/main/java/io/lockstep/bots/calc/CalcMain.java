@@ -3,6 +3,7 @@ package io.lockstep.bots.calc;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.discovery.ServiceKind;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,7 @@ public final class CalcMain implements Callable<Integer> {
     public Integer call() {
         settings.set("worker", worker);
         settings.set("workers", workers);
-        return settings.run((file, overrides) -> {
+        return settings.runRegistered(ServiceKind.CALC, (file, overrides) -> {
             final CalcConfig config = CalcConfig.load(file, overrides);
             return () -> WorkLoop.run("calc", () -> new CalcProcess(config));
         });

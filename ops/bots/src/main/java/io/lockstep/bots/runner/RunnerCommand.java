@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.discovery.ServiceKind;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -41,8 +42,9 @@ public final class RunnerCommand implements Callable<Integer> {
                 && LoggerFactory.getLogger(getClass().getPackageName()) instanceof Logger logger) {
             logger.setLevel(Level.INFO);
         }
-        return settings.run((file, all) -> {
+        return settings.runRegistered(ServiceKind.RUNNER, (file, all) -> {
             final RunnerConfig config = RunnerConfig.load(file, all);
+            settings.set("name", config.name()); // it is also registered under its default name
             return () -> WorkLoop.run("bot runner", () -> new Runner(config));
         });
     }

@@ -1,0 +1,92 @@
+package io.lockstep.process.discovery;
+
+import com.typesafe.config.Config;
+import io.lockstep.codecs.Release;
+import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.HostPort;
+import io.lockstep.process.ProcessClock;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** The kinds of process that register, and how each one's entry follows from its settings. */
+public enum ServiceKind {
+    MEMBER("node"),
+    FEED("feed"),
+    GATEWAY("gateway"),
+    EDGE("edge"),
+    CONNECT("connect"),
+    CALC("calc"),
+    RUNNER("runner");
+
+    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]");
+
+    private final String section;
+
+    ServiceKind(String section) {
+        this.section = section;
+    }
+
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** @param overrides the process's {@code --set} options */
+    RegisteredProcess describe(Deployment deployment, List<String> overrides) {
+        final Config config = ConfigFiles.load(section, deployment.file(), overrides);
+        final List<String> members = config.getStringList("members");
+        final HostPort address = address(config, members);
+        return new RegisteredProcess(
+                processName(deployment, config),
+                label(),
+                address.host(),
+                address.port(),
+                url(config, address),
+                Release.VERSION,
+                ProcessClock.epochMs(),
+                config.getString("cell-identity"),
+                members);
+    }
+
+    private HostPort address(Config config, List<String> members) {
+        if (this == MEMBER) {
+            final int id = config.getInt("id");
+            return new DeployedProcess(ProcessKind.MEMBER, id, HostPort.parse("members", members.get(id))).status();
+        }
+        return new HostPort(
+                HostPort.bracketed(config.getString("egress-host")),
+                config.getInt(this == EDGE ? "port" : "http-port"));
+    }
+
+    private String url(Config config, HostPort address) {
+        if (this == EDGE && !config.getString("public-url").isEmpty()) {
+            return config.getString("public-url");
+        }
+        final boolean hasTls = this == EDGE && !config.getString("certificate").isEmpty();
+        final String listening = HostPort.bracketed(config.getString(this == EDGE ? "host" : "http-host"));
+        return (hasTls ? "https://" : "http://")
+                + (WILDCARDS.contains(listening) ? address : new HostPort(listening, address.port()));
+    }
+
+    private String processName(Deployment deployment, Config config) {
+        final String id = switch (this) {
+            case MEMBER, GATEWAY -> config.getString("id");
+            case FEED -> config.getString("source-id");
+            case RUNNER -> config.getString("name");
+            case CONNECT -> listedConnector(deployment, config.getInt("http-port"));
+            case EDGE, CALC -> "";
+        };
+        return id.isEmpty() ? label() : label() + "-" + id;
+    }
+
+    private static String listedConnector(Deployment deployment, int port) {
+        return deployment.all(ProcessKind.CONNECT).stream()
+                .filter(process -> process.status().port() == port && process.isLocal())
+                .map(process -> Integer.toString(process.id()))
+                .findFirst()
+                .orElse("");
+    }
+}
