@@ -12,6 +12,7 @@ import io.lockstep.archivetools.figures.Tables;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.profit.PnlMain;
+import io.lockstep.archivetools.recorded.ScriptedCell;
 import io.lockstep.strategies.JarBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -47,9 +47,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
     private static final int FEED = 1;
     private static final int WINDOW = 1 << 16;
     private static final int LEVELS = 15;
-    private static final List<FeedInstrument> INSTRUMENTS =
-            List.of(spot(0, "BTC", -2, -5), usdm(1, "BTC", -1, -3), spot(2, "ETH", -2, -4), usdm(3, "ETH", -2, -3));
-    private static final long[] FIRST_TICKS = {6_000_000, 600_000, 300_000, 300_000};
+    private static final long[] FIRST_TICKS = {6_000_000, 600_000, 300_000, 300_000, 15_000};
 
     /** Takes what the engine says to a session. */
     interface Session {
@@ -58,6 +56,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
 
     private record Answer(int session, DirectBuffer message) {}
 
+    private final List<FeedInstrument> instruments = new ArrayList<>(List.of(spot(0, "BTC", -2, -5), usdm(1, "BTC", -1, -3), spot(2, "ETH", -2, -4), usdm(3, "ETH", -2, -3)));
     private final CellHistory history = new CellHistory(SOURCE);
     private final EngineHost host = new EngineHost(Strategies::create, this, new HashGuard(-1), (_, _, _) -> {});
     private final EventDecoder decoder = new EventDecoder(host, history);
@@ -67,6 +66,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
     private final LogWriter feedWriter = new LogWriter(FEED, 1, 1 << 20);
     private final MarketDataWriter feed = new MarketDataWriter(feedWriter);
     private final PlayVenue venue;
+    private final PlayDesk desk;
     private final Random random;
     private final LogWriter.Ingress feedIngress;
     private final long[] ticks = FIRST_TICKS.clone();
@@ -88,11 +88,12 @@ final class PlayCell implements OutputSink, Replica, Desk {
         feedIngress = open("FEED:feed", (buffer, offset) -> feedWriter.onMessage(nowNs, buffer, offset));
         feedWriter.onSessionOpened(nowNs);
         send(feedWriter, feedIngress);
-        INSTRUMENTS.forEach(feed::define);
-        INSTRUMENTS.forEach(each -> feed.feedState(each.instrumentId(), FeedState.SYNCED));
+        instruments.forEach(feed::define);
+        instruments.forEach(each -> feed.feedState(each.instrumentId(), FeedState.SYNCED));
         send(feedWriter, feedIngress);
         venue = new PlayVenue(this, random);
-        new CellApply(new PlayDesk(this), CellConfig.load(null, List.of()), TimeUnit.SECONDS.toNanos(1)).apply();
+        desk = new PlayDesk(this);
+        new CellApply(desk, CellConfig.load(null, List.of()), TimeUnit.SECONDS.toNanos(1)).apply();
         venue.lease();
     }
 
@@ -130,6 +131,21 @@ final class PlayCell implements OutputSink, Replica, Desk {
                 1_000_000,
                 500_000_000,
                 FeedTerms.perpetual("USDT"));
+    }
+
+    /** The running feed publishes SOLUSDT, and an operator applies the cell file with a new shard 4 for it. */
+    synchronized void addInstrument() throws IOException {
+        final FeedInstrument added = spot(4, "SOL", -2, -3);
+        instruments.add(added);
+        feed.define(added);
+        feed.feedState(added.instrumentId(), FeedState.SYNCED);
+        send(feedWriter, feedIngress);
+        final CellConfig.Limits limits = CellConfig.load(null, List.of()).shards().getFirst().limits();
+        final CellConfig cell = new CellConfig(
+                List.of(new CellConfig.Instrument(4, added.venue(), added.symbol())),
+                List.of(new CellConfig.Shard(4, 0, 4, limits)),
+                List.of());
+        new CellApply(desk, cell, TimeUnit.SECONDS.toNanos(1)).apply();
     }
 
     CellHistory history() {
@@ -202,7 +218,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
     /** It is so late: the market moves, and the venue trades. */
     synchronized void tick(long newNowNs) {
         nowNs = newNowNs;
-        for (final FeedInstrument instrument : INSTRUMENTS) {
+        for (final FeedInstrument instrument : instruments) {
             move(instrument.instrumentId());
         }
         send(feedWriter, feedIngress);

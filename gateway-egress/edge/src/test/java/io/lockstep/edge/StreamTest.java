@@ -112,6 +112,37 @@ final class StreamTest {
     }
 
     @Test
+    void shouldServeAnInstrumentThatIsAddedWhileTheEdgeRuns() throws IOException, InterruptedException {
+        final PlayCell cell = new PlayCell(START_NS, 5);
+        try (Edge edge = PlayMain.edge(cell, 0);
+                Browser browser = new Browser(edge.linkFor("operator"))) {
+            cell.tick(cell.nowNs() + 50_000_000);
+            assertThat(browser.get("/v1/bars/SOLUSDT.spot").statusCode()).isEqualTo(404);
+            final Reader reader = new Reader();
+            final WebSocket socket = browser.client().newWebSocketBuilder().buildAsync(browser.stream(), reader).join();
+            socket.sendText("{\"subscribe\": \"book/4\"}", true).join();
+            assertThat(reader.next("book/4")).doesNotContain("SOLUSDT");
+
+            cell.addInstrument();
+            for (int i = 0; i < 40; i++) {
+                cell.tick(cell.nowNs() + 50_000_000);
+            }
+            assertThat(browser.get("/v1/quotes").body()).contains("SOLUSDT.spot");
+            assertThat(browser.get("/v1/positions").body()).contains("SOLUSDT.spot#0");
+            assertThat(browser.get("/v1/bars/SOLUSDT.spot?length=1s").body()).contains("\"data\":[[");
+            assertThat(browser.send("POST", "/v1/orders", "{\"shard\": \"SOLUSDT.spot#0\", \"side\": \"BUY\", \"quantity\": 0.05}").body())
+                    .doesNotContain("/problems/");
+            assertThat(browser.get("/v1/fills?shard=4").body()).contains("SOLUSDT.spot#0");
+            String book = reader.next("book/4");
+            for (int i = 0; i < 100 && !book.contains("SOLUSDT"); i++) {
+                book = reader.next("book/4");
+            }
+            assertThat(book).contains("SOLUSDT.spot");
+            socket.abort();
+        }
+    }
+
+    @Test
     void shouldFollowFiguresAndSayWhatIsWrong() throws IOException, InterruptedException {
         final PlayCell cell = new PlayCell(START_NS, 4);
         try (Edge edge = PlayMain.edge(cell, 0);

@@ -1,4 +1,4 @@
-package io.lockstep.archivetools.statement;
+package io.lockstep.archivetools.recorded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,6 @@ import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionOpenEventEncoder;
 import io.aeron.cluster.codecs.TimerEventEncoder;
 import io.lockstep.archivetools.log.SegmentFiles;
-import io.lockstep.archivetools.recorded.MadeSegment;
 import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.TargetDigest;
@@ -63,9 +62,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Writes a member's log at any times, without a cluster. Its own engine checks that every input is accepted. */
-final class ScriptedCell {
-    static final int SPOT = 0;
-    static final int PERPETUAL = 1;
+public final class ScriptedCell {
+    public static final int SPOT = 0;
+    public static final int PERPETUAL = 1;
 
     private static final int FEED = 1;
     private static final int GATEWAY = 2;
@@ -85,7 +84,7 @@ final class ScriptedCell {
     private long serial;
 
     /** Begins with BTCUSDT spot on account 0 and its perpetual on account 1. Shards have the numbers of their accounts. */
-    ScriptedCell(Path dataDir, Instant start) {
+    public ScriptedCell(Path dataDir, Instant start) {
         member = dataDir.resolve("node-0");
         nowNs = ChronoUnit.NANOS.between(Instant.EPOCH, start);
         host = new EngineHost(
@@ -176,7 +175,7 @@ final class ScriptedCell {
         return host.state().accounts().get(account).epoch();
     }
 
-    void elapse(Duration time) {
+    public void elapse(Duration time) {
         nowNs += time.toNanos();
         append(new TimerEventEncoder()
                 .wrapAndApplyHeader(entry, 0, header)
@@ -187,11 +186,11 @@ final class ScriptedCell {
         lease(PERPETUAL);
     }
 
-    Instant now() {
+    public Instant now() {
         return Instant.ofEpochSecond(0, nowNs);
     }
 
-    void quote(int shard, BigDecimal mid) {
+    public void quote(int shard, BigDecimal mid) {
         send(
                 FEED,
                 begin(FEED, new BestQuoteEncoder())
@@ -204,7 +203,7 @@ final class ScriptedCell {
                         .askLots(1_000_000));
     }
 
-    void balance(int account, String asset, BigDecimal amount) {
+    public void balance(int account, String asset, BigDecimal amount) {
         send(
                 GATEWAY,
                 begin(GATEWAY, new BalanceReportEncoder())
@@ -215,7 +214,7 @@ final class ScriptedCell {
                         .asset(asset));
     }
 
-    void transfer(int account, BigDecimal usdt) {
+    public void transfer(int account, BigDecimal usdt) {
         send(
                 GATEWAY,
                 begin(GATEWAY, new TransferReportEncoder())
@@ -226,7 +225,7 @@ final class ScriptedCell {
                         .asset("USDT"));
     }
 
-    void funding(BigDecimal usdt) {
+    public void funding(BigDecimal usdt) {
         send(
                 GATEWAY,
                 begin(GATEWAY, new FundingReportEncoder())
@@ -237,7 +236,7 @@ final class ScriptedCell {
     }
 
     /** An operator's market order; negative sells. */
-    void submit(int shard, BigDecimal quantity) {
+    public void submit(int shard, BigDecimal quantity) {
         final SubmitOrdersEncoder order = begin(OPERATOR, new SubmitOrdersEncoder());
         PlainOrder.encode(
                 order,
@@ -251,7 +250,7 @@ final class ScriptedCell {
     }
 
     /** Fills the only open order. */
-    void fill(BigDecimal price, BigDecimal fee, String feeAsset) {
+    public void fill(BigDecimal price, BigDecimal fee, String feeAsset) {
         final SyntheticOrder order =
                 Objects.requireNonNull(host.state().orders().firstOpen(), "no order is open");
         send(
@@ -273,7 +272,7 @@ final class ScriptedCell {
     }
 
     /** Starts a portfolio strategy of a jar on the perpetual. */
-    void start(int id, String name, Path jar) throws IOException {
+    public void start(int id, String name, Path jar) throws IOException {
         final String kind = StrategyJar.read(jar).kinds().getFirst().id();
         Files.copy(
                 jar,
@@ -293,7 +292,7 @@ final class ScriptedCell {
                         .target(TargetDigest.NONE));
     }
 
-    void set(int strategy, String parameter, BigDecimal value) {
+    public void set(int strategy, String parameter, BigDecimal value) {
         send(
                 OPERATOR,
                 begin(OPERATOR, new StrategyParameterSetEncoder())
@@ -303,7 +302,7 @@ final class ScriptedCell {
                         .target(TargetDigest.NONE));
     }
 
-    void save() throws IOException {
+    public void save() throws IOException {
         MadeSegment.write(
                 log.toByteArray(), Files.createDirectories(member.resolve("archive")), SegmentFiles.LOG_STREAM);
     }
