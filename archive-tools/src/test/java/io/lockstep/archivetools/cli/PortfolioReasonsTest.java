@@ -97,7 +97,8 @@ final class PortfolioReasonsTest {
         final int exitCode = ArchiveMain.commandLine()
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(out))
-                .execute(Stream.concat(Stream.of(words), Stream.of("--data-dir=" + data)).toArray(String[]::new));
+                .execute(Stream.concat(Stream.of(words), Stream.of("--data-dir=" + data))
+                        .toArray(String[]::new));
         assertThat(exitCode).as(out.toString()).isZero();
         return out.toString();
     }

@@ -56,7 +56,8 @@ final class PlayCell implements OutputSink, Replica, Desk {
 
     private record Answer(int session, DirectBuffer message) {}
 
-    private final List<FeedInstrument> instruments = new ArrayList<>(List.of(spot(0, "BTC", -2, -5), usdm(1, "BTC", -1, -3), spot(2, "ETH", -2, -4), usdm(3, "ETH", -2, -3)));
+    private final List<FeedInstrument> instruments = new ArrayList<>(
+            List.of(spot(0, "BTC", -2, -5), usdm(1, "BTC", -1, -3), spot(2, "ETH", -2, -4), usdm(3, "ETH", -2, -3)));
     private final CellHistory history = new CellHistory(SOURCE);
     private final EngineHost host = new EngineHost(Strategies::create, this, new HashGuard(-1), (_, _, _) -> {});
     private final EventDecoder decoder = new EventDecoder(host, history);
@@ -140,7 +141,8 @@ final class PlayCell implements OutputSink, Replica, Desk {
         feed.define(added);
         feed.feedState(added.instrumentId(), FeedState.SYNCED);
         send(feedWriter, feedIngress);
-        final CellConfig.Limits limits = CellConfig.load(null, List.of()).shards().getFirst().limits();
+        final CellConfig.Limits limits =
+                CellConfig.load(null, List.of()).shards().getFirst().limits();
         final CellConfig cell = new CellConfig(
                 List.of(new CellConfig.Instrument(4, added.venue(), added.symbol())),
                 List.of(new CellConfig.Shard(4, 0, 4, limits)),

@@ -119,7 +119,10 @@ final class StreamTest {
             cell.tick(cell.nowNs() + 50_000_000);
             assertThat(browser.get("/v1/bars/SOLUSDT.spot").statusCode()).isEqualTo(404);
             final Reader reader = new Reader();
-            final WebSocket socket = browser.client().newWebSocketBuilder().buildAsync(browser.stream(), reader).join();
+            final WebSocket socket = browser.client()
+                    .newWebSocketBuilder()
+                    .buildAsync(browser.stream(), reader)
+                    .join();
             socket.sendText("{\"subscribe\": \"book/4\"}", true).join();
             assertThat(reader.next("book/4")).doesNotContain("SOLUSDT");
 
@@ -130,7 +133,11 @@ final class StreamTest {
             assertThat(browser.get("/v1/quotes").body()).contains("SOLUSDT.spot");
             assertThat(browser.get("/v1/positions").body()).contains("SOLUSDT.spot#0");
             assertThat(browser.get("/v1/bars/SOLUSDT.spot?length=1s").body()).contains("\"data\":[[");
-            assertThat(browser.send("POST", "/v1/orders", "{\"shard\": \"SOLUSDT.spot#0\", \"side\": \"BUY\", \"quantity\": 0.05}").body())
+            assertThat(browser.send(
+                                    "POST",
+                                    "/v1/orders",
+                                    "{\"shard\": \"SOLUSDT.spot#0\", \"side\": \"BUY\", \"quantity\": 0.05}")
+                            .body())
                     .doesNotContain("/problems/");
             assertThat(browser.get("/v1/fills?shard=4").body()).contains("SOLUSDT.spot#0");
             String book = reader.next("book/4");

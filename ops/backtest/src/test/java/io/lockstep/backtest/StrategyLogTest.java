@@ -50,7 +50,9 @@ final class StrategyLogTest {
         JarBuilder.pack(folder.resolve("classes"), folder.resolve("talker.jar"));
         final StringBuilder candles = new StringBuilder("time,open,high,low,close,volume\n");
         for (int hour = 0; hour < 14; hour++) {
-            candles.append(1_704_067_200L + 3_600L * hour).append(("," + (100 + hour)).repeat(4)).append(",1000.001\n");
+            candles.append(1_704_067_200L + 3_600L * hour)
+                    .append(("," + (100 + hour)).repeat(4))
+                    .append(",1000.001\n");
         }
         Files.writeString(folder.resolve("BTCUSDT-1h.csv"), candles);
 
@@ -58,14 +60,16 @@ final class StrategyLogTest {
 
         final JsonNode result = new ObjectMapper().readTree(backtest("--json"));
         assertThat(result.get("log")).hasSize(15);
-        assertThat(result.get("log").get(14).asText()).contains("2024-01-01", "14:00:00").endsWith("BTCUSDT: close 113.0");
+        assertThat(result.get("log").get(14).asText())
+                .contains("2024-01-01", "14:00:00")
+                .endsWith("BTCUSDT: close 113.0");
         assertThat(result.get("tradeList").toString()).contains("close 103.0, price 103");
     }
 
     private String backtest(String... options) {
         final StringWriter out = new StringWriter();
-        final Stream<String> common = Stream.of(
-                "--strategy=" + folder.resolve("talker.jar"), "--source=" + folder.resolve("BTCUSDT-1h.csv"));
+        final Stream<String> common =
+                Stream.of("--strategy=" + folder.resolve("talker.jar"), "--source=" + folder.resolve("BTCUSDT-1h.csv"));
         assertThat(BacktestMain.commandLine()
                         .setOut(new PrintWriter(out))
                         .execute(Stream.concat(common, Stream.of(options)).toArray(String[]::new)))

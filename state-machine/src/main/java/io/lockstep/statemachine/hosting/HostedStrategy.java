@@ -27,6 +27,7 @@ public final class HostedStrategy implements Strategy {
     private final HostedPortfolio portfolio;
     private final PortfolioStrategy strategy;
     private final long[] phase;
+
     private final HostedFill fill = new HostedFill();
 
     /** For a strategy whose steps are not counted, as in a unit test. */
@@ -50,6 +51,11 @@ public final class HostedStrategy implements Strategy {
         beforeCall.run();
         strategy = constructor.apply(portfolio);
         portfolio.endDeclarations();
+    }
+
+    /** Whether {@code onStart} has run, and the strategy is not exiting. Until then any quote may start it. */
+    public boolean hasStarted() {
+        return phase[0] == STARTED;
     }
 
     /** The strategy as its author wrote it. */

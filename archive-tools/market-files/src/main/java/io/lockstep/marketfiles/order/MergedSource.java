@@ -17,21 +17,34 @@ import java.util.PriorityQueue;
  * last, so a year of daily files needs no more resources than one day.
  */
 public final class MergedSource implements EventSource {
-    /** An open file, and its place in the order in which they were named. */
-    private record Part(EventSource source, int place) {
-        private boolean isBefore(Part other) {
-            final long timeNs = source.timeNs();
-            final long otherNs = other.source.timeNs();
-            if (timeNs != otherNs) {
-                return timeNs < otherNs;
-            }
-            final int byLength = Long.compare(candleLengthNs(), other.candleLengthNs());
-            return byLength == 0 ? place < other.place : byLength < 0;
+    /** An open file, with its place in the order in which they were named, and the sort key of its current event. */
+    private static final class Part {
+        private final EventSource source;
+        private final int place;
+        private MarketEvent event = new MarketEvent();
+        private long timeNs;
+        private long candleLengthNs;
+
+        Part(EventSource source, int place) {
+            this.source = source;
+            this.place = place;
         }
 
-        private long candleLengthNs() {
-            final MarketEvent event = source.event();
-            return event.kind() == MarketEvent.Kind.CANDLE ? event.timeNs() - event.openTimeNs() : Long.MAX_VALUE;
+        private boolean next() throws IOException {
+            if (!source.next()) {
+                return false;
+            }
+            event = source.event();
+            timeNs = event.timeNs();
+            candleLengthNs = event.kind() == MarketEvent.Kind.CANDLE ? timeNs - event.openTimeNs() : Long.MAX_VALUE;
+            return true;
+        }
+
+        private boolean isBefore(Part other) {
+            if (timeNs != other.timeNs) {
+                return timeNs < other.timeNs;
+            }
+            return candleLengthNs == other.candleLengthNs ? place < other.place : candleLengthNs < other.candleLengthNs;
         }
     }
 
@@ -42,9 +55,13 @@ public final class MergedSource implements EventSource {
     private final PriorityQueue<Later> later = new PriorityQueue<>(
             Comparator.comparingLong((Later file) -> file.file().firstTimeNs()).thenComparingInt(Later::place));
 
-    /** A heap: the first is the earliest, and each is before the two at twice its place. */
+    /**
+     * The open files in the order of their events, as a ring whose length is a power of two. A file that has advanced usually
+     * belongs at the end, because candle files take turns, or near the front, because it has the most ticks.
+     */
     private Part[] open = new Part[8];
 
+    private int head;
     private int count;
     private final Repetitions repetitions;
     private int files;
@@ -73,65 +90,77 @@ public final class MergedSource implements EventSource {
             if (count > 0) {
                 advance();
             }
-            while (!later.isEmpty() && (count == 0 || later.element().file().firstTimeNs() <= timeNs())) {
+            while (!later.isEmpty() && (count == 0 || later.element().file().firstTimeNs() <= at(0).timeNs)) {
                 open(later.remove());
             }
         } while (count > 0 && !repetitions.isNew(event()));
         return count > 0;
     }
 
-    /** The file that was told last has another event, or it ends. */
-    private void advance() throws IOException {
-        final Part first = open[0];
-        if (!first.source().next()) {
-            remarks.addAll(first.source().remarks());
-            open[0] = open[--count];
-            first.source().close();
-        }
-        sink();
+    private Part at(int index) {
+        return open[(head + index) & (open.length - 1)];
     }
 
-    /** Puts the first in its place behind all that are earlier. */
-    private void sink() {
-        final Part part = open[0];
-        int at = 0;
-        int child = 1;
-        while (child < count) {
-            if (child + 1 < count && open[child + 1].isBefore(open[child])) {
-                child++;
-            }
-            if (!open[child].isBefore(part)) {
-                break;
-            }
-            open[at] = open[child];
-            at = child;
-            child = 2 * at + 1;
+    private void set(int index, Part part) {
+        open[(head + index) & (open.length - 1)] = part;
+    }
+
+    /** Moves the file of the current event on to its next one. */
+    private void advance() throws IOException {
+        final Part first = at(0);
+        if (first.next()) {
+            sink(first);
+        } else {
+            head = (head + 1) & (open.length - 1);
+            count--;
+            end(first);
         }
-        open[at] = part;
+    }
+
+    /** Moves the first file behind all whose events are earlier. */
+    private void sink(Part first) {
+        if (count == 1) {
+            return;
+        }
+        if (at(count - 1).isBefore(first)) {
+            set(count, first);
+            head = (head + 1) & (open.length - 1);
+            return;
+        }
+        int index = 0;
+        while (index + 1 < count && at(index + 1).isBefore(first)) {
+            set(index, at(index + 1));
+            index++;
+        }
+        set(index, first);
+    }
+
+    private void end(Part part) throws IOException {
+        remarks.addAll(part.source.remarks());
+        part.source.close();
     }
 
     private void open(Later file) throws IOException {
-        final EventSource source = file.file().open(instruments, file.numbers());
-        if (!source.next()) {
-            remarks.addAll(source.remarks());
-            source.close();
+        final Part part = new Part(file.file().open(instruments, file.numbers()), file.place());
+        if (!part.next()) {
+            end(part);
             return;
         }
         if (count == open.length) {
-            open = Arrays.copyOf(open, 2 * count);
+            final Part[] larger = new Part[2 * count];
+            Arrays.setAll(larger, this::at);
+            open = larger;
+            head = 0;
         }
-        final Part part = new Part(source, file.place());
-        int at = count++;
-        while (at > 0 && part.isBefore(open[(at - 1) / 2])) {
-            open[at] = open[(at - 1) / 2];
-            at = (at - 1) / 2;
-        }
-        open[at] = part;
+        head = (head - 1) & (open.length - 1);
+        count++;
+        set(0, part);
+        sink(part);
     }
 
     @Override
     public MarketEvent event() {
-        return open[0].source().event();
+        return at(0).event;
     }
 
     /** Every file counts the same. */
@@ -139,7 +168,7 @@ public final class MergedSource implements EventSource {
     public double progress() {
         double done = files - later.size() - count;
         for (int i = 0; i < count; i++) {
-            final double part = open[i].source().progress();
+            final double part = at(i).source.progress();
             if (part < 0) {
                 return -1;
             }
@@ -152,7 +181,7 @@ public final class MergedSource implements EventSource {
     public List<String> remarks() {
         final List<String> all = new ArrayList<>(remarks);
         for (int i = 0; i < count; i++) {
-            all.addAll(open[i].source().remarks());
+            all.addAll(at(i).source.remarks());
         }
         if (repetitions.repeated() > 0) {
             all.add("skipped duplicate events: " + repetitions.repeated());
@@ -165,7 +194,7 @@ public final class MergedSource implements EventSource {
         final IOException failure = new IOException("cannot close one of the market data files");
         for (int i = 0; i < count; i++) {
             try {
-                open[i].source().close();
+                at(i).source.close();
             } catch (IOException e) {
                 failure.addSuppressed(e);
             }

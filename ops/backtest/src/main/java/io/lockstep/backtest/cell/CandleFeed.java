@@ -2,8 +2,6 @@ package io.lockstep.backtest.cell;
 
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.statemachine.engine.Slots;
-import io.lockstep.statemachine.engine.market.Book;
-import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.CandleInputs;
 import io.lockstep.venue.exchange.BacktestControls;
 import io.lockstep.venue.exchange.request.Latency;
@@ -81,11 +79,12 @@ final class CandleFeed {
         }
         for (int i = 0; i < candles.size(); i++) {
             final TickCandle candle = candles.get(i);
+            final SimulatedInstrument instrument = instrument(candle);
             if (candle.movesPrice()) {
-                quoteClose(candle);
+                quoteClose(instrument, candle);
             }
             if (hasBars && candle.volumeLots() > 0) {
-                addToBars(candle);
+                addToBars(instrument, candle);
             }
         }
         deferred.release();
@@ -126,10 +125,8 @@ final class CandleFeed {
     }
 
     /** The bid is the close, and the ask is one price step above it. */
-    private void quoteClose(TickCandle candle) {
-        final SimulatedInstrument instrument = instrument(candle);
-        final long askTicks =
-                candle.close() + instrument.venueBook().listing().rules().priceStepTicks();
+    private void quoteClose(SimulatedInstrument instrument, TickCandle candle) {
+        final long askTicks = candle.close() + instrument.priceStepTicks();
         venue.quote(instrument.venueBook(), candle.sequence(), candle.close(), askTicks, candle.quoteLots());
         instrument.margin().onPrice(candle.close());
         engine.setPrice(
@@ -139,11 +136,10 @@ final class CandleFeed {
                 candle.quoteLots());
     }
 
-    private void addToBars(TickCandle candle) throws IOException {
-        final SimulatedInstrument instrument = instrument(candle);
+    private void addToBars(SimulatedInstrument instrument, TickCandle candle) throws IOException {
         final long lengthNs = candle.closeNs() - candle.openNs();
         final long barNs = engine.addToBars(
-                instrument.engineBook(),
+                candle.instrumentId(),
                 new CandleInputs.Candle(
                         candle.openNs(),
                         lengthNs,
@@ -156,33 +152,6 @@ final class CandleFeed {
             throw new IOException("the strategy uses bars of " + UnitWords.duration(barNs) + ", but the candles of "
                     + instrument.venueBook().listing().symbol() + " are " + UnitWords.duration(lengthNs)
                     + " long: a bar must be a whole number of candles. Use longer bars or finer data");
-        }
-    }
-
-    /** Publishes the close to the strategies, after the bars that end with it. */
-    void publish(CandleStep step) {
-        final List<TickCandle> candles = step.candles();
-        log.beginDirectInput();
-        for (int i = 0; i < candles.size(); i++) {
-            final TickCandle candle = candles.get(i);
-            final Book book = instrument(candle).engineBook();
-            if (candle.movesPrice()) {
-                book.onTrade(log.nowNs(), book.bidTicks(), book.bidLots()); // dates the price to this instant
-            }
-        }
-        for (int i = 0; i < candles.size(); i++) {
-            final TickCandle candle = candles.get(i);
-            final SimulatedInstrument instrument = instrument(candle);
-            if (candle.volumeLots() > 0) {
-                final Side aggressor = candle.close() >= candle.open() ? Side.BUY : Side.SELL;
-                engine.publishTrade(
-                        instrument.engineBook(), aggressor, instrument.toEngine(candle.close()), candle.volumeLots());
-                log.endDirectInput();
-            }
-            if (candle.movesPrice()) {
-                engine.publishQuote(instrument.engineBook());
-            }
-            log.endDirectInput();
         }
     }
 }

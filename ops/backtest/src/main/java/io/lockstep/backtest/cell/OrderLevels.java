@@ -117,18 +117,21 @@ final class OrderLevels {
 
     /** False only if the order certainly stays as it is, whichever path the price takes. */
     boolean mayExecute(SyntheticOrder order, TickCandle candle) {
-        if (level(order) == 0 || !(order.isArmed() || order.state().isOnBook()) || isReached(order, candle)) {
+        final long level = level(order);
+        if (level == 0 || !(order.isArmed() || order.state().isOnBook()) || isReached(order, level, candle)) {
             return true;
         }
-        // A trailing stop can also be hit on the way from one extreme to the other. Ticks and rounding count against
-        // it.
+        // A trailing stop can also be hit between the extremes. The two ticks allow for rounding.
         return order.terms().type() == OrderType.TRAILING_STOP
                 && (double) (candle.high() - candle.low() + 2) * Money.PPM
                         >= (double) candle.low() * order.terms().trailingPpm();
     }
 
     private boolean isReached(SyntheticOrder order, TickCandle candle) {
-        final long level = level(order);
+        return isReached(order, level(order), candle);
+    }
+
+    private static boolean isReached(SyntheticOrder order, long level, TickCandle candle) {
         return level > 0 && (direction(order) > 0 ? level <= candle.high() : level >= candle.low());
     }
 }

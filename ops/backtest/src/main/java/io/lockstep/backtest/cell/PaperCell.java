@@ -62,6 +62,7 @@ public final class PaperCell implements Cell {
     private final MarginMonitor margins;
     private final DeferredOrders deferred;
     private final CandleFeed candles;
+    private final ClosePublisher closes;
     private final Map<Listing, Long> liquidatedNs = new HashMap<>();
     private long trimmedAtOrders;
     private long liquidations;
@@ -79,6 +80,7 @@ public final class PaperCell implements Cell {
         venue.listings().all().forEach(this::define);
         deferred = new DeferredOrders(log.state(), instruments, venueDesk);
         candles = new CandleFeed(log, venueDesk, settings.latency, instruments, deferred, () -> runUntil(log.nowNs()));
+        closes = new ClosePublisher(log, instruments);
         desk = new VirtualDesk(log);
         try {
             new CellApply(desk, settings.cell, ANSWERED_NS).apply();
@@ -97,6 +99,7 @@ public final class PaperCell implements Cell {
         });
         gateways.forEach(PaperGateway::start);
         candles.start();
+        closes.start();
     }
 
     private void define(Listing listing) {
@@ -160,7 +163,7 @@ public final class PaperCell implements Cell {
 
     @Override
     public void publish(CandleStep step) {
-        candles.publish(step);
+        closes.publish(step.candles());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.lockstep.backtest.cell;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.strategy.CandleInputs;
@@ -23,7 +24,8 @@ final class QuietCandles {
     private final Slots<OrderLevels> levels = new Slots<>();
     private final @Nullable TickCandle[] byInstrument;
     private final boolean[] isActive;
-    private final boolean[] hasTrail;
+    private final boolean[] hasNewHigh;
+    private final boolean[] hasNewLow;
     private final List<TickCandle> active = new ArrayList<>();
     private boolean hasOnlyPortfolios;
 
@@ -33,7 +35,8 @@ final class QuietCandles {
         this.instruments = instruments;
         byInstrument = new @Nullable TickCandle[instruments.end()];
         isActive = new boolean[instruments.end()];
-        hasTrail = new boolean[instruments.end()];
+        hasNewHigh = new boolean[instruments.end()];
+        hasNewLow = new boolean[instruments.end()];
         for (int id = 0; id < instruments.end(); id++) {
             final SimulatedInstrument instrument = instruments.find(id);
             if (instrument != null) {
@@ -56,7 +59,8 @@ final class QuietCandles {
         }
         Arrays.fill(byInstrument, null);
         Arrays.fill(isActive, false);
-        Arrays.fill(hasTrail, false);
+        Arrays.fill(hasNewHigh, false);
+        Arrays.fill(hasNewLow, false);
         for (int i = 0; i < candles.size(); i++) {
             byInstrument[candles.get(i).instrumentId()] = candles.get(i);
         }
@@ -66,7 +70,9 @@ final class QuietCandles {
             final TickCandle candle = byInstrument[id];
             if (candle != null) {
                 isActive[id] |= levels.get(id).mayExecute(order, candle);
-                hasTrail[id] |= order.terms().type() == OrderType.TRAILING_STOP;
+                if (order.terms().type() == OrderType.TRAILING_STOP) {
+                    noteExtreme(order, candle);
+                }
             }
         }
         active.clear();
@@ -74,16 +80,35 @@ final class QuietCandles {
             final TickCandle candle = candles.get(i);
             if (isActive[candle.instrumentId()]) {
                 active.add(candle);
-            } else if (hasTrail[candle.instrumentId()] && candle.movesPrice()) {
+            } else if (candle.movesPrice()) {
                 follow(candle);
             }
         }
         return active;
     }
 
+    /** A trailing stop moves only with a price beyond the best one that it has seen. */
+    private void noteExtreme(SyntheticOrder stop, TickCandle candle) {
+        final int id = candle.instrumentId();
+        final long bestTicks = stop.extremeTicks();
+        if (stop.side() == Side.SELL) {
+            hasNewHigh[id] |= instruments.get(id).toEngine(candle.high()) > bestTicks;
+        } else {
+            hasNewLow[id] |= bestTicks == 0 || instruments.get(id).toEngine(candle.low()) < bestTicks;
+        }
+    }
+
     private void follow(TickCandle candle) {
+        if (hasNewHigh[candle.instrumentId()]) {
+            moveTo(candle, candle.high());
+        }
+        if (hasNewLow[candle.instrumentId()]) {
+            moveTo(candle, candle.low());
+        }
+    }
+
+    private void moveTo(TickCandle candle, long ticks) {
         final SimulatedInstrument instrument = instruments.get(candle.instrumentId());
-        engine.onPathPrice(instrument.engineBook(), instrument.toEngine(candle.high()), candle.quoteLots());
-        engine.onPathPrice(instrument.engineBook(), instrument.toEngine(candle.low()), candle.quoteLots());
+        engine.onPathPrice(instrument.engineBook(), instrument.toEngine(ticks), candle.quoteLots());
     }
 }

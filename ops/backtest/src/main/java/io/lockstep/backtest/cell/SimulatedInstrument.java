@@ -10,6 +10,7 @@ final class SimulatedInstrument {
     private final MarginMonitor.Contract margin;
     private final long engineTicksPerTick;
     private final long maxVenueTicks;
+    private final long priceStepTicks;
     private long candleLengthNs;
 
     SimulatedInstrument(PaperBook venueBook, Book engineBook, MarginMonitor.Contract margin) {
@@ -21,6 +22,12 @@ final class SimulatedInstrument {
                 venueBook.listing().rules().priceExponent()
                         - engineBook.instrument().priceExponent());
         maxVenueTicks = Long.MAX_VALUE / engineTicksPerTick;
+        priceStepTicks = venueBook.listing().rules().priceStepTicks();
+    }
+
+    /** In the venue's ticks. */
+    long priceStepTicks() {
+        return priceStepTicks;
     }
 
     PaperBook venueBook() {

@@ -29,12 +29,10 @@ final class Explanation {
         isComplete = true;
     }
 
-    /** Empty if the strategy gave no reason at this time. */
-    String textAt(long nowNs) {
-        final StringBuilder text = new StringBuilder();
+    /** Appends nothing if the strategy gave no reason at this time. */
+    void appendTo(StringBuilder text, long nowNs) {
         for (int i = 0; nowNs == timeNs && i < size; i++) {
             text.append(i == 0 ? "" : ", ").append(names[i]).append(' ').append(values[i]);
         }
-        return text.toString();
     }
 }

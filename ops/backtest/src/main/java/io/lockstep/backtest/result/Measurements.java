@@ -82,10 +82,10 @@ public final class Measurements {
         }
         // A candle that closes at midnight shows the move of the day that has just ended.
         final long periodNs = Math.max(startNs, nowNs - 1);
-        final long profitUnits = valuation.profitUnits();
-        equity.on(nowNs, periodNs, profitUnits);
-        days.onProfit(periodNs, profitUnits);
-        exposure.on(nowNs, valuation.exposureUnits() / 1e8);
+        final Valuation.Totals totals = valuation.totals();
+        equity.on(nowNs, periodNs, totals.profitUnits());
+        days.onProfit(periodNs, totals.profitUnits());
+        exposure.on(nowNs, totals.exposureUnits() / 1e8);
         buyAndHold.sample(nowNs, equity.capitalUnits());
     }
 

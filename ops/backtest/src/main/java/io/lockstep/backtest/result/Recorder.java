@@ -25,10 +25,9 @@ import io.lockstep.statemachine.hosting.RecentSignals;
 import io.lockstep.statemachine.hosting.Relation;
 import io.lockstep.statemachine.hosting.Signal;
 import io.lockstep.statemachine.hosting.SignalTrace;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 
 /** Records the engine's decisions and outputs: the order funnel, fills and trades. */
@@ -53,9 +52,10 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private final Trades trades;
     private final Latest<Sent> sent = new Latest<>();
     private final Latest<String> reasons = new Latest<>();
+    private final StringBuilder text = new StringBuilder();
     private final RecentSignals signals = new RecentSignals();
     private final Slots<Explanation> explanations = new Slots<>();
-    private final Map<Integer, Booked> booked = new HashMap<>();
+    private final Slots<Booked> booked = new Slots<>();
     private final ExecutionDecoder decoder = new ExecutionDecoder(this);
     private final EngineState engine;
     private final Valuation valuation;
@@ -126,18 +126,22 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         if (explanation != null) {
             explanation.complete();
             if (reason == RejectReason.NONE) {
-                reasons.put(proposal.orderId(), explanation.textAt(nowNs()) + signalsOf(proposal));
+                reasons.put(proposal.orderId(), reasonOf(proposal, explanation));
             }
         }
     }
 
-    /** Exits have no reason of their own. */
-    private String signalsOf(Proposal proposal) {
-        return proposal.terms().type().isTriggered()
-                ? ""
-                : signals.of(proposal.strategyId(), proposal.shard().shardId(), nowNs()).stream()
-                        .map(Signal::text)
-                        .collect(Collectors.joining(", "));
+    private String reasonOf(Proposal proposal, Explanation explanation) {
+        text.setLength(0);
+        explanation.appendTo(text, nowNs());
+        if (!proposal.terms().type().isTriggered()) { // exits have no signals of their own
+            final List<Signal> recent =
+                    signals.of(proposal.strategyId(), proposal.shard().shardId(), nowNs());
+            for (int i = 0; i < recent.size(); i++) {
+                text.append(i == 0 ? "" : ", ").append(recent.get(i).text());
+            }
+        }
+        return text.toString();
     }
 
     @Override
@@ -240,7 +244,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     public void onPositionUpdated(
             int shardId, long positionLots, long realisedUnits, long feesUnits, long fundingUnits) {
         final Booked now = new Booked(realisedUnits, feesUnits, fundingUnits);
-        final Booked before = booked.getOrDefault(shardId, Booked.NOTHING);
+        final Booked before = Objects.requireNonNullElse(booked.find(shardId), Booked.NOTHING);
         booked.put(shardId, now);
         trades.onFunding(shardId, now.fundingUnits - before.fundingUnits);
         if (fillLots != 0) {

@@ -21,30 +21,26 @@ import org.jspecify.annotations.Nullable;
  * asset is converted at the mid price of an instrument that trades it for the reporting asset.
  */
 final class Valuation implements Marks {
+    /** The PnL of all shards, realised and unrealised and after fees and funding, and their gross exposure. */
+    record Totals(long profitUnits, long exposureUnits) {}
+
     private static final class Part {
         private final Shard shard;
+        private final Book book;
+        private final Position position;
         private final @Nullable Book rate;
-
-        // PnL and exposure both need the position's value at every sample, and it takes a division.
-        private long valuedTicks;
-        private long valuedUnits;
-        private long valueUnits;
 
         /** @param rate the book that prices the shard's settlement asset; null if that is the reporting asset */
         Part(Shard shard, @Nullable Book rate) {
             this.shard = shard;
             this.rate = rate;
+            book = shard.book();
+            position = shard.position();
         }
 
         private long valueUnits() {
-            final long ticks = midTicks(shard.book());
-            final long units = shard.position().units();
-            if (ticks != valuedTicks || units != valuedUnits) {
-                valuedTicks = ticks;
-                valuedUnits = units;
-                valueUnits = units == 0 ? 0 : shard.instrument().valueUnits(ticks, units);
-            }
-            return valueUnits;
+            final long units = position.units();
+            return units == 0 ? 0 : book.instrument().valueUnits(midTicks(book), units);
         }
 
         long convert(long units) {
@@ -52,25 +48,25 @@ final class Valuation implements Marks {
         }
 
         long unrealisedUnits() {
-            final Position position = shard.position();
-            return position.units() == 0 ? 0 : valueUnits() - position.costUnits();
+            return unrealisedUnits(valueUnits());
         }
 
-        long profitUnits() {
-            final Position position = shard.position();
-            return convert(
-                    position.realisedUnits() + position.fundingUnits() - position.feesUnits() + unrealisedUnits());
+        private long unrealisedUnits(long valueUnits) {
+            return position.units() == 0 ? 0 : valueUnits - position.costUnits();
         }
 
-        long exposureUnits() {
-            return Math.abs(convert(valueUnits()));
+        long profitUnits(long valueUnits) {
+            return convert(position.realisedUnits()
+                    + position.fundingUnits()
+                    - position.feesUnits()
+                    + unrealisedUnits(valueUnits));
         }
 
         Performance.Money money() {
             final long closed = convert(shard.position().realisedUnits());
             final long fees = convert(shard.position().feesUnits());
             final long funding = convert(shard.position().fundingUnits());
-            return new Performance.Money(closed, fees, funding, profitUnits() - closed + fees - funding);
+            return new Performance.Money(closed, fees, funding, profitUnits(valueUnits()) - closed + fees - funding);
         }
     }
 
@@ -154,7 +150,7 @@ final class Valuation implements Marks {
     @Override
     public double convertedMid(int shardId) {
         final Part part = byShard.get(shardId);
-        return (double) part.shard.book().twiceMidTicks() * (part.rate == null ? 1 : part.rate.twiceMidTicks());
+        return (double) part.book.twiceMidTicks() * (part.rate == null ? 1 : part.rate.twiceMidTicks());
     }
 
     @Override
@@ -171,13 +167,16 @@ final class Valuation implements Marks {
         return asset;
     }
 
-    /** Realised and unrealised PnL of all shards, after fees and funding. */
-    long profitUnits() {
-        long sum = 0;
+    Totals totals() {
+        long profitUnits = 0;
+        long exposureUnits = 0;
         for (int i = 0; i < parts.size(); i++) {
-            sum += parts.get(i).profitUnits();
+            final Part part = parts.get(i);
+            final long valueUnits = part.valueUnits();
+            profitUnits += part.profitUnits(valueUnits);
+            exposureUnits += Math.abs(part.convert(valueUnits));
         }
-        return sum;
+        return new Totals(profitUnits, exposureUnits);
     }
 
     Performance.Money money() {
@@ -186,14 +185,5 @@ final class Valuation implements Marks {
 
     Performance.Money money(int shardId) {
         return byShard.get(shardId).money();
-    }
-
-    /** Gross exposure of all shards. */
-    long exposureUnits() {
-        long sum = 0;
-        for (int i = 0; i < parts.size(); i++) {
-            sum += parts.get(i).exposureUnits();
-        }
-        return sum;
     }
 }

@@ -14,6 +14,7 @@ import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.portfolio.PortfolioHost;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -222,7 +223,10 @@ final class Run {
         isStopped = true;
         readiness.sample(nowNs);
         for (final Parameters.Of strategy : parameters.all()) {
-            if (!toStart.contains(strategy)) {
+            // It may never have started, or may have stopped itself.
+            if (Objects.requireNonNull(cell.engine().strategies().find(strategy.id()))
+                            .state()
+                    != StrategyState.STOPPED) {
                 cell.commands().tell(strategy.name(), StrategyAction.STOP);
             }
         }

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One shard of a portfolio, with the strategy's own position, target and exits. Requests take effect after the callback. */
 public final class PortfolioLeg {
+    private static final ExitKind[] EXIT_KINDS = ExitKind.values();
+
     private final StrategyPortfolio portfolio;
     private final int index;
     private final Shard shard;
@@ -82,7 +84,7 @@ public final class PortfolioLeg {
 
     public void markChanged() {
         needsWork = true;
-        portfolio.markChanged();
+        portfolio.markChanged(this);
     }
 
     /** The position, rounded toward zero to the step of a market order. */
@@ -130,9 +132,20 @@ public final class PortfolioLeg {
 
     /** The oldest open limit order of the strategy on this leg; null if there is none. */
     public @Nullable SyntheticOrder firstLimitOrder() {
-        return shard.scope().openOrders() == 0
-                ? null
-                : skipOthers(portfolio.orders().firstOpen());
+        return hasOtherOrders() ? skipOthers(portfolio.orders().firstOpen()) : null;
+    }
+
+    /** Whether the shard has open orders besides this leg's exits and market order. Counting them avoids a search of all orders. */
+    private boolean hasOtherOrders() {
+        long others = shard.scope().openOrders();
+        for (int i = 0; others > 0 && i < EXIT_KINDS.length; i++) {
+            others -= isOpen(exits.orderId(EXIT_KINDS[i])) ? 1 : 0;
+        }
+        return others > 1 || (others == 1 && !isOpen(target.orderId()));
+    }
+
+    private boolean isOpen(long orderId) {
+        return orderId != SyntheticOrder.NONE && portfolio.orders().findOpen(orderId) != null;
     }
 
     /** @param order must still be open */

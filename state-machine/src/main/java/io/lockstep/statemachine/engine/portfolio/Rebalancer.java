@@ -81,7 +81,7 @@ public final class Rebalancer {
 
     private void work(StrategyPortfolio portfolio) {
         boolean isReducing = false;
-        for (PortfolioLeg leg : portfolio.legs()) {
+        for (PortfolioLeg leg = portfolio.nextBusy(null); leg != null; leg = portfolio.nextBusy(leg)) {
             leg.isInPass = leg.needsWork;
             leg.needsWork = false;
             if (leg.isInPass) {
@@ -93,7 +93,7 @@ public final class Rebalancer {
             }
             isReducing |= isReducing(leg);
         }
-        for (PortfolioLeg leg : portfolio.legs()) {
+        for (PortfolioLeg leg = portfolio.nextBusy(null); leg != null; leg = portfolio.nextBusy(leg)) {
             if (!isReducing && leg.target().isPending()) {
                 increase(leg);
             }
@@ -101,6 +101,7 @@ public final class Rebalancer {
                 releaseLimitOrders(leg);
                 exits.update(leg);
             }
+            portfolio.endPass(leg);
         }
     }
 

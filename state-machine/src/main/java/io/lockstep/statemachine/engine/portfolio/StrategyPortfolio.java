@@ -23,6 +23,10 @@ public final class StrategyPortfolio {
     private final StateBlocks blocks = new StateBlocks();
     private final PortfolioLeg[] legs;
     private final PortfolioFunds funds;
+
+    /** False for a leg without a change, a target, a close-out or a retry. It is derived, and true after a restart. */
+    private final boolean[] isBusy;
+
     private BarPeriod[] periods = new BarPeriod[0];
     private boolean needsWork;
 
@@ -46,6 +50,10 @@ public final class StrategyPortfolio {
             legs[i] = new PortfolioLeg(this, i, shards.get(i), blocks);
         }
         funds = new PortfolioFunds(this, capital);
+        isBusy = new boolean[legs.length];
+        for (int i = 0; i < isBusy.length; i++) {
+            isBusy[i] = true;
+        }
     }
 
     private static void requireCompatible(Instrument instrument, Instrument first) {
@@ -187,7 +195,7 @@ public final class StrategyPortfolio {
 
     /** Runs the retries, bars and schedules that were due by a time. Later ones may be overdue as well. */
     public void advance(long dueNs, boolean isActive) {
-        for (PortfolioLeg leg : legs) {
+        for (PortfolioLeg leg = nextBusy(null); leg != null; leg = nextBusy(leg)) {
             wakeIfDue(leg, dueNs);
         }
         int closed = 0;
@@ -245,7 +253,7 @@ public final class StrategyPortfolio {
         for (BarPeriod period : periods) {
             nextNs = Math.min(nextNs, period.dueNs());
         }
-        for (PortfolioLeg leg : legs) {
+        for (PortfolioLeg leg = nextBusy(null); leg != null; leg = nextBusy(leg)) {
             nextNs = Math.min(
                     nextNs,
                     Math.min(
@@ -274,7 +282,30 @@ public final class StrategyPortfolio {
         }
     }
 
-    void markChanged() {
+    /** The first leg after another one, or after null, that may have work. Most legs of a large portfolio have none. */
+    @Nullable
+    PortfolioLeg nextBusy(@Nullable PortfolioLeg after) {
+        for (int i = after == null ? 0 : after.index() + 1; i < isBusy.length; i++) {
+            if (isBusy[i]) {
+                return legs[i];
+            }
+        }
+        return null;
+    }
+
+    /** Ends a leg's part in a pass of the rebalancer. */
+    void endPass(PortfolioLeg leg) {
+        final Target target = leg.target();
+        leg.isInPass = false;
+        isBusy[leg.index()] = leg.needsWork
+                || target.isPending()
+                || target.isClosingOut()
+                || target.retryNs() != 0
+                || leg.exits().retryNs() != 0;
+    }
+
+    void markChanged(PortfolioLeg leg) {
+        isBusy[leg.index()] = true;
         needsWork = true;
         agenda.markWork();
     }

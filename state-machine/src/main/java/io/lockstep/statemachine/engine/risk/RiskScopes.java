@@ -84,7 +84,7 @@ public final class RiskScopes {
         TradingState state = atMost;
         for (RiskScope scope : of(shard, strategyId)) {
             final TradingState own = scope.state();
-            state = own.isNarrowerThan(state) ? own : state;
+            state = own != TradingState.ACTIVE && own.isNarrowerThan(state) ? own : state;
         }
         return state;
     }

@@ -62,9 +62,8 @@ public final class CandleInputs {
      *
      * @return the length of a bar that cannot be built from such candles; 0 if there is none
      */
-    public long addToBars(Book book, Candle candle) {
-        final Subscriptions subscriptions =
-                strategies.subscriptions(book.instrument().instrumentId());
+    public long addToBars(int instrumentId, Candle candle) {
+        final Subscriptions subscriptions = strategies.subscriptions(instrumentId);
         for (int i = 0; subscriptions != null && i < subscriptions.size(); i++) {
             final StrategySlot slot = subscriptions.strategy(i);
             final StrategyPortfolio portfolio = slot.portfolio();
@@ -82,6 +81,14 @@ public final class CandleInputs {
     public void publishTrade(Book book, Side aggressor, long priceTicks, long volumeLots) {
         strategies.publish(
                 book.instrument().instrumentId(), MarketEvent.CLOSING_TRADE, aggressor, priceTicks, volumeLots);
+    }
+
+    /** Counts a closing quote in the trace, in place of publishing it to strategies that would ignore it. */
+    public void traceQuote(int instrumentId) {
+        final Subscriptions subscriptions = strategies.subscriptions(instrumentId);
+        for (int i = 0; subscriptions != null && i < subscriptions.size(); i++) {
+            strategies.traces().market(subscriptions.strategy(i), subscriptions.shard(i));
+        }
     }
 
     /** Publishes the quote that a closed candle left in the book. */

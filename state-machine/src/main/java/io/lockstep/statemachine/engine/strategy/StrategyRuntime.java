@@ -309,6 +309,10 @@ public final class StrategyRuntime implements OrderListener {
         return registry.subscriptions(instrumentId);
     }
 
+    StrategyTraces traces() {
+        return traces;
+    }
+
     void publish(int instrumentId, MarketEvent event, Side side, long priceTicks, long quantityLots) {
         final Subscriptions subscriptions = registry.subscriptions(instrumentId);
         for (int i = 0; subscriptions != null && i < subscriptions.size(); i++) {

@@ -1,45 +1,59 @@
 package io.lockstep.statemachine.engine.strategy;
 
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.Slots;
 
 /**
  * The strategies that receive an instrument's market data, each with its shard. They are ordered by strategy id and not by arrival,
  * because a member that starts from a snapshot defines them in another order.
  */
 final class Subscriptions {
-    private record Subscription(StrategySlot strategy, Shard shard) {}
-
-    private Slots<Subscription> all = new Slots<>();
+    private StrategySlot[] strategies = new StrategySlot[0];
+    private Shard[] shards = new Shard[0];
 
     int size() {
-        return all.end();
+        return strategies.length;
     }
 
     StrategySlot strategy(int index) {
-        return all.get(index).strategy;
+        return strategies[index];
     }
 
     Shard shard(int index) {
-        return all.get(index).shard;
+        return shards[index];
     }
 
     void add(StrategySlot strategy, Shard shard) {
         int at = size();
-        while (at > 0 && strategy(at - 1).strategyId() > strategy.strategyId()) {
-            all.put(at, all.get(at - 1));
+        resize(at + 1);
+        while (at > 0 && strategies[at - 1].strategyId() > strategy.strategyId()) {
+            move(at - 1, at);
             at--;
         }
-        all.put(at, new Subscription(strategy, shard));
+        strategies[at] = strategy;
+        shards[at] = shard;
     }
 
     void remove(StrategySlot strategy) {
-        final Slots<Subscription> kept = new Slots<>();
+        int kept = 0;
         for (int i = 0; i < size(); i++) {
-            if (strategy(i) != strategy) {
-                kept.add(all.get(i));
+            if (strategies[i] != strategy) {
+                move(i, kept++);
             }
         }
-        all = kept;
+        resize(kept);
+    }
+
+    private void move(int from, int to) {
+        strategies[to] = strategies[from];
+        shards[to] = shards[from];
+    }
+
+    private void resize(int size) {
+        final StrategySlot[] newStrategies = new StrategySlot[size];
+        final Shard[] newShards = new Shard[size];
+        System.arraycopy(strategies, 0, newStrategies, 0, Math.min(size, size()));
+        System.arraycopy(shards, 0, newShards, 0, Math.min(size, size()));
+        strategies = newStrategies;
+        shards = newShards;
     }
 }

@@ -25,7 +25,10 @@ public abstract class Indicator implements Line {
 
         /** Stores one bit pattern for NaN, because processors produce different ones. */
         void set(double value) {
-            state.set(at, Math.min(2, state.get(at) + 1));
+            final double count = state.get(at);
+            if (count < 2) {
+                state.set(at, count + 1);
+            }
             state.set(at + 2, state.get(at + 1));
             state.set(at + 1, Double.isNaN(value) ? Double.NaN : value);
         }

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What an account has on one instrument: its orders, its trades, and its positions. */
 public final class Holding {
-    public static final List<PositionSide> SIDES = List.of(PositionSide.values());
 
     private final Listing listing;
     private final Map<String, PaperOrder> latestByClientOrderId = new HashMap<>();
@@ -24,6 +23,8 @@ public final class Holding {
     private final TreeMap<Long, PaperOrder> open = new TreeMap<>();
     private final List<PaperTrade> trades = new ArrayList<>();
     private final Map<PositionSide, Position> positions = new EnumMap<>(PositionSide.class);
+
+    private final List<Position> held = new ArrayList<>(2);
 
     Holding(Listing listing) {
         this.listing = listing;
@@ -73,7 +74,12 @@ public final class Holding {
             trades.subList(0, VenueLimits.TRADES / 10).clear();
         }
         trades.add(trade);
-        position(trade.positionSide()).add(trade);
+        final Position position = position(trade.positionSide());
+        position.add(trade);
+        held.remove(position);
+        if (position.lots() != 0) {
+            held.add(position);
+        }
     }
 
     public Listing listing() {
@@ -126,7 +132,17 @@ public final class Holding {
 
     /** Whether there is none, in neither direction. */
     public boolean isFlat() {
-        return positions.values().stream().allMatch(position -> position.lots() == 0);
+        return held.isEmpty();
+    }
+
+    /** The positions that are not flat. Not to be changed. */
+    public List<Position> held() {
+        return held;
+    }
+
+    /** Whether it has neither a position nor an open order. */
+    public boolean isIdle() {
+        return isFlat() && open.isEmpty();
     }
 
     /** Profit of closing all positions at a price, before the fee. */

@@ -5,7 +5,6 @@ import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.PaperTrade;
-import java.math.BigInteger;
 
 /** An account's position in a contract, and its cost. */
 public final class Position {
@@ -47,11 +46,8 @@ public final class Position {
         final long closedCostUnits = Decimals.share(costUnits, closedLots, Math.abs(lots));
         final long worthUnits = listing.notionalUnits(priceTicks, Long.signum(lots) * closedLots);
         final long units = Decimals.sum(worthUnits, -closedCostUnits);
-        final boolean hasRemainder = BigInteger.valueOf(costUnits)
-                        .multiply(BigInteger.valueOf(closedLots))
-                        .mod(BigInteger.valueOf(Math.abs(lots)))
-                        .signum()
-                != 0;
+        // The products may wrap, but they differ by less than the position, so the comparison is exact.
+        final boolean hasRemainder = costUnits * closedLots != closedCostUnits * Math.abs(lots);
         // Truncating the cost has moved the result away from zero exactly if both have the same sign.
         final boolean isRoundedUp = hasRemainder && Long.signum(units) == Long.signum(costUnits);
         return truncates && isRoundedUp ? units - Long.signum(units) : units;

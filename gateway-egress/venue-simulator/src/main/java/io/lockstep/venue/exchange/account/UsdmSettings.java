@@ -15,6 +15,7 @@ public final class UsdmSettings {
     private final Map<Listing, Integer> leverages = new HashMap<>();
     private final Map<Listing, Boolean> isolated = new HashMap<>();
 
+    private int lowestLeverage = LEVERAGE;
     private boolean isHedged;
 
     UsdmSettings() {}
@@ -49,6 +50,11 @@ public final class UsdmSettings {
         return leverages.getOrDefault(listing, LEVERAGE);
     }
 
+    /** No contract has a lower leverage. */
+    public int lowestLeverage() {
+        return lowestLeverage;
+    }
+
     public boolean isIsolated(Listing listing) {
         return isolated.getOrDefault(listing, false);
     }
@@ -58,6 +64,7 @@ public final class UsdmSettings {
             throw new Refusal(VenueError.USDM_INVALID_LEVERAGE);
         }
         leverages.put(listing, (int) leverage);
+        lowestLeverage = leverages.values().stream().reduce(LEVERAGE, Math::min);
     }
 
     void setMarginType(Holding holding, String type) throws Refusal {

@@ -3,8 +3,6 @@ package io.lockstep.venue.exchange.margin;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.Position;
-import io.lockstep.venue.exchange.account.PositionSide;
-import io.lockstep.venue.exchange.account.UsdmSettings;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.PaperOrder;
@@ -16,7 +14,7 @@ import io.lockstep.venue.exchange.order.PaperOrder;
  * @param balanceUnits the wallet and the unrealised PnL
  * @param positionUnits the notional of all positions, long and short added up
  * @param orderUnits the notional of all open orders
- * @param leverage the lowest among the contracts that the account has used
+ * @param leverage the lowest among all contracts
  */
 public record MarginEstimate(double balanceUnits, double positionUnits, double orderUnits, int leverage) {
     /** The share of the balance that the initial margin may take while there is certainly enough. */
@@ -26,25 +24,23 @@ public record MarginEstimate(double balanceUnits, double positionUnits, double o
         double balanceUnits = (double) account.balance(Market.USDM, asset);
         double positionUnits = 0;
         double orderUnits = 0;
-        int leverage = UsdmSettings.LEVERAGE_MAX;
         for (final Holding holding : account.holdings()) {
             final Listing listing = holding.listing();
-            if (listing.market() != Market.USDM
+            if (holding.isIdle()
+                    || listing.market() != Market.USDM
                     || !listing.rules().terms().settleAsset().equals(asset)) {
                 continue;
             }
-            leverage = Math.min(leverage, account.settings().leverage(listing));
-            for (final PositionSide side : Holding.SIDES) {
-                final Position position = holding.position(side);
-                if (position.lots() != 0) {
-                    final double units = (double) Margin.notionalUnits(position, funding.mark(listing));
-                    positionUnits += Math.abs(units);
-                    balanceUnits += units - (double) position.costUnits();
-                }
+            for (int i = 0; i < holding.held().size(); i++) {
+                final Position position = holding.held().get(i);
+                final double units = (double) Margin.notionalUnits(position, funding.mark(listing));
+                positionUnits += Math.abs(units);
+                balanceUnits += units - (double) position.costUnits();
             }
             orderUnits += holding.open().isEmpty() ? 0 : orderUnits(holding);
         }
-        return new MarginEstimate(balanceUnits, positionUnits, orderUnits, leverage);
+        return new MarginEstimate(
+                balanceUnits, positionUnits, orderUnits, account.settings().lowestLeverage());
     }
 
     private static double orderUnits(Holding holding) {
