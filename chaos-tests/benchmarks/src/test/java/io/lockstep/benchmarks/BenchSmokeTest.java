@@ -42,7 +42,7 @@ final class BenchSmokeTest {
         assumeTrue(
                 System.getenv("LOCKSTEP_REQUIRE_SERVICES") != null || Python.isAvailable(), "needs Python with NumPy");
 
-        assertThat(run("python", "--quick", "--json"))
+        assertThat(run("python", "--quick", "--json", "--backtest-only"))
                 .containsKeys("python.backtest", "python.backtest.bareLoop", "python.backtest.bareLoopRatio")
                 .allSatisfy((name, figure) -> assertThat(figure).isPositive());
     }

@@ -6,6 +6,9 @@ import io.lockstep.chaostests.chaos.containers.Images;
 import io.lockstep.chaostests.chaos.containers.Shell;
 import io.lockstep.chaostests.connect.ConnectChaos;
 import io.lockstep.chaostests.kubernetes.KubernetesChaos;
+import io.lockstep.chaostests.python.BotChaos;
+import io.lockstep.chaostests.python.PythonChaos;
+import io.lockstep.chaostests.python.WorkerChaos;
 import io.lockstep.codecs.Release;
 import io.lockstep.events.EventJson;
 import java.io.IOException;
@@ -118,7 +121,11 @@ public final class ChaosMain implements Callable<Integer> {
                 }
                 System.out.printf("%-20s %s%n", ConnectChaos.NAME, ConnectChaos.DESCRIPTION);
                 System.out.printf("%-20s %s%n", KubernetesChaos.NAME, KubernetesChaos.DESCRIPTION);
+                System.out.printf("%-20s %s%n", BotChaos.NAME, BotChaos.DESCRIPTION);
+                System.out.printf("%-20s %s%n", WorkerChaos.NAME, WorkerChaos.DESCRIPTION);
                 return 0;
+            } else if (BotChaos.NAME.equals(scenario) || WorkerChaos.NAME.equals(scenario)) {
+                return runPython(BotChaos.NAME.equals(scenario));
             } else if (KubernetesChaos.NAME.equals(scenario)) {
                 return runKubernetes();
             }
@@ -146,6 +153,15 @@ public final class ChaosMain implements Callable<Integer> {
         final Path directory = directoryOfSingleRun(KubernetesChaos.NAME).toAbsolutePath();
         final Path home = Path.of(System.getProperty("lockstep.home", ".")).toAbsolutePath();
         final KubernetesChaos.Result result = KubernetesChaos.run(home, imageFile, directory, System.out::println);
+        return finishSingleRun(directory, result, result.violations(), result.summary());
+    }
+
+    private int runPython(boolean isBot) throws IOException {
+        final Path directory =
+                directoryOfSingleRun(isBot ? BotChaos.NAME : WorkerChaos.NAME).toAbsolutePath();
+        final PythonChaos.Result result = isBot
+                ? BotChaos.run(seed, directory, System.out::println)
+                : WorkerChaos.run(seed, directory, System.out::println);
         return finishSingleRun(directory, result, result.violations(), result.summary());
     }
 

@@ -135,10 +135,15 @@ public final class ChildProcess implements PausableProcess {
     private void signal(String signal) throws IOException {
         final Process running = process;
         if (running != null) {
-            final Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(running.pid())).start();
-            if (!await(kill, 10) || kill.exitValue() != 0) {
-                throw new IOException("kill -" + signal + " of " + name + " failed");
-            }
+            signal(running.pid(), signal);
+        }
+    }
+
+    /** @param signal such as STOP */
+    public static void signal(long pid, String signal) throws IOException {
+        final Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(pid)).start();
+        if (!await(kill, 10) || kill.exitValue() != 0) {
+            throw new IOException("kill -" + signal + " of process " + pid + " failed");
         }
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.cell;
 import io.lockstep.bots.BotMain;
 import io.lockstep.bots.calc.CalcMain;
 import io.lockstep.codecs.ReasonText;
+import io.lockstep.process.log.ClusterAddress;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +19,18 @@ import org.agrona.CloseHelper;
 
 /** A bot or a pool of workers beside a cell on this machine. It is started again when it dies, unless its code or options are at fault. */
 public final class PythonService implements AutoCloseable {
+    /**
+     * The cell to connect to.
+     *
+     * @param jars its setting {@code strategies}
+     * @param logs the directory for the process's output
+     */
+    public record Target(ClusterAddress address, Path principals, String jars, Path logs) {
+        public static Target of(Cell cell) {
+            return new Target(cell.address(), cell.principals(), cell.strategyJars(), cell.logs());
+        }
+    }
+
     private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** Of both commands: the user's file has failed, or the process could not start. */
@@ -31,7 +44,7 @@ public final class PythonService implements AutoCloseable {
     private boolean isRestartDue;
     private boolean hasFailed;
 
-    private PythonService(Cell cell, String name, Class<?> main, List<String> arguments, Consumer<String> events)
+    private PythonService(Target cell, String name, Class<?> main, List<String> arguments, Consumer<String> events)
             throws IOException {
         final List<String> jvm = new ArrayList<>(ChildProcess.jvmArguments("-Xmx256m"));
         jvm.add("-XX:TieredStopAtLevel=1");
@@ -41,7 +54,7 @@ public final class PythonService implements AutoCloseable {
         for (final String setting : List.of(
                 "members=[\"" + String.join("\",\"", cell.address().members()) + "\"]",
                 "principals=" + cell.principals(),
-                "strategies=" + cell.strategyJars())) {
+                "strategies=" + cell.jars())) {
             all.addAll(List.of("--set", setting));
         }
         process = new ChildProcess(name, cell.logs(), ChildProcess.command(jvm, main.getName(), all));
@@ -57,7 +70,7 @@ public final class PythonService implements AutoCloseable {
      *
      * @param events receives its output
      */
-    public static PythonService bot(Cell cell, String name, Path file, List<String> options, Consumer<String> events)
+    public static PythonService bot(Target cell, String name, Path file, List<String> options, Consumer<String> events)
             throws IOException {
         final List<String> arguments = new ArrayList<>(List.of("run", file.toString()));
         arguments.addAll(options);
@@ -65,7 +78,7 @@ public final class PythonService implements AutoCloseable {
     }
 
     /** Starts {@code lockstep calc}, with its status on any free port. */
-    public static PythonService calc(Cell cell, Path file, List<String> options, Consumer<String> events)
+    public static PythonService calc(Target cell, Path file, List<String> options, Consumer<String> events)
             throws IOException {
         final List<String> arguments = new ArrayList<>(List.of("--worker", file.toString(), "--set", "http-port=0"));
         arguments.addAll(options);

@@ -66,6 +66,17 @@ public final class JarBuilder {
         }
     }
 
+    /** Compiles one class into {@code NAME.jar} in a directory, and returns that jar. */
+    public static Path build(String className, String source, Path directory) throws IOException {
+        final Path sources = Files.createDirectories(directory.resolve(className + "-sources"));
+        final Path classes = directory.resolve(className + "-classes");
+        final Path jar = directory.resolve(className + ".jar");
+        Files.writeString(sources.resolve(className + SOURCE), source);
+        compile(sources, classes, List.of());
+        pack(classes, jar);
+        return jar;
+    }
+
     /** Packs a folder of classes. */
     public static void pack(Path classes, Path jar) throws IOException {
         final Path parent = jar.toAbsolutePath().getParent();

@@ -29,13 +29,14 @@ public record CalculationRequest(
         long deadlineNs,
         List<Double> inputs) {
     /** Returns null for any other output of the engine. */
-    public static @Nullable CalculationRequest decode(
-            MessageHeaderDecoder header, DirectBuffer output, int offset, EngineState state) {
-        if (header.wrap(output, offset).templateId() != CalculationRequestedDecoder.TEMPLATE_ID) {
+    public static @Nullable CalculationRequest decode(DirectBuffer output, int offset, EngineState state) {
+        final int templateId = output.getShort(
+                offset + MessageHeaderDecoder.templateIdEncodingOffset(), MessageHeaderDecoder.BYTE_ORDER);
+        if (templateId != CalculationRequestedDecoder.TEMPLATE_ID) {
             return null;
         }
         final CalculationRequestedDecoder message =
-                new CalculationRequestedDecoder().wrapAndApplyHeader(output, offset, header);
+                new CalculationRequestedDecoder().wrapAndApplyHeader(output, offset, new MessageHeaderDecoder());
         final Shard shard = state.shards().find(message.shardId());
         final List<Double> inputs = new ArrayList<>();
         message.inputs().forEach(input -> inputs.add(Double.longBitsToDouble(input.value())));

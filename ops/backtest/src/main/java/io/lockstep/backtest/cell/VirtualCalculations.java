@@ -1,6 +1,5 @@
 package io.lockstep.backtest.cell;
 
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.python.calc.CalculationRequest;
 import io.lockstep.python.calc.Outcome;
@@ -16,7 +15,7 @@ final class VirtualCalculations {
     private final BacktestWorkers workers;
     private final VirtualLog log;
     private final LogWriter.Ingress ingress;
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+
     private final Queue<CalculationRequest> pending = new ArrayDeque<>();
 
     VirtualCalculations(BacktestWorkers workers, VirtualLog log) {
@@ -26,7 +25,7 @@ final class VirtualCalculations {
     }
 
     void onOutput(DirectBuffer buffer, int offset) {
-        final CalculationRequest request = CalculationRequest.decode(header, buffer, offset, log.state());
+        final CalculationRequest request = CalculationRequest.decode(buffer, offset, log.state());
         if (request != null) {
             pending.add(request);
         }

@@ -2,7 +2,6 @@ package io.lockstep.bots.calc;
 
 import io.lockstep.bots.link.CellLink;
 import io.lockstep.codecs.Principals;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.StatusServer;
@@ -33,7 +32,7 @@ final class CalcProcess implements WorkLoop.Worker, Observer.Listener, OutputSin
 
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final AnswerSender answers = new AnswerSender(failure::complete);
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+
     private final WorkerPool pool;
     private final CalcMonitor monitor;
     private final StatusServer status;
@@ -77,8 +76,7 @@ final class CalcProcess implements WorkLoop.Worker, Observer.Listener, OutputSin
 
     @Override
     public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        final CalculationRequest request =
-                state == null ? null : CalculationRequest.decode(header, buffer, offset, state);
+        final CalculationRequest request = state == null ? null : CalculationRequest.decode(buffer, offset, state);
         if (request != null && request.deadlineNs() > ProcessClock.epochNs() - CLOCK_TOLERANCE_NS) {
             pool.submit(request, () -> hasExpired(request), outcome -> {
                 answers.add(request.answer(outcome));

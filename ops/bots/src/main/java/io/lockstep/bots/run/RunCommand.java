@@ -9,6 +9,7 @@ import io.lockstep.history.command.CacheOption;
 import io.lockstep.history.download.Clock;
 import io.lockstep.history.download.HistorySettings;
 import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.SettingsFile;
 import io.lockstep.python.BotProcess;
 import io.lockstep.python.BotSpec;
 import java.io.IOException;
@@ -69,7 +70,8 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "The settings that differ from ops/config/operator.conf.")
+            description =
+                    "The deployment file (default: lockstep.conf), or the settings that differ from ops/config/operator.conf.")
     private @Nullable Path config;
 
     @Option(
@@ -130,9 +132,10 @@ public final class RunCommand implements Callable<Integer> {
 
     private BotSession.Options options(BotSpec spec) {
         final BotSettings values = BotSettings.of(spec, parameters, settings);
+        final Path settingsFile = SettingsFile.orDefault(config);
         final String jars;
         try {
-            jars = ConfigFiles.load("operator", config, values.operatorSettings())
+            jars = ConfigFiles.load("operator", settingsFile, values.operatorSettings())
                     .getString("strategies");
         } catch (ConfigException e) {
             final String hint =
@@ -142,7 +145,7 @@ public final class RunCommand implements Callable<Integer> {
         final HistorySettings history = HistorySettings.load(
                 historyConfig, cache.folder() == null ? List.of() : List.of("cache=" + cache.folder()));
         return new BotSession.Options(
-                OperatorConfig.load(config, values.operatorSettings()),
+                OperatorConfig.load(settingsFile, values.operatorSettings()),
                 jars,
                 values,
                 accounts,

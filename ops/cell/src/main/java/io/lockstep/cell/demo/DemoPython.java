@@ -97,10 +97,10 @@ record DemoPython(@Nullable Bot bot, @Nullable Path worker) {
                         + Unit.NANOSECONDS.format(definition.shortestBarNs())
                         + " close. To see it trade sooner, add --timeframe 2s");
             }
-            services.add(PythonService.bot(cell, "bot", bot.file(), bot.options(), events));
+            services.add(PythonService.bot(PythonService.Target.of(cell), "bot", bot.file(), bot.options(), events));
         }
         if (worker != null) {
-            services.add(PythonService.calc(cell, worker, List.of(), events));
+            services.add(PythonService.calc(PythonService.Target.of(cell), worker, List.of(), events));
         }
         return services;
     }

@@ -298,16 +298,21 @@ final class DemoRun implements AutoCloseable {
                 edge.link());
     }
 
+    void stopPython() {
+        python.forEach(PythonService::close);
+        python.clear();
+    }
+
     /** Stops everything in good order. */
     CellReport finish() throws IOException {
-        python.forEach(PythonService::close);
+        stopPython();
         restartWhatIsDue(Long.MAX_VALUE);
         return trading.finish();
     }
 
     @Override
     public void close() {
-        python.forEach(PythonService::close);
+        stopPython();
         edge.close();
         trading.close();
     }

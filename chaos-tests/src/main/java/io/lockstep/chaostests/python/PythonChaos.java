@@ -1,0 +1,214 @@
+package io.lockstep.chaostests.python;
+
+import io.lockstep.archivetools.ArchiveMain;
+import io.lockstep.cell.Cell;
+import io.lockstep.cell.CellFiles;
+import io.lockstep.cell.CellReport;
+import io.lockstep.cell.ChildProcess;
+import io.lockstep.cell.OwnStrategies;
+import io.lockstep.cell.PythonService;
+import io.lockstep.cell.TradingCell;
+import io.lockstep.cell.audit.VenueLedgerFile;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.python.Python;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A demo's cell with one instrument and its Python services, and the checks that both scenarios end with. */
+public final class PythonChaos implements AutoCloseable {
+    /** @param counts what was done and compared */
+    public record Result(long seconds, Map<String, Integer> counts, List<String> violations) {
+        public String summary() {
+            return (violations.isEmpty() ? "passed in " : "FAILED after ") + seconds + " s: " + counts;
+        }
+    }
+
+    /** The faults of a scenario, and its own checks. */
+    interface Script {
+        void run(PythonChaos chaos) throws IOException;
+    }
+
+    private static final int LOT_EXPONENT = -5;
+    private static final long VERIFY_MINUTES = 5;
+
+    private final long startNs = System.nanoTime();
+    private final Consumer<String> progress;
+    private final Cell cell;
+    private final TradingCell trading;
+    private final List<PythonService> services = new ArrayList<>();
+    private final List<String> output = new ArrayList<>();
+    private final Map<String, Integer> counts = new LinkedHashMap<>();
+    private final List<String> violations = new ArrayList<>();
+
+    private PythonChaos(Path directory, long seed, @Nullable OwnStrategies own, Consumer<String> progress)
+            throws IOException {
+        this.progress = progress;
+        final CellConfig standard = CellFiles.load(null, directory);
+        final CellConfig.Limits usual = standard.shards().getFirst().limits();
+        final CellConfig.Limits limits = new CellConfig.Limits(
+                "100",
+                "1000000",
+                usual.priceCollarPpm(),
+                "100",
+                usual.maxOrders(),
+                usual.windowNs(),
+                usual.staleAfterNs(),
+                usual.placeWithinNs());
+        final CellConfig config = new CellConfig(
+                List.of(standard.instruments().getFirst()), List.of(new CellConfig.Shard(0, 0, 0, limits)), List.of());
+        cell = new Cell(
+                directory,
+                new Cell.Plan(
+                        new Cell.Market("synthetic", "1", seed),
+                        CellFiles.save(config, directory),
+                        own,
+                        1,
+                        1,
+                        List.of(),
+                        List.of()));
+        trading = new TradingCell(cell, this::report, false);
+    }
+
+    /** @throws IOException if the run could not start; a run that does not recover is a violation */
+    static Result run(Path directory, long seed, @Nullable OwnStrategies own, Consumer<String> progress, Script script)
+            throws IOException {
+        if (!Python.isAvailable()) {
+            throw new IOException(
+                    "this scenario needs Python 3.10 or newer with NumPy: install it, or set LOCKSTEP_PYTHON");
+        }
+        try (PythonChaos chaos = new PythonChaos(directory, seed, own, progress)) {
+            try {
+                script.run(chaos);
+            } catch (IOException e) {
+                chaos.violations.add(String.valueOf(e.getMessage()));
+            }
+            return new Result(chaos.seconds(), chaos.counts, chaos.violations);
+        }
+    }
+
+    static String resource(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(PythonChaos.class.getResourceAsStream(name), name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private long seconds() {
+        return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
+    }
+
+    void report(String line) {
+        progress.accept(seconds() + " s: " + line);
+    }
+
+    /** Receives the output of the services. */
+    void onOutput(String line) {
+        output.add(line);
+        if (!line.contains(": fill of order")) {
+            report(line);
+        }
+    }
+
+    boolean hasOutput(String text) {
+        return output.stream().anyMatch(line -> line.contains(text));
+    }
+
+    TradingCell trading() {
+        return trading;
+    }
+
+    PythonService.Target target() {
+        return PythonService.Target.of(cell);
+    }
+
+    PythonService add(PythonService service) {
+        services.add(service);
+        return service;
+    }
+
+    void count(String name, int more) {
+        counts.merge(name, more, Integer::sum);
+    }
+
+    void violation(String text) {
+        violations.add(text);
+    }
+
+    /** Restarts the services meanwhile. */
+    void await(String what, TradingCell.Condition condition) throws IOException {
+        trading.await(what, () -> {
+            for (final PythonService service : services) {
+                service.poll();
+                if (service.hasFailed()) {
+                    throw new IOException(service.process().name() + " has failed: see "
+                            + service.process().log());
+                }
+            }
+            return condition.holds();
+        });
+    }
+
+    /** The ordered lots of each order that has traded, by the venue's own ledger. */
+    List<Long> tradedOrders() throws IOException {
+        final Map<Long, Long> ordered = new HashMap<>();
+        final Map<Long, Long> traded = new LinkedHashMap<>();
+        final String text = Files.readString(cell.ledger());
+        for (final String row :
+                text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
+            final VenueLedgerFile.Line line = VenueLedgerFile.parse(row);
+            if (line.isOrder()) {
+                ordered.put(line.orderId(), line.quantity(LOT_EXPONENT));
+            } else if (line.isFill()) {
+                traded.put(line.orderId(), ordered.getOrDefault(line.orderId(), 0L));
+            }
+        }
+        return List.copyOf(traded.values());
+    }
+
+    /** Stops everything, compares the venue's ledger with the log, and runs {@code archive verify} where it cannot find Python. */
+    void finish() throws IOException {
+        services.forEach(PythonService::close);
+        services.clear();
+        final CellReport report = trading.finish();
+        count("venueOrders", report.audit().venueOrders());
+        if (!report.isGood()) {
+            violation(report.summary());
+        }
+        final Path log = cell.logs().resolve("verify.log");
+        final ProcessBuilder verify = new ProcessBuilder(ChildProcess.command(
+                        "-Xmx512m",
+                        ArchiveMain.class.getName(),
+                        List.of("verify", "--data-dir", cell.directory().toString())))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        verify.environment().clear();
+        verify.environment().put("PATH", cell.logs().toString());
+        final Process process = verify.start();
+        final int exitCode = process.onExit()
+                .thenApply(Process::exitValue)
+                .completeOnTimeout(-1, VERIFY_MINUTES, TimeUnit.MINUTES)
+                .join();
+        process.destroyForcibly();
+        report("archive verify, without Python: " + Files.readString(log).strip());
+        if (exitCode != 0) {
+            violation("archive verify ended with exit code " + exitCode + ": see " + log);
+        }
+    }
+
+    @Override
+    public void close() {
+        services.forEach(PythonService::close);
+        trading.close();
+    }
+}

@@ -1,0 +1,172 @@
+package io.lockstep.bots.run;
+
+import io.lockstep.codecs.PlainInstrument;
+import io.lockstep.codecs.log.BestQuoteEncoder;
+import io.lockstep.codecs.log.InstrumentDefinedEncoder;
+import io.lockstep.codecs.log.MessageHeaderEncoder;
+import io.lockstep.codecs.log.OriginEncoder;
+import io.lockstep.codecs.log.PortfolioDefinedEncoder;
+import io.lockstep.codecs.log.PositionSide;
+import io.lockstep.codecs.log.ShardDefinedEncoder;
+import io.lockstep.codecs.log.SourceHelloEncoder;
+import io.lockstep.codecs.log.StrategyAction;
+import io.lockstep.codecs.log.StrategyCommandEncoder;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.ProposalRejectedDecoder;
+import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.statemachine.engine.strategy.Strategies;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.wire.EngineHost;
+import io.lockstep.statemachine.wire.HashGuard;
+import io.lockstep.statemachine.wire.OutputSink;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
+/** The log of a cell with one instrument and one bot, and the leader's engine. Without a gateway, it rejects and records every order. */
+final class TestLog {
+    static final int BOT = 100;
+
+    private static final long FEED = 1;
+    private static final long OPERATOR = 2;
+
+    record Entry(long position, long timeNs, Consumer<EngineHost> input) {}
+
+    final List<Entry> entries = new ArrayList<>();
+
+    /** The lots of each order that has reached the risk checks. */
+    final List<Long> orders = new ArrayList<>();
+
+    final EngineHost leader = engine(this::onOutput);
+
+    private final Map<Long, Consumer<DirectBuffer>> sessions = new HashMap<>();
+    private final Map<Long, Long> sequences = new HashMap<>();
+    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[LogWriter.MAX_MESSAGE_LENGTH]);
+    private long lastSession;
+    private long nowNs = TimeUnit.DAYS.toNanos(20_000);
+
+    TestLog() {
+        for (final String principal : List.of("FEED:feed", "OPERATOR:operator")) {
+            final long session = open(principal, _ -> {});
+            final SourceHelloEncoder hello =
+                    begin(new SourceHelloEncoder()).sourceId((int) session).writerId(session);
+            append(session, scratch, MessageHeaderEncoder.ENCODED_LENGTH + hello.encodedLength());
+        }
+        send(FEED, PlainInstrument.encode(begin(new InstrumentDefinedEncoder()), 0, "BTC", 1_000_000));
+        send(OPERATOR, begin(new ShardDefinedEncoder()).positionSide(PositionSide.NET));
+        final PortfolioDefinedEncoder bot = begin(new PortfolioDefinedEncoder())
+                .strategyId(BOT)
+                .kind("bot:")
+                .name("test");
+        bot.shardsCount(1).next().shardId(0);
+        send(OPERATOR, bot);
+    }
+
+    static EngineHost engine(OutputSink outputs) {
+        final EngineHost engine = new EngineHost(Strategies::create, outputs, new HashGuard(-1), (_, _, _) -> {});
+        engine.onNewTerm(0, Levels.NEWEST);
+        return engine;
+    }
+
+    private void onOutput(long session, DirectBuffer buffer, int offset, int length) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        if (header.templateId() == ProposalRejectedDecoder.TEMPLATE_ID) {
+            orders.add(new ProposalRejectedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, header)
+                    .quantityLots());
+        }
+        sessions.getOrDefault(session, _ -> {}).accept(copy(buffer, offset, length));
+    }
+
+    private static DirectBuffer copy(DirectBuffer buffer, int offset, int length) {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return new UnsafeBuffer(bytes);
+    }
+
+    private interface Input {
+        void apply(EngineHost engine, long position, long timeNs);
+    }
+
+    private void add(Input input) {
+        final long position = 64L * (entries.size() + 1);
+        final long timeNs = nowNs;
+        entries.add(new Entry(position, timeNs, engine -> input.apply(engine, position, timeNs)));
+        entries.getLast().input().accept(leader);
+    }
+
+    long open(String principal, Consumer<DirectBuffer> responses) {
+        final long session = ++lastSession;
+        sessions.put(session, responses);
+        add((engine, position, timeNs) ->
+                engine.onSessionOpened(position, timeNs, session, principal.getBytes(StandardCharsets.US_ASCII)));
+        return session;
+    }
+
+    void close(long session) {
+        add((engine, position, timeNs) -> engine.onSessionClosed(position, timeNs, session));
+    }
+
+    void append(long session, DirectBuffer message, int length) {
+        final DirectBuffer copy = copy(message, 0, length);
+        add((engine, position, timeNs) -> engine.onMessage(position, timeNs, session, copy, 0, length));
+    }
+
+    private <E extends MessageEncoderFlyweight> E begin(E encoder) {
+        scratch.setMemory(0, scratch.capacity(), (byte) 0);
+        new MessageHeaderEncoder()
+                .wrap(scratch, 0)
+                .blockLength(encoder.sbeBlockLength())
+                .templateId(encoder.sbeTemplateId())
+                .schemaId(encoder.sbeSchemaId())
+                .version(encoder.sbeSchemaVersion());
+        encoder.wrap(scratch, MessageHeaderEncoder.ENCODED_LENGTH);
+        return encoder;
+    }
+
+    private void send(long session, MessageEncoderFlyweight encoder) {
+        new OriginEncoder()
+                .wrap(scratch, MessageHeaderEncoder.ENCODED_LENGTH)
+                .sourceId((int) session)
+                .sequence(sequences.merge(session, 1L, Long::sum));
+        append(session, scratch, MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength());
+    }
+
+    void startBot() {
+        send(OPERATOR, begin(new StrategyCommandEncoder()).strategyId(BOT).action(StrategyAction.START));
+    }
+
+    void quote() {
+        send(
+                FEED,
+                begin(new BestQuoteEncoder())
+                        .venueSequence(entries.size())
+                        .bidTicks(9_900)
+                        .bidLots(1)
+                        .askTicks(10_100)
+                        .askLots(1));
+    }
+
+    void advance(Duration by) {
+        nowNs += by.toNanos();
+        add(EngineHost::onTimer);
+    }
+
+    long nowNs() {
+        return nowNs;
+    }
+
+    StrategySlot slot() {
+        return Objects.requireNonNull(leader.state().strategies().find(BOT));
+    }
+}
