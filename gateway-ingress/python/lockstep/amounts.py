@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import numbers
 from collections.abc import Callable
-from decimal import Decimal, InvalidOperation
+from decimal import MAX_PREC, Context, Decimal, InvalidOperation
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 Number: TypeAlias = Decimal | int | float | str
 
 # A float holds 15 decimal digits; the rest is rounding noise, as in 0.1 + 0.2 = 0.30000000000000004.
 FLOAT_DIGITS = 15
+
+# Exact, whatever precision a bot gives its own decimal context.
+_scale = Context(prec=MAX_PREC).scaleb
 
 
 def _decimal_of(value: float) -> Decimal:
@@ -85,7 +88,7 @@ def amount(count: int, exponent: int = -8) -> Amount:
     while exponent < 0 and count % 10 == 0:
         count //= 10
         exponent += 1
-    return Amount(f"{count}E{exponent}")
+    return Amount(_scale(count, exponent))
 
 
 def exact(name: str, value: object) -> Decimal:

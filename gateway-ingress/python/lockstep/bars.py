@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import numbers
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -13,19 +14,18 @@ if TYPE_CHECKING:
     import pandas as pd
 
 FIELDS = ("open", "high", "low", "close", "volume")
-_SPARE_BARS = 1024
+MAX_STAGED_BARS = 1024
 
 
 class History:
     """The latest bars, oldest first, as read-only float arrays. Later bars do not change it."""
 
+    # `BarBuffer.latest` sets them. A constructor would double the cost of `Bot.history`.
     __slots__ = ("_close_ns", "_columns", "_length_ns", "_rows")
-
-    def __init__(self, columns: list[NDArray[np.float64]], rows: slice, close_ns: int, length_ns: int) -> None:
-        self._columns = columns
-        self._rows = rows
-        self._close_ns = close_ns
-        self._length_ns = length_ns
+    _columns: list[NDArray[np.float64]]
+    _rows: slice
+    _close_ns: int
+    _length_ns: int
 
     def __len__(self) -> int:
         return int(self._rows.stop - self._rows.start)
@@ -76,10 +76,10 @@ class BarBuffer:
         self.keep = keep
         self.close_ns = 0
         self.size = 0
-        self._capacity = 2 * keep + _SPARE_BARS
-        # Whole numbers, so that each division is rounded once.
-        self._multiplier: int = 10 ** max(0, instrument.price_exponent)
-        self._divisor: int = 10 ** max(0, -instrument.price_exponent)
+        self._capacity = 2 * keep + MAX_STAGED_BARS
+        # As ratios of whole numbers, so that each value is rounded once.
+        self._tick_ratio = tuple(map(float, instrument.price(1).as_integer_ratio()))
+        self._lot_ratio = tuple(map(float, instrument.quantity(1).as_integer_ratio()))
         self._allocate(0)
 
     def _allocate(self, kept: int) -> None:
@@ -87,6 +87,7 @@ class BarBuffer:
         if kept:
             for column, old in zip(columns, self.columns, strict=True):
                 column[:kept] = old[self.size - kept : self.size]
+        self._storage = columns
         # A memoryview stores one value several times faster than NumPy.
         self._writable: list[Any] = [column.data for column in columns]
         self.columns: list[NDArray[np.float64]] = [column.view() for column in columns]
@@ -97,16 +98,46 @@ class BarBuffer:
     def clear(self) -> None:
         self._allocate(0)
 
+    def latest(self, bars: int | None) -> History:
+        if type(bars) is not int or not 0 < bars <= self.keep:
+            bars = _count(bars, self.keep)
+        size = self.size
+        history = History()
+        history._columns = self.columns
+        history._rows = slice(size - bars if size > bars else 0, size)
+        history._close_ns = self.close_ns
+        history._length_ns = self.length_ns
+        return history
+
     def append(self, values: list[int]) -> None:
         """Adds a bar: closing time, four prices in ticks, and the volume in lots."""
         if self.size == self._capacity:
             self._allocate(self.keep)
-        at, multiplier, divisor = self.size, self._multiplier, self._divisor
+        at = self.size
+        multiplier, divisor = self._tick_ratio
         opens, highs, lows, closes, volumes = self._writable
         self.close_ns, first, high, low, last, lots = values
-        opens[at] = first * multiplier / divisor
-        highs[at] = high * multiplier / divisor
-        lows[at] = low * multiplier / divisor
-        closes[at] = last * multiplier / divisor
-        volumes[at] = lots * self.instrument.units_per_lot / 100_000_000
+        opens[at] = multiplier * first / divisor
+        highs[at] = multiplier * high / divisor
+        lows[at] = multiplier * low / divisor
+        closes[at] = multiplier * last / divisor
+        volumes[at] = self._lot_ratio[0] * lots / self._lot_ratio[1]
         self.size = at + 1
+
+    def stage(self, rows: NDArray[np.int64]) -> None:
+        """Stores bars as `append` does, but beyond `size`: each becomes visible when the caller increments that."""
+        if self.size + len(rows) > self._capacity:
+            self._allocate(self.keep)
+        for field, (multiplier, divisor) in enumerate([*4 * [self._tick_ratio], self._lot_ratio]):
+            self._storage[field][self.size : self.size + len(rows)] = multiplier * rows[:, field + 1] / divisor
+
+
+def _count(bars: object, keep: int) -> int:
+    if bars is None:
+        return keep
+    if isinstance(bars, bool) or not isinstance(bars, numbers.Integral):
+        raise TypeError(f"the number of bars must be an int, but is {type(bars).__name__} {bars!r:.60}")
+    if not 0 < int(bars) <= keep:
+        remedy = ": raise max_history in the class" if int(bars) > 0 else ""
+        raise ValueError(f"the number of bars must be from 1 to {keep}, but is {bars}{remedy}")
+    return int(bars)

@@ -77,7 +77,9 @@ class Bot:
 
     def history(self, symbol: str, bars: int | None = None, timeframe: str | None = None) -> History:
         """Returns the latest closed bars, or fewer if not that many exist. The default time frame is the shortest."""
-        return self._lockstep.market.history(symbol, bars, timeframe)
+        market = self._lockstep.market
+        buffer = market.shortest.get(symbol) if timeframe is None and type(symbol) is str else None
+        return (buffer or market.buffer(symbol, timeframe)).latest(bars)
 
     def is_warm(self, symbol: str) -> bool:
         """Returns whether the instrument has its warm-up bars. Until then it is not bought or shorted."""

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
 from typing import Literal, TypeAlias
 
-from lockstep.amounts import Amount
+from lockstep.amounts import Amount, amount
 from lockstep.instrument import Instrument
 
 Side: TypeAlias = Literal["buy", "sell"]
@@ -22,9 +23,11 @@ def time_of(time_ns: int) -> datetime:
 class Bar:
     """A closed bar. Its amounts are created when they are read, because most callbacks read only a few."""
 
-    __slots__ = ("_instrument", "_values", "symbol", "timeframe")
+    __slots__ = ("_at", "_instrument", "_values", "symbol", "timeframe")
 
-    def __init__(self, instrument: Instrument, timeframe: str, values: list[int]) -> None:
+    def __init__(self, instrument: Instrument, timeframe: str, values: Sequence[int], at: int = 0) -> None:
+        """From `at` on, `values` has the closing time, four prices in ticks, and the volume in lots."""
+        self._at = at
         self._instrument = instrument
         self._values = values
         self.symbol = instrument.symbol
@@ -33,28 +36,28 @@ class Bar:
     @property
     def time(self) -> datetime:
         """The time at which the bar closed."""
-        return time_of(self._values[0])
+        return time_of(self._values[self._at])
 
     @property
     def open(self) -> Amount:
-        return self._instrument.price(self._values[1])
+        return amount(self._values[self._at + 1], self._instrument.price_exponent)
 
     @property
     def high(self) -> Amount:
-        return self._instrument.price(self._values[2])
+        return amount(self._values[self._at + 2], self._instrument.price_exponent)
 
     @property
     def low(self) -> Amount:
-        return self._instrument.price(self._values[3])
+        return amount(self._values[self._at + 3], self._instrument.price_exponent)
 
     @property
     def close(self) -> Amount:
-        return self._instrument.price(self._values[4])
+        return amount(self._values[self._at + 4], self._instrument.price_exponent)
 
     @property
     def volume(self) -> Amount:
         """In the base asset."""
-        return self._instrument.quantity(self._values[5])
+        return self._instrument.quantity(self._values[self._at + 5])
 
     def __repr__(self) -> str:
         return (

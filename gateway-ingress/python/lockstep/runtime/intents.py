@@ -6,6 +6,7 @@ import numbers
 import struct
 from collections.abc import Mapping
 from decimal import Decimal
+from functools import lru_cache
 from typing import Literal
 
 import numpy as np
@@ -34,15 +35,17 @@ class Intents:
         self.last_key = 0
         self._market = market
         self._response = response
-        self._tradable: dict[str, Instrument] = {}
+        self._can_trade = False
+        # Many bots repeat their targets on every bar.
+        self._repeated_weight = lru_cache(maxsize=1024)(self._encode_weight)
         self._names: dict[str, bytes] = {}
 
     def enable(self) -> None:
         """Allows orders, once the bot has been constructed."""
-        self._tradable = self._market.by_symbol
+        self._can_trade = True
 
     def _instrument(self, symbol: str) -> Instrument:
-        if not self._tradable:
+        if not self._can_trade:
             raise RuntimeError("__init__ cannot trade, because it runs again after each restart: use on_start")
         return self._market.instrument(symbol)
 
@@ -58,11 +61,16 @@ class Intents:
         self._add(_TARGET(protocol.TARGET_LOTS, instrument.leg, lots))
 
     def target_weight(self, symbol: str, weight: Number, because: Reasons) -> None:
-        instrument = (type(symbol) is str and self._tradable.get(symbol)) or self._instrument(symbol)
-        ppb = instrument.weight_ppb(weight)
+        is_plain = type(symbol) is str and type(weight) is float
+        leg, record = self._repeated_weight(symbol, weight) if is_plain else self._encode_weight(symbol, weight)
         if because is not None:
-            self.explain(instrument.leg, because)
-        self._add(_TARGET(protocol.TARGET_WEIGHT if ppb else protocol.TARGET_LOTS, instrument.leg, ppb))
+            self.explain(leg, because)
+        self._add(record)
+
+    def _encode_weight(self, symbol: str, weight: Number) -> tuple[int, bytes]:
+        instrument = self._instrument(symbol)
+        ppb = instrument.weight_ppb(weight)
+        return instrument.leg, _TARGET(protocol.TARGET_WEIGHT if ppb else protocol.TARGET_LOTS, instrument.leg, ppb)
 
     def exit_price(self, symbol: str, kind: Literal["stop_loss", "take_profit"], price: Number | None) -> None:
         instrument = self._instrument(symbol)

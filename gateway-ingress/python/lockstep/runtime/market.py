@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import numbers
 import re
 from typing import NamedTuple
 
-from lockstep.bars import BarBuffer, History
+from lockstep.bars import BarBuffer
 from lockstep.instrument import Instrument
 from lockstep.runtime.spec import Spec
 
@@ -38,7 +37,7 @@ class Market:
             [BarBuffer(instrument, frame.name, frame.length_ns, frame.keep) for instrument in self.instruments]
             for frame in spec.timeframes
         ]
-        self._shortest = {each.instrument.symbol: each for buffers in self.buffers[-1:] for each in buffers}
+        self.shortest = {each.instrument.symbol: each for buffers in self.buffers[-1:] for each in buffers}
 
     def _name(self, leg: int, candidates: list[str]) -> str:
         return next((name for name in candidates if self._legs_by_name.get(_normalised(name)) == leg), candidates[-1])
@@ -58,17 +57,7 @@ class Market:
         leg = self.instrument(symbol).leg
         return all(each[leg].size >= frame.warmup for frame, each in zip(self._timeframes, self.buffers, strict=True))
 
-    def history(self, symbol: str, bars: int | None, timeframe: str | None) -> History:
-        buffer = self._shortest.get(symbol) if timeframe is None and type(symbol) is str else None
-        if buffer is None:
-            buffer = self._buffer(symbol, timeframe)
-        if type(bars) is not int or not 0 < bars <= buffer.keep:
-            bars = _count(bars, buffer.keep)
-        size = buffer.size
-        rows = slice(size - bars if size > bars else 0, size)
-        return History(buffer.columns, rows, buffer.close_ns, buffer.length_ns)
-
-    def _buffer(self, symbol: str, timeframe: str | None) -> BarBuffer:
+    def buffer(self, symbol: str, timeframe: str | None) -> BarBuffer:
         leg = self.instrument(symbol).leg
         names = [frame.name for frame in self._timeframes]
         if not names:
@@ -76,14 +65,3 @@ class Market:
         if timeframe is not None and timeframe not in names:
             raise ValueError(f"unknown time frame {timeframe!r}: the bot declares {', '.join(names)}")
         return self.buffers[-1 if timeframe is None else names.index(timeframe)][leg]
-
-
-def _count(bars: object, keep: int) -> int:
-    if bars is None:
-        return keep
-    if isinstance(bars, bool) or not isinstance(bars, numbers.Integral):
-        raise TypeError(f"the number of bars must be an int, but is {type(bars).__name__} {bars!r:.60}")
-    if not 0 < int(bars) <= keep:
-        remedy = ": raise max_history in the class" if int(bars) > 0 else ""
-        raise ValueError(f"the number of bars must be from 1 to {keep}, but is {bars}{remedy}")
-    return int(bars)

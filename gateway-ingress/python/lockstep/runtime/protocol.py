@@ -53,9 +53,10 @@ class Channel:
         self._reader = reader
         self._write = write
 
-    def receive(self) -> list[int]:
+    def receive(self) -> memoryview:
+        """Returns the words of the next frame."""
         length, _ = _HEADER.unpack(self._read(_HEADER.size))
-        return memoryview(self._read(length)).cast("q").tolist()
+        return memoryview(self._read(length)).cast("q")
 
     def _read(self, length: int) -> bytes:
         try:

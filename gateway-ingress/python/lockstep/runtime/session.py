@@ -9,6 +9,7 @@ from lockstep.bot import Bot
 from lockstep.errors import DefinitionError
 from lockstep.events import Bar, Cause, Fill, Order, Rejection, Side, Trade, time_of
 from lockstep.runtime import protocol
+from lockstep.runtime.bar_runs import stage_bar_run
 from lockstep.runtime.checkpoint import Checkpoint
 from lockstep.runtime.intents import Intents
 from lockstep.runtime.loading import locate
@@ -66,7 +67,6 @@ class Session:
             protocol.REJECTED: self._on_rejected,
             protocol.TIME: self._on_time,
             protocol.CHECKPOINT: self._on_checkpoint,
-            protocol.READ_AHEAD: self._on_read_ahead,
         }
 
     def run(self) -> None:
@@ -81,7 +81,10 @@ class Session:
                 self._response += words(protocol.WAKE_AT, self._wake_ns)
             self._respond(protocol.OK)
 
-    def _apply(self, frame: list[int]) -> None:
+    def _apply(self, request: memoryview) -> None:
+        if request and request[0] == protocol.READ_AHEAD:
+            request = request[self._on_read_ahead(request, 1) :]
+        frame = request.tolist()
         handlers, at, end = self._handlers, 0, len(frame)
         while at < end:
             at = handlers[frame[at]](frame, at + 1)
@@ -106,10 +109,28 @@ class Session:
             raise RuntimeError("a timer needs a callback: define on_timer(self, timer)")
         return self._timers
 
-    def _on_read_ahead(self, frame: list[int], at: int) -> int:
+    def _on_read_ahead(self, frame: memoryview, at: int) -> int:
         self._is_ahead = True
         self._steps = 0
-        return at
+        run = stage_bar_run(self.market, frame, at) if self._is_constructed else None
+        if run is None:
+            return at
+        # The same as the records BAR, BARS_CLOSED and STEP, at half their cost.
+        buffers, bot, watchdog, response = run.buffers, self._bot, self._watchdog, self._response
+        for self.now_ns, close_ns, bars in run.steps:
+            for buffer in buffers:
+                buffer.size += 1
+                buffer.close_ns = close_ns
+            for bar in bars:
+                watchdog.calls += 1
+                bot.on_bar(bar)
+            if self._has_bars_callback:
+                self._enter(self.now_ns).on_bars(bars[0].timeframe)
+            if not self._is_ahead:
+                return len(frame)
+            response += _STEP
+            self._steps += 1
+        return run.end
 
     def _on_step(self, frame: list[int], at: int) -> int:
         if not self._is_ahead:  # the host sends the remaining steps again, one at a time
