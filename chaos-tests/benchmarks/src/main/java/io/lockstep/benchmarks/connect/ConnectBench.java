@@ -167,7 +167,7 @@ final class ConnectBench {
         }
     }
 
-    /** Both connectors run at once. A warm-up of a third of the time precedes the measurement. */
+    /** Both connectors run at once. A warm-up of half the time precedes the measurement. */
     void latency(int seconds) throws Exception {
         System.err.println("latency at " + EVENTS_PER_SECOND + " events a second …");
         final AtomicBoolean isRunning = new AtomicBoolean(true);
@@ -184,7 +184,7 @@ final class ConnectBench {
                         () -> PostgresSide.latenciesNs(postgres.jdbcUrl(), "latency", sinceNs::get, isRunning::get));
                 final double ordersPerSecond = (double) EVENTS_PER_SECOND / OrderFlow.EVENTS_PER_ORDER;
                 trade(cluster, flow -> {
-                    flow.trade((int) (seconds * ordersPerSecond / 3), ordersPerSecond);
+                    flow.trade((int) (seconds * ordersPerSecond / 2), ordersPerSecond);
                     sinceNs.set(ProcessClock.epochNs());
                     flow.trade((int) (seconds * ordersPerSecond), ordersPerSecond);
                 });

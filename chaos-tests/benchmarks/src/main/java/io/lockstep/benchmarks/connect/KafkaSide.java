@@ -1,12 +1,15 @@
 package io.lockstep.benchmarks.connect;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import io.lockstep.connect.kafka.EventTopic;
 import io.lockstep.connect.kafka.KafkaClients;
 import io.lockstep.connect.kafka.KafkaEventSettings;
-import io.lockstep.events.EventJson;
+import io.lockstep.events.EpochNanos;
 import io.lockstep.process.ProcessClock;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -18,6 +21,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 /** Reads what the Kafka connector has published. */
 final class KafkaSide {
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
+    private static final JsonFactory JSON = new JsonFactory();
 
     private KafkaSide() {}
 
@@ -40,7 +44,7 @@ final class KafkaSide {
                 final ConsumerRecords<byte[], byte[]> records = reader.poll(POLL_TIMEOUT);
                 final long nowNs = ProcessClock.epochNs();
                 for (final ConsumerRecord<byte[], byte[]> record : records) {
-                    final long timeNs = EventJson.read(record.value()).timeNs();
+                    final long timeNs = timeNs(record.value());
                     if (timeNs >= sinceNs.getAsLong()) {
                         latencies.recordValue(Math.max(0, nowNs - timeNs));
                     }
@@ -48,5 +52,17 @@ final class KafkaSide {
             }
         }
         return latencies;
+    }
+
+    /** Parses no further than the event's time, so that the reader's own work delays later records little. */
+    private static long timeNs(byte[] event) throws IOException {
+        try (JsonParser parser = JSON.createParser(event)) {
+            while (parser.nextValue() != null) {
+                if ("time".equals(parser.currentName())) {
+                    return EpochNanos.of(Instant.parse(parser.getText()));
+                }
+            }
+        }
+        throw new IOException("a record has no field time");
     }
 }

@@ -34,10 +34,16 @@ public final class KafkaClients {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
     private static final Map<String, Object> DEFAULTS = Map.of(
-            "enable.metrics.push", false,
-            "request.timeout.ms", 10_000,
-            "default.api.timeout.ms", 15_000,
-            "retry.backoff.ms", 20);
+            "enable.metrics.push",
+            false,
+            "request.timeout.ms",
+            10_000,
+            "default.api.timeout.ms",
+            15_000,
+            "retry.backoff.ms",
+            20,
+            "retry.backoff.max.ms",
+            200);
 
     private final KafkaSettings settings;
     private final Map<String, Object> userProperties = new HashMap<>();

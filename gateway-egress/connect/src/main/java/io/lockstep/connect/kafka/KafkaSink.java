@@ -13,11 +13,11 @@ import io.lockstep.events.EventKind;
 import io.lockstep.events.stream.EventPoller;
 import io.lockstep.events.stream.StreamStart;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -73,16 +73,19 @@ public final class KafkaSink implements EventSink {
         return stored == null ? initial : stored.resumeOr(initial);
     }
 
-    /** Serialises lazily, so that the producer sends the first records while the later ones are built. */
     @Override
-    public void write(EventPoller.Batch batch) throws IOException {
-        final Stream<ProducerRecord<byte[], byte[]>> records = batch.events().stream()
-                .filter(event -> !(event instanceof AttemptSent attempt && attempt.repeated()))
-                .map(this::record);
-        transactions.commit(records, StoredCursor.of(batch));
+    public Transaction prepare(EventPoller.Batch batch) throws IOException {
+        final List<ProducerRecord<byte[], byte[]>> records =
+                new ArrayList<>(batch.events().size());
+        for (final Event event : batch.events()) {
+            if (!(event instanceof AttemptSent attempt && attempt.repeated())) {
+                records.add(record(event));
+            }
+        }
+        return () -> transactions.commit(records, StoredCursor.of(batch));
     }
 
-    private ProducerRecord<byte[], byte[]> record(Event event) {
+    private ProducerRecord<byte[], byte[]> record(Event event) throws IOException {
         final Route route = Objects.requireNonNull(routes.get(EventKind.of(event)));
         return new ProducerRecord<>(
                 route.topic(), null, EventTopic.key(event).getBytes(UTF_8), json.write(event), route.headers());

@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -99,12 +98,12 @@ public final class KafkaTransactions implements AutoCloseable {
     }
 
     /** If this throws, the transaction may or may not be committed: close this object, and read the cursor again. */
-    public void commit(Stream<ProducerRecord<byte[], byte[]>> records, Object cursor) throws IOException {
+    public void commit(List<ProducerRecord<byte[], byte[]>> records, Object cursor) throws IOException {
         requireElected();
         final KafkaProducer<byte[], byte[]> writer = Objects.requireNonNull(producer, "not acquired");
         writer.beginTransaction();
         writer.send(new ProducerRecord<>(cursors.topic(), 0, CURSOR_KEY, JSON.writeValueAsBytes(cursor)));
-        records.forEachOrdered(writer::send);
+        records.forEach(writer::send);
         writer.commitTransaction();
     }
 

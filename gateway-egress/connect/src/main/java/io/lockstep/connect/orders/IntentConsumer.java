@@ -175,7 +175,7 @@ final class IntentConsumer {
 
     private void commit() throws IOException {
         final StoredCursor log = executor.checkpoint(recent::contains);
-        transactions.commit(pending.stream(), new OrderCursor(log, offsets, idsSince));
+        transactions.commit(pending, new OrderCursor(log, offsets, idsSince));
         executor.acknowledge(log);
         state.onProgress(log.position(), executor.logTimeNs(), pending.size());
         pending.clear();

@@ -114,9 +114,14 @@ public final class PostgresSink implements EventSink {
         }
     }
 
-    /** A rebuild discards the old rows only once the beginning of the log has proved readable. */
     @Override
-    public void write(EventPoller.Batch batch) throws SQLException {
+    public Transaction prepare(EventPoller.Batch batch) {
+        final Map<Table, CopyRows> tables = Projection.of(batch.events());
+        return () -> commit(batch, tables);
+    }
+
+    /** A rebuild discards the old rows only once the beginning of the log has proved readable. */
+    private void commit(EventPoller.Batch batch, Map<Table, CopyRows> tables) throws SQLException {
         final boolean hasStarted = batch.cursor().position() > 0;
         final boolean rebuilds = hasStarted && isRebuildDue.get();
         final StoredCursor next = hasStarted ? StoredCursor.of(batch) : stored;
@@ -124,8 +129,7 @@ public final class PostgresSink implements EventSink {
         if (rebuilds) {
             execute(Stream.of(Table.values()).map(Table::sqlName).collect(Collectors.joining(", ", "TRUNCATE ", "")));
         }
-        for (final Map.Entry<Table, CopyRows> rows :
-                Projection.of(batch.events()).entrySet()) {
+        for (final Map.Entry<Table, CopyRows> rows : tables.entrySet()) {
             copy(rows.getKey(), rows.getValue());
         }
         connection.commit();

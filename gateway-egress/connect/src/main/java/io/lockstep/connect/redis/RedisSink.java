@@ -78,7 +78,7 @@ public final class RedisSink implements EventSink {
 
     /** A cursor within an entry is not stored: it could point into the initial state, which a resumed stream does not repeat. */
     @Override
-    public void write(EventPoller.Batch batch) throws IOException {
+    public Transaction prepare(EventPoller.Batch batch) throws IOException {
         final boolean isResumable = batch.cursor().index() == Cursor.END_OF_ENTRY;
         final List<String> arguments = new ArrayList<>(List.of(
                 isResumable ? JSON.writeValueAsString(StoredCursor.of(batch)) : "",
@@ -99,6 +99,10 @@ public final class RedisSink implements EventSink {
             }
         }
         latest.forEach((field, event) -> arguments.addAll(List.of("HSET", field.key(), field.name(), json(event))));
+        return () -> commit(arguments);
+    }
+
+    private void commit(List<String> arguments) throws IOException {
         if (call("write", arguments) == null) {
             throw new IOException("keys were flushed or deleted, or the writer lease expired: refilling the cache");
         }

@@ -2,10 +2,18 @@ package io.lockstep.connect.runtime;
 
 import io.lockstep.events.stream.EventPoller;
 import io.lockstep.events.stream.StreamStart;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to a server that stores events together with their cursor. After any exception it is closed and replaced. */
 public interface EventSink extends AutoCloseable {
+    /** An encoded batch. Transactions are committed in the order in which they were prepared. */
+    @FunctionalInterface
+    interface Transaction {
+        /** Stores the events and the cursor atomically, or throws if this instance is no longer the writer. */
+        void commit() throws Exception;
+    }
+
     /**
      * Tries to become the only writer. It is called until it succeeds.
      *
@@ -15,10 +23,10 @@ public interface EventSink extends AutoCloseable {
     StreamStart acquire() throws Exception;
 
     /**
-     * Stores the events and the cursor atomically, or throws if this instance is no longer the writer. It is called at least once a
-     * second, with an empty batch if need be.
+     * Encodes a batch. It is called at least once a second, with an empty batch if need be. It must not use the connection, because it
+     * can run on another thread while the previous batch is committed.
      */
-    void write(EventPoller.Batch batch) throws Exception;
+    Transaction prepare(EventPoller.Batch batch) throws IOException;
 
     /** The log cannot continue from the stored cursor. Only a cache may discard its content and start again. */
     default void onUnusableCursor() {}

@@ -9,6 +9,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +37,8 @@ public record SinkConnector(
     /** Bounds the rate of transactions, which are far more expensive than records. */
     private static final Duration MIN_COMMIT_INTERVAL = Duration.ofMillis(30);
 
+    private record Encoded(EventPoller.Batch batch, EventSink.Transaction transaction) {}
+
     @Override
     public void run(ConnectorState state) throws Exception {
         try (EventSink sink = sinks.call()) {
@@ -49,13 +55,19 @@ public record SinkConnector(
         }
     }
 
+    /** During catch-up, the next batch is encoded while the server stores the current one. */
     private void copy(StreamStart start, EventSink sink, ConnectorState state) throws Exception {
         final EventStream stream = source.open(start, readerName);
-        try (EventPoller poller = new EventPoller(stream, start, kinds, BUFFER_CAPACITY)) {
+        try (ExecutorService encoder = Executors.newSingleThreadExecutor(
+                        Thread.ofPlatform().name(name + "-encoder").daemon().factory());
+                EventPoller poller = new EventPoller(stream, start, kinds, BUFFER_CAPACITY)) {
+            Future<Encoded> next = null;
             while (state.isRunning()) {
-                final EventPoller.Batch batch = poller.poll(MAX_BATCH, HEARTBEAT);
+                final Encoded current = next == null ? encodeNext(poller, sink) : await(next);
+                final EventPoller.Batch batch = current.batch();
                 final long startNs = System.nanoTime();
-                sink.write(batch);
+                next = batch.events().size() == MAX_BATCH ? encoder.submit(() -> encodeNext(poller, sink)) : null;
+                current.transaction().commit();
                 poller.acknowledge(batch.cursor());
                 if (batch.timeNs() > 0) {
                     state.onProgress(
@@ -69,13 +81,26 @@ public record SinkConnector(
                 } else if (batch.events().isEmpty()) {
                     StreamWatchdog.requireProgress(stream);
                 }
-                if (batch.events().size() < MAX_BATCH) {
+                if (next == null) {
                     state.pause(MIN_COMMIT_INTERVAL.minusNanos(System.nanoTime() - startNs));
                 }
             }
         } catch (EventStreamException e) {
             sink.onUnusableCursor();
             throw e;
+        }
+    }
+
+    private static Encoded encodeNext(EventPoller poller, EventSink sink) throws IOException, InterruptedException {
+        final EventPoller.Batch batch = poller.poll(MAX_BATCH, HEARTBEAT);
+        return new Encoded(batch, sink.prepare(batch));
+    }
+
+    private static Encoded await(Future<Encoded> next) throws Exception {
+        try {
+            return next.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof Exception cause ? cause : e;
         }
     }
 }

@@ -181,7 +181,8 @@ final class PostgresSinkTest {
         try (PostgresSink sink = new PostgresSink(settings(), new AtomicBoolean())) {
             assertThat(sink.acquire()).isEqualTo(StreamStart.BEGINNING);
             query("UPDATE log_cursor SET log_position = 32");
-            assertThatThrownBy(() -> sink.write(SampleLog.batch(sample.fill(1, "0", "0"))))
+            assertThatThrownBy(() -> sink.prepare(SampleLog.batch(sample.fill(1, "0", "0")))
+                            .commit())
                     .hasMessageContaining("another writer");
         }
         assertThat(query("SELECT 1 FROM fills")).isEmpty();

@@ -10,6 +10,7 @@ import io.lockstep.events.EventKind;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.EventPoller;
 import io.lockstep.events.stream.EventStream;
+import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.services.Await;
 import java.io.IOException;
@@ -40,11 +41,13 @@ final class SinkConnectorTest {
             }
 
             @Override
-            public void write(EventPoller.Batch batch) throws Exception {
-                aroundCommit.call();
-                stored.addAll(batch.events());
-                cursor = StoredCursor.of(batch);
-                aroundCommit.call();
+            public Transaction prepare(EventPoller.Batch batch) {
+                return () -> {
+                    aroundCommit.call();
+                    stored.addAll(batch.events());
+                    cursor = StoredCursor.of(batch);
+                    aroundCommit.call();
+                };
             }
 
             @Override
@@ -73,6 +76,30 @@ final class SinkConnectorTest {
             log.append(sample.position("1"));
             log.awaitCopy(connector);
             assertThat(connector.status().failures()).isEqualTo(3);
+        }
+        assertThat(stored).isEqualTo(log.events());
+    }
+
+    @Test
+    void shouldCommitTheBatchesBeforeAStreamFailure() throws Exception {
+        appendTrades(SinkConnector.MAX_BATCH);
+        final CompletableFuture<Integer> buffered = new CompletableFuture<>();
+        source = (_, _) -> new EventStream() {
+            @Override
+            public void run(EventListener listener) {
+                if (!buffered.isDone()) {
+                    log.events().forEach(listener::onEvent);
+                    buffered.complete(0);
+                }
+                throw EventStreamException.differentCell("a", "b");
+            }
+
+            @Override
+            public void close() {}
+        };
+        try (ConnectorThread connector = start(buffered::get)) {
+            Await.until("the failure", () -> connector.status().failures() > 0);
+            assertThat(connector.status().error()).doesNotContain("Exception");
         }
         assertThat(stored).isEqualTo(log.events());
     }
@@ -144,12 +171,12 @@ final class SinkConnectorTest {
     /** Without back pressure, the stream's thread would not block before the end of the log. */
     @Test
     void shouldStopReadingWhileTheServerHangs() throws Exception {
-        appendTrades(2 * SinkConnector.MAX_BATCH);
+        appendTrades(3 * SinkConnector.MAX_BATCH);
         final CompletableFuture<Integer> response = new CompletableFuture<>();
         try (ConnectorThread connector = start(response::get)) {
             Await.until("the blocked write", () -> response.getNumberOfDependents() > 0);
             Await.until("the blocked stream", () -> log.isBlocked() && log.delivered() >= 2 * SinkConnector.MAX_BATCH);
-            assertThat(log.delivered()).isLessThanOrEqualTo(3 * SinkConnector.MAX_BATCH);
+            assertThat(log.delivered()).isLessThanOrEqualTo(4 * SinkConnector.MAX_BATCH);
             response.complete(0);
             log.awaitCopy(connector);
         }
