@@ -63,8 +63,13 @@ final class BuildTest {
     }
 
     private Process start() throws IOException {
+        return start("lockstep", "node");
+    }
+
+    private Process start(String launcher, String... arguments) throws IOException {
         final ProcessBuilder builder =
-                new ProcessBuilder("bash", home.resolve("lockstep") + "", "node").redirectErrorStream(true);
+                new ProcessBuilder("bash", home.resolve(launcher) + "").redirectErrorStream(true);
+        builder.command().addAll(List.of(arguments));
         builder.environment().put("JAVA_HOME", home.resolve("jdk").toString());
         builder.environment().remove("HOME"); // as where systemd starts it for root
         builder.environment().merge("PATH", home.resolve("path").toString(), (old, ours) -> ours + ":" + old);
@@ -93,6 +98,22 @@ final class BuildTest {
             assertThat(end(process)).endsWith("new\n");
         }
         assertThat(home.resolve("builds")).hasContent("\n");
+    }
+
+    @Test
+    void shouldBuildAStrategyWithAJdkInsteadOfThePackagesRuntime() throws Exception {
+        for (final String directory : List.of("bin", "lib/cell", "runtime/bin")) {
+            Files.createDirectories(home.resolve(directory));
+        }
+        Files.move(home.resolve("lockstep"), home.resolve("bin/lockstep"));
+        Files.move(
+                home.resolve("ops/cli/src/main/resources/io/lockstep/cli/commands.txt"),
+                home.resolve("ops/launcher/commands.txt"));
+        script("runtime/bin/java", "echo runtime");
+        script("jdk/bin/java", "echo jdk");
+
+        assertThat(end(start("bin/lockstep", "strategy", "build"))).isEqualTo("jdk\n");
+        assertThat(end(start("bin/lockstep", "strategy", "new"))).isEqualTo("runtime\n");
     }
 
     /** A demo has it open for as long as it runs, and looks for classes in it at the end. */

@@ -92,9 +92,11 @@ final class BuildCommand implements Callable<Integer> {
         final ProcessBuilder builder =
                 new ProcessBuilder(words).directory(directory.toFile()).redirectErrorStream(true);
         final Path javaHome = Path.of(System.getProperty("java.home"));
-        if (Files.exists(javaHome.resolve("bin").resolve("javac"))) { // the runtime of a package has no compiler
-            builder.environment().put("JAVA_HOME", javaHome.toString());
+        if (!Files.exists(javaHome.resolve("bin").resolve("javac"))) { // the launcher prefers a JDK, if it finds one
+            throw new IOException("building needs JDK 25 or newer, but only the Java runtime " + javaHome
+                    + " was found. Install a JDK, for example Eclipse Temurin (adoptium.net), or set JAVA_HOME to it");
         }
+        builder.environment().put("JAVA_HOME", javaHome.toString());
         builder.environment() // Maven's own libraries warn otherwise
                 .merge("MAVEN_OPTS", "--sun-misc-unsafe-memory-access=allow", (theirs, ours) -> ours + " " + theirs);
         final PrintWriter out = spec.commandLine().getOut();
