@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,11 @@ final class GettingStartedTest {
             .replace("shard.book()", "context.otherShard().book()");
     private static final String MY_CELL = """
         cell.strategies = [{ id = 1, name = my-trend, kind = trend, shards = [1, 3], start = true }]
+        """;
+
+    private static final String ADDED_STRATEGY = """
+
+        cell.strategies += { id = 6, name = my-trend, kind = trend, shards = [0, 2], parameters = { weight = "15%" }, start = true }
         """;
 
     @TempDir
@@ -68,7 +75,7 @@ final class GettingStartedTest {
     void shouldRunEveryCommand() throws IOException, InterruptedException {
         writeCandles("BTCUSDT", 40_000, 0);
         writeCandles("ETHUSDT", 2_000, 1);
-        for (final String command : ManualShell.commands("strategy.md")) {
+        for (final String command : strategyCommands(false)) {
             shell.run(command, 0);
         }
         shell.run("./lockstep strategy new rotation --template rotation && ./lockstep strategy build rotation", 0);
@@ -79,12 +86,24 @@ final class GettingStartedTest {
         for (final String command : ManualShell.commands("deploy.md")) {
             deploy(command + " --config data/rotation/operator.conf --offline");
         }
+        Files.writeString(home.resolve("my-cell.conf"), ADDED_STRATEGY, StandardOpenOption.APPEND);
+        for (final String command : strategyCommands(true)) {
+            final String offline = command.contains("deploy") ? " --offline" : "";
+            assertThat(shell.run(command + offline + " --config data/rotation/operator.conf --set timeout=2m", 0))
+                    .contains("trend");
+        }
         stopDemo();
         prepareBacktests();
         for (final String command : ManualShell.commands("backtest.md")) {
             runBacktestCommand(command);
         }
         assertThat(home.resolve("result")).isNotEmptyDirectory();
+    }
+
+    private static List<String> strategyCommands(boolean needsCell) throws IOException {
+        return ManualShell.commands("strategy.md").stream()
+                .filter(command -> command.matches(".* (strategy deploy|command) .*") == needsCell)
+                .toList();
     }
 
     private void runDemoCommand(String command) throws IOException, InterruptedException {
@@ -147,13 +166,14 @@ final class GettingStartedTest {
         }
     }
 
-    /** Hourly candles from April 2021 to April 2024, in waves of three weeks. */
-    private void writeCandles(String symbol, double level, double phase) throws IOException {
+    /** Hourly candles from April 2021 to April 2024, in waves of three weeks with noise. */
+    private void writeCandles(String symbol, double level, int seed) throws IOException {
         final List<String> lines = new ArrayList<>(List.of("timestamp,open,high,low,close,volume"));
         final Instant start = Instant.parse("2021-04-01T00:00:00Z");
+        final Random noise = new Random(seed);
         double open = level;
         for (int hour = 0; hour < 3 * 366 * 24; hour++) {
-            final double close = level * (1 + 0.1 * Math.sin(phase + hour / 80.0));
+            final double close = level * (1 + 0.1 * Math.sin(seed + hour / 80.0) + 0.01 * noise.nextGaussian());
             lines.add(String.format(
                     Locale.ROOT,
                     "%s,%.2f,%.2f,%.2f,%.2f,1000",
