@@ -13,14 +13,17 @@ from lockstep.params import Param
 from lockstep.version import __version__
 
 if TYPE_CHECKING:
+    from lockstep.client import AsyncClient, Client
     from lockstep.research.backtests import BacktestResult, backtest, search
     from lockstep.research.data import history, read
 
 __all__ = [
     "Amount",
+    "AsyncClient",
     "BacktestResult",
     "Bar",
     "Bot",
+    "Client",
     "Fill",
     "History",
     "Instrument",
@@ -41,7 +44,9 @@ __all__ = [
 
 # Imported on first use, so that a bot starts quickly and does not need pandas.
 _LAZY = {
+    "AsyncClient": "lockstep.client",
     "BacktestResult": "lockstep.research.backtests",
+    "Client": "lockstep.client",
     "backtest": "lockstep.research.backtests",
     "history": "lockstep.research.data",
     "read": "lockstep.research.data",
