@@ -27,7 +27,7 @@ function Account({ me }) {
     ['Lockstep version', me.version],
   ];
   return html`<${Panel} title="Account" class="w4" actions=${html`<button class="small" onClick=${signOut}>Sign out</button>`}>
-    <ul class="lines">${facts.map(([name, value]) => html`<li key=${name}><span class="dim num">${name}</span><b>${value}</b></li>`)}</ul>
+    <ul class="lines account">${facts.map(([name, value]) => html`<li key=${name}><span class="dim num">${name}</span><b>${value}</b></li>`)}</ul>
     ${me.isSingleSignOn && html`<p class="dim">Your identity provider manages your password, second factor and roles.</p>`}
   <//>`;
 }
