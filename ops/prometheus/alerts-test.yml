@@ -433,6 +433,51 @@ tests:
               summary: "The backup backup is over a minute behind"
               runbook_url: "ops/runbooks/alerts.md#lockstepbackuplagging"
 
+  - name: OffsiteStale
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_offsite_last_success_timestamp_seconds{instance="stuck"}', values: 0+60x2 120x20}
+      - {series: 'lockstep_offsite_last_success_timestamp_seconds{instance="working"}', values: 0+60x22}
+    alert_rule_test:
+      - {alertname: LockstepOffsiteStale, eval_time: 9m, exp_alerts: []}
+      - alertname: LockstepOffsiteStale
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: "stuck"}
+            exp_annotations:
+              summary: "stuck has uploaded no new log entries for 10 minutes"
+              runbook_url: "ops/runbooks/alerts.md#lockstepoffsitestale"
+
+  - name: BotDown
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_runner_bot_up{bot="cross"}', values: 1x4 0 0 0 1 0 0 0 1 0 0 0 1}
+      - {series: 'lockstep_runner_bot_up{bot="restarted-once"}', values: 1x12 0 1x5}
+    alert_rule_test:
+      - {alertname: LockstepBotDown, eval_time: 6m, exp_alerts: []}
+      - alertname: LockstepBotDown
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: critical, bot: "cross"}
+            exp_annotations:
+              summary: "The bot cross should run, but keeps failing"
+              runbook_url: "ops/runbooks/alerts.md#lockstepbotdown"
+
+  - name: NotificationsFailing
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_notify_failing{channel="email"}', values: 0x2 1x20}
+      - {series: 'lockstep_notify_failing{channel="slack"}', values: 0x12 1x2 0x5}
+    alert_rule_test:
+      - {alertname: LockstepNotificationsFailing, eval_time: 6m, exp_alerts: []}
+      - alertname: LockstepNotificationsFailing
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, channel: "email"}
+            exp_annotations:
+              summary: "Notifications by email are not being delivered"
+              runbook_url: "ops/runbooks/alerts.md#lockstepnotificationsfailing"
+
   - name: ConnectorDown
     interval: 1m
     input_series:

@@ -68,6 +68,15 @@ groups:
           summary: "Strategy {{ $labels.strategy }} threw an exception"
           runbook_url: "ops/runbooks/alerts.md#lockstepstrategyfaulted"
 
+      - alert: LockstepBotDown
+        # The average also catches a bot that fails again soon after each restart.
+        expr: max by (cell, stage, bot) (avg_over_time(lockstep_runner_bot_up[5m]) and lockstep_runner_bot_up) < 0.5
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The bot {{ $labels.bot }} should run, but keeps failing"
+          runbook_url: "ops/runbooks/alerts.md#lockstepbotdown"
+
       - alert: LockstepOrdersInDoubt
         expr: |
           max by (cell, stage, shard) (lockstep_orders_in_doubt > 0
@@ -243,6 +252,14 @@ groups:
           summary: "The backup {{ $labels.instance }} is over a minute behind"
           runbook_url: "ops/runbooks/alerts.md#lockstepbackuplagging"
 
+      - alert: LockstepOffsiteStale
+        expr: time() - lockstep_offsite_last_success_timestamp_seconds > 300
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has uploaded no new log entries for 10 minutes"
+          runbook_url: "ops/runbooks/alerts.md#lockstepoffsitestale"
+
   - name: lockstep-connectors
     rules:
       - alert: LockstepConnectorDown
@@ -267,6 +284,14 @@ groups:
         annotations:
           summary: "The connector {{ $labels.connector }} of {{ $labels.instance }} keeps failing"
           runbook_url: "ops/runbooks/alerts.md#lockstepconnectorrestarting"
+
+      - alert: LockstepNotificationsFailing
+        expr: max by (cell, stage, channel) (lockstep_notify_failing) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Notifications by {{ $labels.channel }} are not being delivered"
+          runbook_url: "ops/runbooks/alerts.md#lockstepnotificationsfailing"
 
   - name: lockstep-monitoring
     rules:

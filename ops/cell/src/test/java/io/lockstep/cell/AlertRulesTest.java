@@ -56,11 +56,17 @@ final class AlertRulesTest {
     /** {@link MonitoringTest} checks that the documented metrics exist. Aeron's are released names. */
     @Test
     void shouldUseOnlyDocumentedMetrics() throws IOException {
-        final String manual = read("docs/monitoring.md", "docs/connect.md", "docs/backup.md");
+        final String manual = read(
+                "docs/monitoring.md",
+                "docs/connect.md",
+                "docs/backup.md",
+                "docs/disaster-recovery.md",
+                "docs/notifications.md",
+                "docs/supervisor.md");
 
         assertThat(find("(?<!:)(lockstep_(?!aeron_)\\w+)", rules))
                 .isNotEmpty()
-                .allMatch(name -> manual.contains("`" + name + "`"));
+                .allMatch(name -> manual.contains("`" + name + "`") || manual.contains("`" + name + "{"));
     }
 
     @ParameterizedTest
