@@ -58,8 +58,9 @@ resource "aws_prometheus_scraper" "cell" {
       job_name              = "lockstep"
       kubernetes_sd_configs = [{ role = "pod", namespaces = { names = [var.namespace] } }]
       relabel_configs = [
-        { source_labels = ["__meta_kubernetes_pod_container_port_name"], regex = "status", action = "keep" },
+        { source_labels = ["__meta_kubernetes_pod_container_port_name"], regex = "status|offsite", action = "keep" },
         { source_labels = ["__meta_kubernetes_pod_name"], target_label = "instance" },
+        { source_labels = ["instance", "__meta_kubernetes_pod_container_port_name"], regex = "(.+);offsite", target_label = "instance", replacement = "$1-offsite" },
         { target_label = "cell", replacement = local.name },
         { target_label = "stage", replacement = local.profile.stage },
       ]

@@ -15,8 +15,13 @@ output "helm_values" {
 
       kafkaProperties = "security.protocol=SSL"
     }
-    networkPolicy = { monitoringFrom = [{ ipBlock = { cidr = var.vpc_cidr } }] }
-    search        = { nodeSelector = local.profile.backtest_nodes == null ? {} : { "lockstep.io/pool" = "backtest" } }
+    offsite = { url = local.profile.ephemeral ? "" : "s3://${aws_s3_bucket.bucket["backup"].id}/cell", region = var.region }
+    networkPolicy = {
+      monitoringFrom = [{ ipBlock = { cidr = var.vpc_cidr } }]
+      # The EKS Pod Identity agent, which issues the credentials for S3.
+      extraEgress = [{ to = [{ ipBlock = { cidr = "169.254.170.23/32" } }], ports = [{ port = 80 }] }]
+    }
+    search = { nodeSelector = local.profile.backtest_nodes == null ? {} : { "lockstep.io/pool" = "backtest" } }
   })
 }
 

@@ -21,6 +21,7 @@ edge:
   javaOptions: -Xmx4g
   resources: {requests: {cpu: "1", memory: 5Gi}, limits: {memory: 5Gi}}
 connect:
+  replicas: 2
   javaOptions: -Xmx4g
   resources: {requests: {cpu: "1", memory: 5Gi}, limits: {memory: 5Gi}}
 backup: {enabled: true, volume: 500Gi}

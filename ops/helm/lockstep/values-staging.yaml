@@ -9,4 +9,5 @@ member:
   volume: 100Gi
 gateway: {replicas: 2, volume: 20Gi}
 feed: {replicas: 2}
+connect: {replicas: 2}
 backup: {enabled: true, volume: 100Gi}

@@ -44,6 +44,9 @@ storage:
   provisioner: ""
   parameters: {}
 
+# Your ZooKeeper servers, as host:port,host:port, for service discovery and the election of the gateway. Empty: none.
+zookeeper: ""
+
 # text or json.
 logFormat: text
 
@@ -108,6 +111,8 @@ edge:
   tlsSecret: ""
   # With TLS, the Service RELEASE-dashboard is also opened on this port of every node. 0: only inside the cluster.
   nodePort: 0
+  # With TLS: the dashboard's URL in your browsers, for sign-in links and single sign-on.
+  publicUrl: https://localhost:20130
   javaOptions: -Xmx512m
   resources: {requests: {cpu: 100m, memory: 512Mi}, limits: {memory: 1Gi}}
   volume: 1Gi
@@ -117,6 +122,7 @@ edge:
 # Runs if an address is set, or if it is enabled for the notifications in `settings`.
 connect:
   enabled: false
+  replicas: 1 # a second one is a standby
   kafka: ""
   kafkaProperties: ""
   postgres: "" # its password is the key postgres-password of keysSecret
@@ -127,6 +133,7 @@ connect:
   principals: [reader]
   egressPorts: [443, 587, 5432, 6379, 9092, 9094]
 
+# Runs if it is enabled, or if offsite.url is set.
 backup:
   enabled: false
   javaOptions: -Xmx256m
@@ -134,6 +141,40 @@ backup:
   volume: 10Gi
   principals: [member-0]
   egressPorts: [443]
+
+# With a URL such as s3://bucket/prefix, a second container of the backup's pod copies the backup there. It uses the keys access-key and
+# secret-key of backup.keysSecret, or else the pod's role.
+offsite:
+  url: ""
+  region: us-east-1
+  endpoint: "" # for a server other than AWS
+  # Instead of running the cell, fills the members' empty volumes from the bucket.
+  restore: false
+  javaOptions: -Xmx256m
+  resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 640Mi}}
+
+# Runs supervised Python bots if pythonImage is set. Pod N is the runner runner-N.
+runner:
+  # Any Linux image with glibc, Bash, Python 3.10 or newer, NumPy and your libraries. The chart adds Lockstep.
+  pythonImage: ""
+  # Required. Its keys: api-key, with the right run, and ca.crt, the authority of the edge's certificate.
+  keysSecret: ""
+  replicas: 1
+  javaOptions: -Xmx256m
+  resources: {requests: {cpu: 250m, memory: 1Gi}, limits: {memory: 4Gi}} # for the runner and all its bots
+  volume: 5Gi
+  principals: [operator-bots]
+  egressPorts: [443]
+
+# Runs Python models for Java strategies if pythonImage is set.
+calc:
+  pythonImage: "" # as for the runner, with your model
+  worker: "" # the model's path in that image
+  replicas: 1
+  javaOptions: -Xmx512m
+  resources: {requests: {cpu: 250m, memory: 1Gi}, limits: {memory: 2Gi}}
+  volume: 1Gi
+  principals: [feed-1]
 
 # An idle pod for operator commands: kubectl exec RELEASE-console-0 -- lockstep command …
 console:

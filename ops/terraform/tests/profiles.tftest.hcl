@@ -110,6 +110,10 @@ run "staging" {
     condition     = strcontains(aws_eks_addon.telemetry.configuration_values, "otlp") && length(aws_sns_topic.pager) == 0
     error_message = "Expected tracing, and no paging."
   }
+  assert {
+    condition     = startswith(yamldecode(output.helm_values).offsite.url, "s3://")
+    error_message = "Expected the chart to send the backup to S3."
+  }
 }
 
 run "prod" {

@@ -23,14 +23,18 @@ deployment {
   feeds = {{ toJson $addresses.feed }}
   paper-venue = {{ dig "venue" "0" "" $addresses | quote }}
   edge = {{ dig "edge" "0" "" $addresses | quote }}
-  connectors = {{ values ($addresses.connect | default dict) | toJson }}
+  connectors = {{ values ($addresses.connect | default dict) | sortAlpha | toJson }}
   backup = {{ dig "backup" "0" "" $addresses | quote }}
+  {{- if $values.offsite.url }}
+  offsite = {{ regexReplaceAll ":[0-9]+$" (get $addresses.backup "0") ":20170" | quote }}
+  {{- end }}
+  zookeeper = {{ $values.zookeeper | quote }}
 }
-{{- range list "node" "gateway" "feed" "venue" "connect" }}
+{{- range list "node" "gateway" "feed" "venue" "connect" "offsite" "runner" "calc" }}
 {{ . }}.http-host = "0.0.0.0"
 {{- end }}
 venue.host = "0.0.0.0"
-{{- range list "gateway" "feed" "edge" "connect" "operator" }}
+{{- range list "gateway" "feed" "edge" "connect" "runner" "calc" "operator" }}
 {{ . }}.egress-host = ${POD_IP}
 {{- end }}
 
@@ -43,7 +47,7 @@ gateway.on-shutdown = KEEP
 {{- end }}
 
 {{- with $values.secrets.vault.address }}
-{{- range $process := list "node" "gateway" "feed" "edge" "connect" "operator" }}
+{{- range $process := list "node" "gateway" "feed" "edge" "connect" "offsite" "runner" "calc" "operator" }}
 {{ $process }}.vault {
   address = {{ $values.secrets.vault.address | quote }}
   auth = kubernetes
@@ -61,6 +65,7 @@ cell.strategies = []
 edge.mode = LIVE
 {{- end }}
 {{- if $values.edge.tlsSecret }}
+edge.public-url = {{ quote $values.edge.publicUrl }}
 edge { host = "0.0.0.0", certificate = "/etc/lockstep/tls/tls.crt", certificate-key = "/etc/lockstep/tls/tls.key" }
 {{- end }}
 
@@ -75,6 +80,15 @@ connect.postgres.password = "file:/etc/lockstep/keys/postgres-password"
 {{- end }}
 {{- with $values.connect.redis }}
 connect.redis.url = {{ quote . }}
+{{- end }}
+
+{{- with $values.offsite }}
+{{- if .url }}
+offsite { url = {{ quote .url }}, region = {{ quote .region }}, endpoint = {{ quote .endpoint }} }
+{{- if $values.backup.keysSecret }}
+offsite { access-key = "file:/etc/lockstep/keys/access-key", secret-key = "file:/etc/lockstep/keys/secret-key" }
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{ $values.settings }}

@@ -9,6 +9,7 @@ The cell's components that are enabled, by name: their values, with these keys a
 {{- $values := .Values -}}
 {{- $isLive := eq $values.venueEnvironment "LIVE" -}}
 {{- $connect := $values.connect -}}
+{{- $offsite := $values.offsite -}}
 {{- $table := `
 member:  {replicas: 3, port: 20000, status: 20006, args: [node, --id, $(POD_INDEX), --replace-if-empty]}
 gateway: {port: 20110, status: 20110, args: [gateway, --id, $(POD_INDEX)]}
@@ -17,6 +18,8 @@ venue:   {port: 20100, status: 20102, args: [venue-simulator]}
 edge:    {port: 20130, args: [edge]}
 connect: {port: 20140, status: 20140, args: [connect]}
 backup:  {port: 20030, status: 20036, args: [backup, --follow, --to, backup]}
+runner:  {port: 20160, status: 20160, args: [bot, runner, --name, runner-$(POD_INDEX)]}
+calc:    {port: 20150, status: 20150, args: [calc]}
 console: {}
 ` | fromYaml -}}
 {{- /* On the command line, so that `settings` cannot override them. */ -}}
@@ -24,13 +27,32 @@ console: {}
       (print "--set=venue-environment=" $values.venueEnvironment)
       (print "--set=live-without-flag=" $isLive)
       (print "--set=i-understand-this-trades-real-money=" $isLive) -}}
+{{- if eq $values.venueEnvironment "PAPER" -}}
+  {{- $venue := list . "venue" -}}
+  {{- $environment = append $environment (printf "--set=venue-url=http://%s-0.%s:%v" (include "lockstep.name" $venue) (include "lockstep.domain" $venue) $table.venue.port) -}}
+{{- end -}}
 {{- $_ := set $table.gateway "args" (concat $table.gateway.args $environment) -}}
 {{- $_ = set $table.gateway "first" $values.gateway.firstId -}}
+{{- /* On the command line, because a change of the deployment file would outdate every pod. */ -}}
+{{- $_ = set $table.runner "args" (concat $table.runner.args (list
+      (printf "--set=edge-url=https://%s:%v" (include "lockstep.name" (list . "edge")) $table.edge.port)
+      "--set=api-key=file:/etc/lockstep/keys/api-key"
+      "--set=ca-file=/etc/lockstep/keys/ca.crt"
+      (print "--set=principal=" (first $values.runner.principals)))) -}}
+{{- $_ = set $table.calc "args" (append $table.calc.args (print "--worker=" $values.calc.worker)) -}}
+{{- /* A component may reach the server that its values name. */ -}}
+{{- range $name, $url := dict "backup" $offsite.endpoint -}}
+  {{- if $url -}}
+    {{- $_ := set (get $table $name) "egressPorts" (append ((get $values $name).egressPorts | default list) (include "lockstep.port" $url | int)) -}}
+  {{- end -}}
+{{- end -}}
 {{- $enabled := dict
       "venue" (eq $values.venueEnvironment "PAPER")
       "edge" $values.edge.enabled
       "connect" (or $connect.enabled $connect.kafka $connect.postgres $connect.redis)
-      "backup" $values.backup.enabled -}}
+      "backup" (or $values.backup.enabled $offsite.url)
+      "runner" $values.runner.pythonImage
+      "calc" $values.calc.pythonImage -}}
 {{- $components := dict -}}
 {{- range $name, $fixed := $table -}}
   {{- if and (not $values.search.arguments) (dig $name true $enabled) -}}
@@ -38,6 +60,22 @@ console: {}
   {{- end -}}
 {{- end -}}
 {{- toYaml $components -}}
+{{- end -}}
+
+{{/* The components that have pods. During a restore these are only the members, which are idle and have the backup's access to S3. */}}
+{{- define "lockstep.workloads" -}}
+{{- $components := include "lockstep.components" . | fromYaml -}}
+{{- if and .Values.offsite.restore $components -}}
+  {{- $_ := required "offsite.restore requires offsite.url, the bucket and prefix of the copy" .Values.offsite.url -}}
+  {{- $components = dict "member" (merge (pick $components.backup "keysSecret" "egressPorts" "env") (omit $components.member "args" "status")) -}}
+{{- end -}}
+{{- toYaml $components -}}
+{{- end -}}
+
+{{/* Takes a URL. */}}
+{{- define "lockstep.port" -}}
+{{- $url := urlParse . -}}
+{{ regexFind ":[0-9]+$" $url.host | trimPrefix ":" | default (eq $url.scheme "https" | ternary 443 80) }}
 {{- end -}}
 
 {{/* The templates below take a list: the root context and a component's name. */}}

@@ -27,7 +27,7 @@ tolerations: {{ toJson . }}
 {{- define "lockstep.container" -}}
 {{- $root := first . -}}
 {{- $component := last . -}}
-image: {{ printf "%s:%s" $root.Values.image.repository ($root.Values.image.tag | default $root.Chart.AppVersion) | quote }}
+image: {{ $component.pythonImage | default (printf "%s:%s" $root.Values.image.repository ($root.Values.image.tag | default $root.Chart.AppVersion)) | quote }}
 imagePullPolicy: {{ $root.Values.image.pullPolicy }}
 securityContext:
   allowPrivilegeEscalation: false
@@ -42,9 +42,12 @@ terminationMessagePolicy: FallbackToLogsOnError
 {{- $root := first . -}}
 {{- $component := last . -}}
 {{ include "lockstep.container" . }}
+workingDir: /var/lib/lockstep
 env:
+  - {name: HOME, value: /var/lib/lockstep}
   - {name: LOCKSTEP_CONFIG, value: /etc/lockstep/config/lockstep.conf}
-  - {name: LOCKSTEP_JAVA_OPTIONS, value: {{ $component.javaOptions | quote }}}
+  - {name: TMPDIR, value: /var/tmp}
+  - {name: LOCKSTEP_JAVA_OPTIONS, value: {{ print "-Djava.io.tmpdir=/var/tmp " $component.javaOptions | quote }}}
   - {name: LOCKSTEP_LOG_FORMAT, value: {{ $root.Values.logFormat }}}
   - {name: COMPONENT, value: {{ $component.name }}}
   - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
@@ -57,6 +60,10 @@ volumeMounts:
   - {name: temporary, mountPath: /var/tmp}
   - {name: shared-memory, mountPath: /dev/shm}
   - {name: config, mountPath: /etc/lockstep/config, readOnly: true}
+  {{- if $component.pythonImage }}
+  - {name: installation, subPath: lockstep, mountPath: /usr/lib/lockstep, readOnly: true}
+  - {name: installation, subPath: lockstep-probe, mountPath: /usr/bin/lockstep-probe, readOnly: true}
+  {{- end }}
   {{- if hasKey $component "principals" }}
   - {name: secrets, mountPath: /etc/lockstep/secrets, readOnly: true}
   {{- end }}
@@ -74,6 +81,9 @@ volumeMounts:
 - {name: temporary, emptyDir: {}}
 - {name: shared-memory, emptyDir: {medium: Memory, sizeLimit: 512Mi}}
 - {name: config, configMap: {name: {{ include "lockstep.name" (list $root "config") }}}}
+{{- if $component.pythonImage }}
+- {name: installation, emptyDir: {}}
+{{- end }}
 {{- if not $component.volume }}
 - {name: data, emptyDir: {}}
 {{- end }}
@@ -103,13 +113,43 @@ volumeMounts:
 {{- end }}
 {{- end -}}
 
+{{- define "lockstep.initContainers" -}}
+{{- $root := first . -}}
+{{- $component := last . -}}
+{{- if has $component.name (list "member" "backup" "connect") }}
+# The process finds its own address by its name, which still resolves to the previous pod for some seconds.
+- name: await-dns
+  {{- include "lockstep.process" . | nindent 2 }}
+  command: [bash, -c]
+  args:
+    - |
+      name=$HOSTNAME.{{ include "lockstep.domain" (list $root $component.name) }}
+      until [[ $(getent -s dns ahostsv4 "$name") = "$POD_IP "* ]]; do
+        ((SECONDS < 120)) || { echo "$name does not resolve to $POD_IP: check clusterDomain and the cluster's DNS"; exit 1; }
+        sleep 0.5
+      done
+{{- end }}
+{{- if $root.Values.offsite.restore }}
+- name: restore
+  {{- include "lockstep.process" . | nindent 2 }}
+  args: [restore, --id, $(POD_INDEX)]
+{{- end }}
+{{- if $component.pythonImage }}
+# The Python image contains no Lockstep, so the process always has the version of the cell.
+- name: install
+  {{- include "lockstep.container" (list $root (omit $component "pythonImage")) | nindent 2 }}
+  command: [cp, -dR, --preserve=timestamps, /usr/lib/lockstep, /usr/bin/lockstep-probe, /installation]
+  volumeMounts: [{name: installation, mountPath: /installation}]
+{{- end }}
+{{- end -}}
+
 {{/*
 Takes a component. Liveness never depends on the quorum or the venue, because a restart restores neither. A member opens its port
 only after it has replayed or copied the log, so the startup probe allows an hour.
 */}}
 {{- define "lockstep.probes" -}}
-{{- $live := "httpGet: {path: /health/live, port: status}" -}}
-{{- $ready := "httpGet: {path: /health, port: status}" -}}
+{{- $live := printf "httpGet: {path: /health/live, port: %v}" .status -}}
+{{- $ready := printf "httpGet: {path: /health, port: %v}" .status -}}
 {{- if not .status -}}
   {{- $live = .tlsSecret | empty | ternary (printf `exec: {command: [lockstep-probe, "%v", /]}` .port) "httpGet: {path: /, port: dashboard, scheme: HTTPS}" -}}
   {{- $ready = $live -}}

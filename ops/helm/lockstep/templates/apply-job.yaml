@@ -1,5 +1,5 @@
 {{- /* Only on paper and only once: applying the cell starts strategies, and overwrites what operators have changed. */}}
-{{- $components := include "lockstep.components" . | fromYaml }}
+{{- $components := include "lockstep.workloads" . | fromYaml }}
 {{- if $components.venue }}
 apiVersion: batch/v1
 kind: Job

@@ -9,6 +9,18 @@
     {{- fail "venueEnvironment LIVE trades real money: confirm it with tradeRealMoney: true" }}
   {{- end }}
 {{- end }}
+{{- if and (ne .Values.stage "prod") (regexMatch `testnet"?\s*[.{:=]` .Values.settings) }}
+  {{- fail (printf "only stage prod may change the testnet endpoints, which could then be live ones, but stage is %s: remove them from settings" .Values.stage) }}
+{{- end }}
+{{- if and .Values.runner.pythonImage (not (and .Values.edge.enabled .Values.edge.tlsSecret)) }}
+  {{- fail "a runner connects to the edge over TLS: enable the edge, and set edge.tlsSecret" }}
+{{- end }}
+{{- if and .Values.runner.pythonImage (not .Values.runner.keysSecret) }}
+  {{- fail "runner.keysSecret must name a Secret with the keys api-key and ca.crt" }}
+{{- end }}
+{{- if ne (empty .Values.calc.pythonImage) (empty .Values.calc.worker) }}
+  {{- fail "calc requires both calc.pythonImage and calc.worker, the path of the Python file in that image" }}
+{{- end }}
 {{- if gt (len .Release.Name) 40 }}
   {{- fail (printf "the release name must have at most 40 characters, but is %s" .Release.Name) }}
 {{- end }}
@@ -19,7 +31,7 @@ metadata:
   {{- include "lockstep.metadata" (list . "config") | nindent 2 }}
 data:
   lockstep.conf: |
-    deployment.create-before = {{ .Values.cell.createBefore | default (ternary $inOneHour "" .Release.IsInstall) | quote }}
+    deployment.create-before = {{ .Values.cell.createBefore | default (ternary $inOneHour "" (and .Release.IsInstall (not .Values.offsite.restore))) | quote }}
     {{- include "lockstep.deployment" . | nindent 4 }}
   kafka.properties: {{ .Values.connect.kafkaProperties | quote }}
 {{- end }}

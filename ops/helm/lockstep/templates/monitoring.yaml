@@ -22,13 +22,15 @@ spec:
     matchLabels:
       {{- include "lockstep.selector" (list . "") | nindent 6 }}
   podMetricsEndpoints:
-    - port: status
+    {{- range $port, $instance := dict "status" "$1" "offsite" "$1-offsite" }}
+    - port: {{ $port }}
       interval: 5s
       relabelings:
         - {targetLabel: job, replacement: lockstep}
-        - {targetLabel: cell, replacement: {{ .Release.Namespace }}/{{ .Release.Name }}}
-        - {targetLabel: stage, replacement: {{ .Values.stage }}}
-        - {targetLabel: instance, sourceLabels: [__meta_kubernetes_pod_name]}
+        - {targetLabel: cell, replacement: {{ $.Release.Namespace }}/{{ $.Release.Name }}}
+        - {targetLabel: stage, replacement: {{ $.Values.stage }}}
+        - {targetLabel: instance, sourceLabels: [__meta_kubernetes_pod_name], replacement: {{ quote $instance }}}
+    {{- end }}
 {{- range $name := list "alerts" "slo" }}
 ---
 apiVersion: monitoring.coreos.com/v1

@@ -1,5 +1,5 @@
 {{- if .Values.networkPolicy.enabled }}
-{{- $components := include "lockstep.components" . | fromYaml }}
+{{- $components := include "lockstep.workloads" . | fromYaml }}
 {{- $release := include "lockstep.selector" (list . "") | fromYaml }}
 {{- $cell := list (dict "podSelector" (dict "matchLabels" $release)) | toJson }}
 # The processes reach each other on any port, because Aeron also uses ephemeral ones. All else is denied, except DNS.
@@ -17,8 +17,10 @@ spec:
     - to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}]
       ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]
     {{- with .Values.secrets.vault.address }}
-    {{- $url := urlParse . }}
-    - ports: [{port: {{ regexFind ":[0-9]+$" $url.host | trimPrefix ":" | default (eq $url.scheme "https" | ternary 443 80) }}}]
+    - ports: [{port: {{ include "lockstep.port" . }}}]
+    {{- end }}
+    {{- range regexFindAll ":[0-9]+" .Values.zookeeper -1 | uniq }}
+    - ports: [{port: {{ trimPrefix ":" . }}}]
     {{- end }}
     {{- range .Values.networkPolicy.extraEgress }}
     - {{ toJson . }}
@@ -39,7 +41,7 @@ spec:
   {{- if $isScraped }}
   ingress:
     - from: {{ toJson $.Values.networkPolicy.monitoringFrom }}
-      ports: [{port: {{ $component.status }}}]
+      ports: [{port: {{ $component.status }}}{{ if eq $name "backup" }}, {port: 20170}{{ end }}]
   {{- else if $component.tlsSecret }}
   ingress:
     - ports: [{port: {{ $component.port }}}]
@@ -47,7 +49,7 @@ spec:
   {{- with $component.egressPorts }}
   egress:
     - ports:
-        {{- range . }}
+        {{- range uniq . }}
         - port: {{ . }}
         {{- end }}
   {{- end }}

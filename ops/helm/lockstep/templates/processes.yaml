@@ -1,4 +1,4 @@
-{{- range $name, $component := include "lockstep.components" . | fromYaml }}
+{{- range $name, $component := include "lockstep.workloads" . | fromYaml }}
 {{- $id := list $ $name }}
 ---
 apiVersion: v1
@@ -48,23 +48,16 @@ spec:
       {{- if gt (int $component.replicas) 1 }}
       {{- include "lockstep.spreading" (list $ $component) | nindent 6 }}
       {{- end }}
-      {{- if has $name (list "member" "backup") }}
-      # These bind to their own name, which still resolves to the previous pod for some seconds.
+      {{- with include "lockstep.initContainers" (list $ $component) | trim }}
       initContainers:
-        - name: await-dns
-          {{- include "lockstep.process" (list $ $component) | nindent 10 }}
-          command: [bash, -c]
-          args:
-            - |
-              name=$HOSTNAME.{{ include "lockstep.domain" $id }}
-              until [[ $(getent -s dns ahostsv4 "$name") = "$POD_IP "* ]]; do
-                ((SECONDS < 120)) || { echo "$name does not resolve to $POD_IP: check clusterDomain and the cluster's DNS"; exit 1; }
-                sleep 0.5
-              done
+        {{- . | nindent 8 }}
       {{- end }}
       containers:
         - name: lockstep
           {{- include "lockstep.process" (list $ $component) | nindent 10 }}
+          {{- if $component.pythonImage }}
+          command: [/usr/lib/lockstep/bin/lockstep]
+          {{- end }}
           {{- if $component.args }}
           args: {{ toJson $component.args }}
           ports:
@@ -73,6 +66,14 @@ spec:
           {{- else }}
           command: [bash, -c, "trap exit TERM; sleep infinity & wait"]
           {{- end }}
+        {{- if and (eq $name "backup") $.Values.offsite.url }}
+        - name: offsite
+          {{- include "lockstep.process" (list $ (mergeOverwrite (omit $component "resources") (pick $.Values.offsite "javaOptions" "resources"))) | nindent 10 }}
+          args: [offsite]
+          ports:
+            - {name: offsite, containerPort: 20170}
+          {{- include "lockstep.probes" (dict "status" 20170) | nindent 10 }}
+        {{- end }}
       volumes:
         {{- include "lockstep.volumes" (list $ $component) | nindent 8 }}
   {{- with $component.volume }}

@@ -42,13 +42,11 @@ spec:
             - -ec
             {{- if eq $name "parts" }}
             - |
-              mkdir -p "$DIRECTORY"/{parts,done}
-              lockstep backtest "$@" --part "$JOB_COMPLETION_INDEX/$PARTS" --parts-dir "$DIRECTORY/parts"
-              touch "$DIRECTORY/done/$JOB_COMPLETION_INDEX"
+              exec lockstep backtest "$@" --part "$JOB_COMPLETION_INDEX/$PARTS" --parts-dir "$DIRECTORY/parts"
             {{- else }}
             - |
               for ((part = 0; part < PARTS; part++)); do
-                until [ -e "$DIRECTORY/done/$part" ]; do sleep 2; done
+                until [ -e "$DIRECTORY/parts/part-$part-of-$PARTS.json" ]; do sleep 2; done
               done
               # Exit code 1 is a result: the best combination had no fill.
               lockstep backtest "$@" --merge "$DIRECTORY/parts" --report "$DIRECTORY/report" || { code=$?; [ $code = 1 ] || exit $code; }

@@ -33,8 +33,7 @@ final class ChartRelease {
                 "lockstep",
                 chart.toString(),
                 "--values=" + chart.resolve("values-" + environment + ".yaml"),
-                "--set-string=cell.identity=00000000c0ffee01,edge.tlsSecret=tls,connect.redis=redis://cache",
-                "--set=edge.nodePort=30130,storage.className=fast,storage.provisioner=example.com/csi",
+                "--values=" + home.resolve("chaos-tests/kubernetes/all-components.yaml"),
                 "--output-dir=" + Files.createDirectories(directory));
         node.kubectl("create --dry-run=server --validate=strict --warnings-as-errors -R -f", directory.toString());
     }
@@ -58,7 +57,7 @@ final class ChartRelease {
         node.run(command.toArray(String[]::new));
     }
 
-    private String lockstep(String... arguments) throws IOException {
+    String lockstep(String... arguments) throws IOException {
         final List<String> command =
                 new ArrayList<>(List.of(home.resolve("lockstep").toString()));
         command.addAll(List.of(arguments));

@@ -77,6 +77,8 @@ public final class KubernetesChaos {
             loseVolume();
             upgrade();
             final CellReport report = audit();
+            step("running a parameter search as an indexed Job");
+            SplitSearch.check(node, release, directory.resolve("search"));
             return new Result(
                     seconds(), report.summary(), report.isGood() ? List.of() : List.of("the audit has findings"));
         } catch (IOException e) {

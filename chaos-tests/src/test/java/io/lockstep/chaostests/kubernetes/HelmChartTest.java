@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.FieldSource;
 final class HelmChartTest {
     private static final Path OPS = Path.of(System.getProperty("lockstep.root", ".."), "ops");
     private static final Path CHART = OPS.resolve("helm/lockstep");
+    private static final String ALL_COMPONENTS =
+            "--values=" + OPS.resolveSibling("chaos-tests/kubernetes/all-components.yaml");
     private static final String LIVE = "--set=venueEnvironment=LIVE,tradeRealMoney=true";
 
     @TempDir
@@ -31,10 +33,10 @@ final class HelmChartTest {
     @ParameterizedTest
     @FieldSource("io.lockstep.chaostests.kubernetes.ChartRelease#ENVIRONMENTS")
     void shouldLintAndGiveEveryProcessValidSettings(String environment) throws IOException {
-        assertThat(helm("lint", environment, "--strict")).contains("0 chart(s) failed");
+        assertThat(helm("lint", environment, "--strict", ALL_COMPONENTS)).contains("0 chart(s) failed");
 
-        final Path file = deploymentFile(environment, "--set=edge.tlsSecret=tls,connect.kafka=broker:9092");
-        for (String process : List.of("venue", "edge", "connect", "operator")) {
+        final Path file = deploymentFile(environment, ALL_COMPONENTS);
+        for (String process : List.of("venue", "edge", "connect", "offsite", "runner", "calc", "operator")) {
             assertThat(ConfigFiles.load(process, file, List.of()).isResolved()).isTrue();
         }
         assertThat(ConfigFiles.load("node", file, List.of("id=2")).getStringList("members"))
@@ -54,7 +56,24 @@ final class HelmChartTest {
     @Test
     void shouldPinTheVenueEnvironmentOnTheCommandLine() throws IOException {
         assertThat(helm("template", "dev", "--set=settings=gateway.venue-environment = LIVE"))
-                .contains("--set=venue-environment=PAPER", "--set=live-without-flag=false");
+                .contains("--set=venue-environment=PAPER", "--set=live-without-flag=false")
+                .contains("--set=venue-url=http://lockstep-venue-0.");
+        assertThatThrownBy(() -> helm("template", "dev", "--set=settings=gateway.hosts.okx.testnet.orders = live"))
+                .hasMessageContaining("only stage prod may change the testnet endpoints");
+    }
+
+    @Test
+    void shouldAllowEgressToTheServersThatTheValuesName() throws IOException {
+        assertThat(helm("template", "prod", ALL_COMPONENTS, "--show-only=templates/network-policies.yaml"))
+                .contains("port: 2181", "port: 9000");
+    }
+
+    @Test
+    void shouldRunNoMemberAndCreateNoCellDuringARestore() throws IOException {
+        assertThat(helm("template", "prod", ALL_COMPONENTS, "--set=offsite.restore=true"))
+                .containsOnlyOnce("kind: StatefulSet")
+                .contains("args: [restore, --id", "secretName: s3", "create-before = \"\"")
+                .doesNotContain("--replace-if-empty", "kind: Job");
     }
 
     @Test
@@ -106,6 +125,10 @@ final class HelmChartTest {
         "member.replicas=5, /member",
         "gateway.volume=null, volume",
         "zone=3, zone",
+        "zookeeper=no-port, /zookeeper",
+        "offsite.restore=true, requires offsite.url",
+        "runner.pythonImage=python, edge.tlsSecret",
+        "calc.worker=/model.py, calc.pythonImage",
         "search.arguments={--json}, search.claim"
     })
     void shouldRejectInvalidValues(String value, String message) {
