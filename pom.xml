@@ -75,6 +75,7 @@
     <kafka.version>4.4.0</kafka.version>
     <logback.version>1.6.6</logback.version>
     <netty.version>4.2.20.Final</netty.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
     <simpleclient.version>0.16.0</simpleclient.version>
@@ -178,6 +179,7 @@
         <exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
+      <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><version>${opentelemetry-proto.version}</version></dependency>
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>${flyway.version}</version></dependency>
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version></dependency>
       <dependency>

@@ -7,6 +7,7 @@ import io.lockstep.connect.orders.OrderSettings;
 import io.lockstep.connect.postgres.PostgresSettings;
 import io.lockstep.connect.redis.RedisSettings;
 import io.lockstep.connect.runtime.LogSettings;
+import io.lockstep.connect.traces.TraceSettings;
 import io.lockstep.process.ConfigFiles;
 import io.lockstep.process.secrets.Secrets;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ public record ConnectConfig(
         @Nullable OrderSettings kafkaOrders,
         @Nullable PostgresSettings postgres,
         @Nullable RedisSettings redis,
-        @Nullable NotifySettings notifications) {
+        @Nullable NotifySettings notifications,
+        @Nullable TraceSettings traces) {
 
     /** @throws RuntimeException naming the invalid setting */
     public static ConnectConfig load(@Nullable Path file, List<String> settings) {
@@ -46,11 +48,19 @@ public record ConnectConfig(
                 hasOrders ? OrderSettings.of(config, secrets) : null,
                 isSet(config, "postgres.url") ? PostgresSettings.of(config, secrets) : null,
                 isSet(config, "redis.url") ? RedisSettings.of(config, secrets) : null,
-                NotifySettings.of(config, secrets));
-        if (Stream.of(loaded.kafkaEvents, loaded.kafkaOrders, loaded.postgres, loaded.redis, loaded.notifications)
+                NotifySettings.of(config, secrets),
+                isSet(config, "traces.endpoint") ? TraceSettings.of(config, secrets) : null);
+        if (Stream.of(
+                        loaded.kafkaEvents,
+                        loaded.kafkaOrders,
+                        loaded.postgres,
+                        loaded.redis,
+                        loaded.notifications,
+                        loaded.traces)
                 .allMatch(Objects::isNull)) {
             throw new IllegalArgumentException(
-                    "no connector is enabled: set kafka.bootstrap-servers, postgres.url, redis.url or a channel in notify");
+                    "no connector is enabled: set kafka.bootstrap-servers, postgres.url, redis.url,"
+                            + " traces.endpoint or a channel in notify");
         }
         return loaded;
     }

@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
         version = Release.NAME,
         description = {
             "Publishes a cell's events to Kafka, PostgreSQL and Redis, executes order intents from Kafka, and sends"
-                    + " notifications, until it is stopped (SIGTERM, Ctrl-C). A second instance with the same settings is a standby."
+                    + " notifications and traces, until it is stopped (SIGTERM, Ctrl-C)."
+                    + " A second instance with the same settings is a standby."
         },
         footer = {
             "",

@@ -9,6 +9,7 @@ import io.lockstep.connect.runtime.CellLog;
 import io.lockstep.connect.runtime.Connector;
 import io.lockstep.connect.runtime.ConnectorStatus;
 import io.lockstep.connect.runtime.ConnectorThread;
+import io.lockstep.connect.traces.TraceSink;
 import io.lockstep.process.StatusServer;
 import io.lockstep.process.WorkLoop;
 import io.prometheus.client.CollectorRegistry;
@@ -66,6 +67,9 @@ public final class ConnectProcess implements WorkLoop.Worker {
         }
         if (config.redis() != null) {
             connectors.add(RedisSink.connector(config.redis(), log));
+        }
+        if (config.traces() != null) {
+            connectors.add(TraceSink.connector(config.traces(), log));
         }
         return connectors;
     }

@@ -2,7 +2,7 @@ package io.lockstep.connect.notify;
 
 import com.typesafe.config.Config;
 import io.lockstep.codecs.Release;
-import io.lockstep.connect.notify.channel.DeliveryException;
+import io.lockstep.connect.endpoint.DeliveryException;
 import io.lockstep.connect.notify.channel.Destination;
 import io.lockstep.connect.notify.channel.Message;
 import io.lockstep.events.alerts.Severity;

@@ -1,10 +1,10 @@
 package io.lockstep.connect.notify;
 
 import com.typesafe.config.Config;
+import io.lockstep.connect.endpoint.Section;
 import io.lockstep.connect.notify.channel.Destination;
 import io.lockstep.connect.notify.channel.Destinations;
 import io.lockstep.connect.notify.channel.Message;
-import io.lockstep.connect.notify.channel.Section;
 import io.lockstep.events.alerts.Alert;
 import io.lockstep.events.alerts.Notification;
 import io.lockstep.events.alerts.Severity;

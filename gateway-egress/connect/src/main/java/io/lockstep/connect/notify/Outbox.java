@@ -1,6 +1,6 @@
 package io.lockstep.connect.notify;
 
-import io.lockstep.connect.notify.channel.DeliveryException;
+import io.lockstep.connect.endpoint.DeliveryException;
 import io.lockstep.connect.notify.channel.Destination;
 import io.lockstep.events.alerts.ClusterWatch;
 import io.lockstep.events.alerts.MonitorState;

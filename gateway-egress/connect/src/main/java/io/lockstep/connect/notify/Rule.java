@@ -1,8 +1,8 @@
 package io.lockstep.connect.notify;
 
 import com.typesafe.config.ConfigFactory;
+import io.lockstep.connect.endpoint.Section;
 import io.lockstep.connect.notify.channel.Destination;
-import io.lockstep.connect.notify.channel.Section;
 import io.lockstep.events.alerts.Notification;
 import io.lockstep.events.alerts.ScopeLabels;
 import io.lockstep.events.alerts.Severity;

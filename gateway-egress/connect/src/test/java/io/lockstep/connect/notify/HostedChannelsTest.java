@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lockstep.connect.notify.channel.DeliveryException;
+import io.lockstep.connect.endpoint.DeliveryException;
 import io.lockstep.events.alerts.Notification;
 import io.lockstep.process.AtomicFile;
 import java.io.IOException;

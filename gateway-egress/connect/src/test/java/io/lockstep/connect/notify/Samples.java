@@ -1,7 +1,7 @@
 package io.lockstep.connect.notify;
 
 import io.lockstep.connect.ConnectConfig;
-import io.lockstep.connect.notify.channel.DeliveryException;
+import io.lockstep.connect.endpoint.DeliveryException;
 import io.lockstep.connect.notify.channel.Destination;
 import io.lockstep.events.alerts.Alert;
 import io.lockstep.events.alerts.Notification;

@@ -1,13 +1,13 @@
 package io.lockstep.connect.notify.channel;
 
+import io.lockstep.connect.endpoint.CachedSecret;
+import io.lockstep.connect.endpoint.DeliveryException;
+import io.lockstep.connect.endpoint.Section;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 
 /** One recipient on one channel. Each has its own queue, rate limit and retries. */
 public final class Destination {
-    private static final int MAX_ERROR_LENGTH = 400;
-
     private final String channelName;
     private final String type;
     private final String recipient;
@@ -55,13 +55,7 @@ public final class Destination {
         try {
             channel.send(message);
         } catch (IOException | RuntimeException e) {
-            String text = e instanceof IOException && e.getMessage() != null ? e.getMessage() : e.toString();
-            for (final CachedSecret secret : secrets) {
-                text = secret.redact(text);
-            }
-            throw new DeliveryException(
-                    Message.truncate(text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip(), MAX_ERROR_LENGTH),
-                    e instanceof DeliveryException refusal ? refusal.retryAfter() : Duration.ZERO);
+            throw DeliveryException.redacted(e, secrets);
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.lockstep.connect.notify.channel;
 
+import io.lockstep.connect.endpoint.CachedSecret;
+import io.lockstep.connect.endpoint.HttpSender;
+import io.lockstep.connect.endpoint.Section;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.util.ArrayList;

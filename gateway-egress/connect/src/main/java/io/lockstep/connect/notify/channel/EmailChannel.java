@@ -2,6 +2,8 @@ package io.lockstep.connect.notify.channel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lockstep.connect.endpoint.CachedSecret;
+import io.lockstep.connect.endpoint.Section;
 import io.lockstep.process.net.Trust;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;

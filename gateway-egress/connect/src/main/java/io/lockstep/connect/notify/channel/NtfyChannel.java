@@ -1,6 +1,9 @@
 package io.lockstep.connect.notify.channel;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lockstep.connect.endpoint.CachedSecret;
+import io.lockstep.connect.endpoint.HttpSender;
+import io.lockstep.connect.endpoint.Section;
 import io.lockstep.events.alerts.Severity;
 import java.io.IOException;
 import java.net.http.HttpRequest;

@@ -1,6 +1,9 @@
 package io.lockstep.connect.notify.channel;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lockstep.connect.endpoint.CachedSecret;
+import io.lockstep.connect.endpoint.HttpSender;
+import io.lockstep.connect.endpoint.Section;
 import java.io.IOException;
 
 /** The Bot API's {@code sendMessage}. Without a parse mode, the text is never markup. */

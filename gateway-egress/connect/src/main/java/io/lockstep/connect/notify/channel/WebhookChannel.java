@@ -2,6 +2,9 @@ package io.lockstep.connect.notify.channel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lockstep.connect.endpoint.CachedSecret;
+import io.lockstep.connect.endpoint.HttpSender;
+import io.lockstep.connect.endpoint.Section;
 import io.lockstep.events.alerts.Notification;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -1,4 +1,4 @@
-package io.lockstep.connect.notify.channel;
+package io.lockstep.connect.endpoint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Sends a channel's HTTP requests, each with a time limit. It follows no redirect, which could pass a secret to another host. */
-final class HttpSender {
-    static final ObjectMapper JSON = EventJson.newMapper();
+/** Sends HTTP requests, each with a time limit. It follows no redirect, which could pass a secret to another host. */
+public final class HttpSender {
+    public static final ObjectMapper JSON = EventJson.newMapper();
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RESPONSE_BYTES = 4_096;
@@ -32,12 +32,12 @@ final class HttpSender {
     private final Trust trust;
     private @Nullable HttpClient client;
 
-    HttpSender(Trust trust) {
+    public HttpSender(Trust trust) {
         this.trust = trust;
     }
 
     /** @throws IllegalArgumentException with a rule that does not quote the text, which may be a secret */
-    static URI parseUrl(String text) {
+    public static URI parseUrl(String text) {
         try {
             final URI url = new URI(text);
             if (text.matches("https?://.*") && url.getHost() != null && url.getUserInfo() == null) {
@@ -50,14 +50,18 @@ final class HttpSender {
                 "must be a URL that begins with https:// or http://, without user and password");
     }
 
-    static HttpRequest.Builder postJson(String url, byte[] body) {
+    public static HttpRequest.Builder postJson(String url, byte[] body) {
         return HttpRequest.newBuilder(URI.create(url))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body));
     }
 
-    /** @throws DeliveryException if the status is not 2xx */
-    void send(HttpRequest.Builder builder) throws IOException, InterruptedException {
+    /**
+     * Returns the first 4 KiB of the response's body.
+     *
+     * @throws DeliveryException if the status is not 2xx
+     */
+    public byte[] send(HttpRequest.Builder builder) throws IOException, InterruptedException {
         final HttpRequest request =
                 builder.header("User-Agent", "Lockstep/" + Release.VERSION).build();
         final String server = request.uri().getAuthority();
@@ -72,8 +76,10 @@ final class HttpSender {
                 final String text = body.toString(UTF_8);
                 throw new DeliveryException(
                         server + " responded with HTTP " + response.statusCode() + (text.isBlank() ? "" : ": " + text),
+                        response.statusCode(),
                         retryAfter(response.headers().firstValue("Retry-After").orElse(""), text));
             }
+            return body.toByteArray();
         } catch (TimeoutException e) {
             throw new IOException(server + " did not respond within " + TIMEOUT.toSeconds() + " s", e);
         } catch (ExecutionException e) {
@@ -88,7 +94,7 @@ final class HttpSender {
     }
 
     /** From the header, or from the body as Telegram sends it. A header with a date counts as none. */
-    static Duration retryAfter(String header, String body) {
+    private static Duration retryAfter(String header, String body) {
         if (header.matches("[0-9]{1,9}")) {
             return Duration.ofSeconds(Long.parseLong(header));
         }

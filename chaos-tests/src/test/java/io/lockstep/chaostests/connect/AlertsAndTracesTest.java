@@ -1,9 +1,10 @@
-package io.lockstep.chaostests.notify;
+package io.lockstep.chaostests.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.ThisMachine;
@@ -16,8 +17,10 @@ import io.lockstep.events.TradingStateChanged;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.services.Await;
 import io.lockstep.services.MailpitServer;
+import io.lockstep.services.OtlpReceiver;
 import io.lockstep.services.Server;
 import io.lockstep.statemachine.engine.risk.StateCause;
+import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -27,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,9 +48,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two instances of {@code ./lockstep connect} between a real cell and a real SMTP server. */
+/** Two instances of {@code ./lockstep connect} between a real cell, a real SMTP server and two OTLP receivers. */
 @Tag("slow")
-final class NotifyCellTest {
+final class AlertsAndTracesTest {
     private static final ObjectMapper JSON = EventJson.newMapper();
     private static final String HALT =
             "[lockstep] CRITICAL: Trading halted on the whole cell: daily loss limit exceeded";
@@ -55,17 +59,19 @@ final class NotifyCellTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Map<Integer, CellProcess> instancesByPort = new TreeMap<>();
+    private final List<OtlpReceiver> receivers = new ArrayList<>();
     private volatile @Nullable Instant haltedAt;
 
     @AfterEach
     void close() {
         instancesByPort.values().forEach(CellProcess::kill);
+        receivers.forEach(OtlpReceiver::close);
         http.shutdownNow();
     }
 
     @Test
     @Timeout(value = 6, unit = TimeUnit.MINUTES)
-    void shouldEmailADailyLossHaltOnceAndThenTheLossOfTheCluster(
+    void shouldEmailAHaltOnceTraceItsOrdersAndReportTheLostCluster(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         final EventListener halts = EventListener.of(Set.of(EventKind.TRADING_STATE_CHANGED), event -> {
             if (event instanceof TradingStateChanged change && change.cause() == StateCause.DAILY_LOSS) {
@@ -95,6 +101,11 @@ final class NotifyCellTest {
             assertThat(mail.get("Snippet").asText())
                     .matches("The daily loss is [0-9.]+ USDT, and the limit is 0.0001 USDT.*");
 
+            trading.await(
+                    "the same complete trace from both instances",
+                    () -> filledTrace().isPresent());
+            assertNested(filledTrace().orElseThrow());
+
             trading.await("the standby's copy of the delivery", this::isHaltSettledEverywhere);
             trading.await("an active instance to kill", () -> {
                 final Optional<CellProcess> active = port(true).map(instancesByPort::get);
@@ -119,6 +130,7 @@ final class NotifyCellTest {
             ports.add(Server.freePort());
         }
         for (final int port : ports) {
+            receivers.add(new OtlpReceiver());
             final List<String> arguments = Stream.of(
                             "members=" + JSON.writeValueAsString(cell.address().members()),
                             "principals=" + cell.principals(),
@@ -128,6 +140,8 @@ final class NotifyCellTest {
                                     + ports.stream()
                                             .map(each -> "127.0.0.1:" + each)
                                             .collect(Collectors.joining(",")),
+                            "traces.endpoint=" + receivers.getLast().url(),
+                            "traces.sample-rate=1",
                             "notify.takeover-after=3s",
                             "notify.cluster-timeout=5s",
                             "notify.email.host=127.0.0.1",
@@ -142,6 +156,49 @@ final class NotifyCellTest {
             instancesByPort.put(port, process);
             process.start();
         }
+    }
+
+    /** The halt has ended all orders, and with them their traces. */
+    private Optional<Set<Span>> filledTrace() {
+        final Set<Span> second = Set.copyOf(receivers.getLast().spans());
+        return receivers.getFirst().spans().stream()
+                .collect(Collectors.groupingBy(Span::getTraceId, Collectors.toSet()))
+                .values()
+                .stream()
+                .filter(trace -> trace.stream()
+                        .map(Span::getName)
+                        .toList()
+                        .containsAll(List.of("order", "attempt", "place", "report FILL")))
+                .filter(second::containsAll)
+                .findFirst();
+    }
+
+    private static void assertNested(Set<Span> trace) {
+        final Map<ByteString, Span> byId = trace.stream().collect(Collectors.toMap(Span::getSpanId, span -> span));
+        assertThat(trace)
+                .filteredOn(span -> !byId.containsKey(span.getParentSpanId()))
+                .extracting(Span::getName)
+                .containsExactly("order");
+        for (final Span span : trace) {
+            final Span parent = byId.get(span.getParentSpanId());
+            // A report begins by the venue's clock, and an attempt with market data that can predate the order.
+            if (parent != null && Set.of("market data", "place", "cancel").contains(span.getName())) {
+                assertThat(List.of(
+                                parent.getStartTimeUnixNano(),
+                                span.getStartTimeUnixNano(),
+                                span.getEndTimeUnixNano(),
+                                parent.getEndTimeUnixNano()))
+                        .as("%s within %s", span, parent)
+                        .isSorted();
+            }
+        }
+        final Map<String, Double> micros = trace.stream()
+                .collect(Collectors.groupingBy(
+                        Span::getName,
+                        TreeMap::new,
+                        Collectors.averagingLong(
+                                span -> (span.getEndTimeUnixNano() - span.getStartTimeUnixNano()) / 1_000)));
+        System.out.println("a filled order has " + trace.size() + " spans; mean durations in microseconds: " + micros);
     }
 
     private static List<JsonNode> mails(MailpitServer smtp, String subject) throws IOException {
@@ -172,7 +229,12 @@ final class NotifyCellTest {
     private Optional<Integer> port(boolean isActive) {
         return instancesByPort.keySet().stream()
                 .filter(port -> {
-                    final JsonNode connector = get(port, "/status").at("/connectors/0");
+                    final JsonNode connector = get(port, "/status")
+                            .path("connectors")
+                            .valueStream()
+                            .filter(each -> each.path("name").asText().equals("notify"))
+                            .findFirst()
+                            .orElse(JSON.missingNode());
                     return connector.path("state").asText().equals(isActive ? "ACTIVE" : "STANDBY")
                             && connector.path("lagMillis").asLong() < 3_000;
                 })

@@ -1,4 +1,4 @@
-package io.lockstep.connect.notify.channel;
+package io.lockstep.connect.endpoint;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueType;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A group of the notifier's settings. Errors name the setting's whole path, and never a secret. */
+/** A group of settings. Errors name the setting's whole path, and never a secret. */
 public final class Section {
     private final Config config;
     private final String path;
@@ -52,7 +52,7 @@ public final class Section {
         return new Section(config.withFallback(defaults), path, secrets);
     }
 
-    Config config() {
+    public Config config() {
         return config;
     }
 
@@ -107,7 +107,7 @@ public final class Section {
         }
     }
 
-    Trust trust() {
+    public Trust trust() {
         try {
             return text("certificates").isEmpty() ? Trust.ofThisMachine() : Trust.only(Path.of(text("certificates")));
         } catch (IOException e) {
@@ -116,9 +116,9 @@ public final class Section {
     }
 
     /** @param check throws an IllegalArgumentException with a rule that does not quote the value */
-    CachedSecret secret(String name, Consumer<String> check) {
+    public CachedSecret secret(String name, Consumer<String> check) {
         if (text(name).isEmpty()) {
-            throw invalid(name, "is required for this channel");
+            throw invalid(name, "is required, but is empty");
         }
         final Secret source = secrets.value(text(name));
         final CachedSecret secret = new CachedSecret(path + "." + name, source, check);
@@ -129,7 +129,7 @@ public final class Section {
         return secret;
     }
 
-    CachedSecret secret(String name, String pattern, String form) {
+    public CachedSecret secret(String name, String pattern, String form) {
         return secret(name, value -> {
             if (!value.matches(pattern)) {
                 throw new IllegalArgumentException("must be " + form);
@@ -138,7 +138,7 @@ public final class Section {
     }
 
     /** The secrets that were requested since the last call. */
-    List<CachedSecret> takeSecrets() {
+    public List<CachedSecret> takeSecrets() {
         final List<CachedSecret> taken = List.copyOf(usedSecrets);
         usedSecrets.clear();
         return taken;

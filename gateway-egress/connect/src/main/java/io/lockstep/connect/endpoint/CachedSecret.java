@@ -1,18 +1,21 @@
-package io.lockstep.connect.notify.channel;
+package io.lockstep.connect.endpoint;
 
 import io.lockstep.process.secrets.Secret;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A secret that falls back on its last good value, so that a sealed Vault does not suppress alerts. */
-final class CachedSecret {
+public final class CachedSecret {
     private static final Logger LOG = LoggerFactory.getLogger(CachedSecret.class);
 
     /** Shorter parts of a secret, such as "services" in a URL's path, are ordinary words. */
     private static final int MIN_PART_LENGTH = 12;
+
+    private static final int MAX_LINE_LENGTH = 400;
 
     private final String setting;
     private final Secret source;
@@ -25,7 +28,7 @@ final class CachedSecret {
         this.check = check;
     }
 
-    String read() throws IOException {
+    public String read() throws IOException {
         try {
             final String value = checked(source.read());
             last = value;
@@ -51,14 +54,24 @@ final class CachedSecret {
         }
     }
 
-    /** Servers and libraries quote a URL, or a part of it, in their errors. */
-    String redact(String text) {
+    /** Turns a server's text into one short line without these secrets. */
+    public static String printable(String text, Collection<CachedSecret> secrets) {
+        String redacted = text;
+        for (final CachedSecret secret : secrets) {
+            redacted = secret.redact(redacted);
+        }
+        final String line = redacted.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+        return line.length() <= MAX_LINE_LENGTH ? line : line.substring(0, MAX_LINE_LENGTH - 1) + "…";
+    }
+
+    /** Servers and libraries quote a URL or header, or a part of it, in their errors. */
+    private String redact(String text) {
         final String value = last;
         if (value == null) {
             return text;
         }
         String redacted = text.replace(value, "***");
-        for (final String part : value.replaceFirst("^https?://[^/?]*", "").split("[/?&=:]", -1)) {
+        for (final String part : value.replaceFirst("^https?://[^/?]*", "").split("[/?&=: ]", -1)) {
             redacted = part.length() < MIN_PART_LENGTH ? redacted : redacted.replace(part, "***");
         }
         return redacted;
