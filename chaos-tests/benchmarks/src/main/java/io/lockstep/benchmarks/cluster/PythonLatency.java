@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 /** The latencies of a live bot and of a model signal, against the round trip of a bare cluster at the same rate. */
 public final class PythonLatency {
     private static final long RATE = 500;
+    private static final int WARM_UP_WINDOW = 256;
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
     private static final int OPERATOR_SOURCE = 190;
     private static final String SAMPLE = "median_us ";
@@ -121,6 +122,7 @@ public final class PythonLatency {
                 .micros(50);
         figures.add("python.bareRoundTrip.p50Micros", bare, "us");
         final Path jar = JarBuilder.build("Asks", STRATEGY, directory);
+        final String kind = StrategyJars.of(jar).resolve("asks");
         try (BenchCluster cluster = new BenchCluster(
                         directory.resolve("cell"), 3, NodeMain.class.getName(), List.of("strategies=" + jar));
                 RuntimeDirectory runtime = new RuntimeDirectory("bench");
@@ -130,7 +132,8 @@ public final class PythonLatency {
                         new LoadClient(cluster, driver.aeronDirectoryName(), TradingLoad.INSTRUMENTS, trading)) {
             final PythonService.Target target =
                     new PythonService.Target(cluster.address(), cluster.principals(), jar.toString(), directory);
-            final String kind = StrategyJars.of(jar).resolve("asks");
+            client.saturate(
+                    WARM_UP_WINDOW, Math.ceilDiv(seconds, 3)); // the bare members were warmed up in this way too
             final Path bot = Files.writeString(directory.resolve("stopwatch.py"), BOT);
             try (PythonService service = PythonService.bot(target, "bot", bot, List.of("--offline"), this::onOutput)) {
                 report(figures, "python.commitToCallback", measure(client, service), bare);
