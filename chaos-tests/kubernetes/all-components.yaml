@@ -6,6 +6,7 @@ edge: {tlsSecret: tls, nodePort: 30130}
 connect:
   kafka: broker:9092
   redis: redis://cache
+  traces: {endpoint: "http://collector:4318/v1/traces"}
 backup: {keysSecret: s3}
 offsite: {url: "s3://bucket/cell", endpoint: "http://minio:9000"}
 runner: {pythonImage: "python:3", keysSecret: runner}

@@ -14,6 +14,7 @@ output "helm_values" {
       kafka    = join("", aws_msk_cluster.kafka[*].bootstrap_brokers_tls)
 
       kafkaProperties = "security.protocol=SSL"
+      traces          = { endpoint = local.observability.tracing ? "http://cloudwatch-agent.amazon-cloudwatch:4318/v1/traces" : "" }
     }
     offsite = { url = local.profile.ephemeral ? "" : "s3://${aws_s3_bucket.bucket["backup"].id}/cell", region = var.region }
     networkPolicy = {

@@ -22,6 +22,7 @@ edge:
   resources: {requests: {cpu: "1", memory: 5Gi}, limits: {memory: 5Gi}}
 connect:
   replicas: 2
+  traces: {sampleRate: 1}
   javaOptions: -Xmx4g
   resources: {requests: {cpu: "1", memory: 5Gi}, limits: {memory: 5Gi}}
 backup: {enabled: true, volume: 500Gi}

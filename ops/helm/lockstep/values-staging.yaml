@@ -9,5 +9,5 @@ member:
   volume: 100Gi
 gateway: {replicas: 2, volume: 20Gi}
 feed: {replicas: 2}
-connect: {replicas: 2}
+connect: {replicas: 2, traces: {sampleRate: 1}}
 backup: {enabled: true, volume: 100Gi}

@@ -127,6 +127,9 @@ connect:
   kafkaProperties: ""
   postgres: "" # its password is the key postgres-password of keysSecret
   redis: ""
+  traces:
+    endpoint: "" # an OTLP/HTTP URL, such as http://collector.monitoring:4318/v1/traces
+    sampleRate: 0.01
   javaOptions: -Xmx512m
   resources: {requests: {cpu: 100m, memory: 512Mi}, limits: {memory: 1Gi}}
   volume: 1Gi

@@ -111,8 +111,8 @@ run "staging" {
     error_message = "Expected tracing, and no paging."
   }
   assert {
-    condition     = startswith(yamldecode(output.helm_values).offsite.url, "s3://")
-    error_message = "Expected the chart to send the backup to S3."
+    condition     = endswith(yamldecode(output.helm_values).connect.traces.endpoint, ":4318/v1/traces") && startswith(yamldecode(output.helm_values).offsite.url, "s3://")
+    error_message = "Expected the chart to send traces to the agent, and the backup to S3."
   }
 }
 

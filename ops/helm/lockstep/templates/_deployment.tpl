@@ -81,6 +81,9 @@ connect.postgres.password = "file:/etc/lockstep/keys/postgres-password"
 {{- with $values.connect.redis }}
 connect.redis.url = {{ quote . }}
 {{- end }}
+{{- with $values.connect.traces.endpoint }}
+connect.traces { endpoint = {{ quote . }}, sample-rate = {{ $values.connect.traces.sampleRate }} }
+{{- end }}
 
 {{- with $values.offsite }}
 {{- if .url }}

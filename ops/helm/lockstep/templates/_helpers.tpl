@@ -40,8 +40,8 @@ console: {}
       "--set=ca-file=/etc/lockstep/keys/ca.crt"
       (print "--set=principal=" (first $values.runner.principals)))) -}}
 {{- $_ = set $table.calc "args" (append $table.calc.args (print "--worker=" $values.calc.worker)) -}}
-{{- /* A component may reach the server that its values name. */ -}}
-{{- range $name, $url := dict "backup" $offsite.endpoint -}}
+{{- /* The connector and the backup may reach the servers that the values name. */ -}}
+{{- range $name, $url := dict "connect" $connect.traces.endpoint "backup" $offsite.endpoint -}}
   {{- if $url -}}
     {{- $_ := set (get $table $name) "egressPorts" (append ((get $values $name).egressPorts | default list) (include "lockstep.port" $url | int)) -}}
   {{- end -}}
@@ -49,7 +49,7 @@ console: {}
 {{- $enabled := dict
       "venue" (eq $values.venueEnvironment "PAPER")
       "edge" $values.edge.enabled
-      "connect" (or $connect.enabled $connect.kafka $connect.postgres $connect.redis)
+      "connect" (or $connect.enabled $connect.kafka $connect.postgres $connect.redis $connect.traces.endpoint)
       "backup" (or $values.backup.enabled $offsite.url)
       "runner" $values.runner.pythonImage
       "calc" $values.calc.pythonImage -}}

@@ -65,7 +65,7 @@ final class HelmChartTest {
     @Test
     void shouldAllowEgressToTheServersThatTheValuesName() throws IOException {
         assertThat(helm("template", "prod", ALL_COMPONENTS, "--show-only=templates/network-policies.yaml"))
-                .contains("port: 2181", "port: 9000");
+                .contains("port: 2181", "port: 4318", "port: 9000");
     }
 
     @Test
