@@ -14,6 +14,8 @@ import io.lockstep.strategyapi.indicators.Sma;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The portfolio API as a strategy's author sees it, on the real engine and paper venue. */
@@ -95,6 +97,30 @@ final class PortfolioApiTest {
         assertThat(market.events())
                 .containsExactly(
                         "SOLUSDT BUY 400 at 200.01", "SOLUSDT SELL 400 at 225.01", "BTCUSDT BUY 704 at 125.01");
+    }
+
+    @Test
+    void shouldOpenAndProtectPositionsInTwoHundredInstruments() {
+        final List<String> symbols =
+                IntStream.range(0, 200).mapToObj(i -> "C" + i + "USDT").toList();
+        final PaperMarket market = PaperMarket.portfolio(
+                portfolio -> {
+                    final Timeframe hour = portfolio.timeframe("1h", 1);
+                    return onBars(_ -> portfolio.instruments().stream()
+                            .filter(coin -> coin.bars(hour).close() == 100)
+                            .forEach(coin -> {
+                                coin.targetPosition(1);
+                                coin.stopLoss(95);
+                            }));
+                },
+                symbols.toArray(String[]::new));
+        market.bars(
+                "1 h", symbols.stream().map(symbol -> new Bar(symbol, "100")).toArray(Bar[]::new));
+        market.bars("1 h", symbols.stream().map(symbol -> new Bar(symbol, "90")).toArray(Bar[]::new));
+        assertThat(market.events())
+                .containsExactlyInAnyOrderElementsOf(symbols.stream()
+                        .flatMap(symbol -> Stream.of(symbol + " BUY 1 at 100.01", symbol + " SELL 1 at 90"))
+                        .toList());
     }
 
     @Test

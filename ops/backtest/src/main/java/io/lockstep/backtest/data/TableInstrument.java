@@ -12,6 +12,7 @@ final class TableInstrument {
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final FeedInstrument instrument;
+    private final int number;
     private final MarketData to;
     private final long priceFactor;
     private final long priceDivisor;
@@ -40,6 +41,7 @@ final class TableInstrument {
     TableInstrument(SourceInstrument source, FeedInstrument instrument, Sample sample, MarketData to) {
         this.instrument = instrument;
         this.to = to;
+        number = instrument.instrumentId();
         hasQuotes = sample.hasQuotes();
         hasDepth = sample.hasDepth();
         candles = new TableCandles(this, sample.hasVolumes());
@@ -50,7 +52,7 @@ final class TableInstrument {
     }
 
     int number() {
-        return instrument.instrumentId();
+        return number;
     }
 
     private static long power(int exponent) {

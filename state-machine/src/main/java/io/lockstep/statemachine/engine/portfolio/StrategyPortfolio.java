@@ -24,8 +24,8 @@ public final class StrategyPortfolio {
     private final PortfolioLeg[] legs;
     private final PortfolioFunds funds;
 
-    /** False for a leg without a change, a target, a close-out or a retry. It is derived, and true after a restart. */
-    private final boolean[] isBusy;
+    /** A bit for each leg with a change, a target, a close-out or a retry. It is derived: after a restart, all are set. */
+    private final long[] busy;
 
     private BarPeriod[] periods = new BarPeriod[0];
     private boolean needsWork;
@@ -50,9 +50,9 @@ public final class StrategyPortfolio {
             legs[i] = new PortfolioLeg(this, i, shards.get(i), blocks);
         }
         funds = new PortfolioFunds(this, capital);
-        isBusy = new boolean[legs.length];
-        for (int i = 0; i < isBusy.length; i++) {
-            isBusy[i] = true;
+        busy = new long[Math.ceilDiv(legs.length, Long.SIZE)];
+        for (PortfolioLeg leg : legs) {
+            setBusy(leg, true);
         }
     }
 
@@ -285,27 +285,37 @@ public final class StrategyPortfolio {
     /** The first leg after another one, or after null, that may have work. Most legs of a large portfolio have none. */
     @Nullable
     PortfolioLeg nextBusy(@Nullable PortfolioLeg after) {
-        for (int i = after == null ? 0 : after.index() + 1; i < isBusy.length; i++) {
-            if (isBusy[i]) {
-                return legs[i];
+        int from = after == null ? 0 : after.index() + 1;
+        while (from < legs.length) {
+            final long rest = busy[from / Long.SIZE] >>> (from % Long.SIZE);
+            if (rest != 0) {
+                return legs[from + Long.numberOfTrailingZeros(rest)];
             }
+            from += Long.SIZE - from % Long.SIZE;
         }
         return null;
+    }
+
+    private void setBusy(PortfolioLeg leg, boolean isBusy) {
+        final int word = leg.index() / Long.SIZE;
+        final long bit = 1L << (leg.index() % Long.SIZE);
+        busy[word] = isBusy ? busy[word] | bit : busy[word] & ~bit;
     }
 
     /** Ends a leg's part in a pass of the rebalancer. */
     void endPass(PortfolioLeg leg) {
         final Target target = leg.target();
         leg.isInPass = false;
-        isBusy[leg.index()] = leg.needsWork
+        final boolean isBusy = leg.needsWork
                 || target.isPending()
                 || target.isClosingOut()
                 || target.retryNs() != 0
                 || leg.exits().retryNs() != 0;
+        setBusy(leg, isBusy);
     }
 
     void markChanged(PortfolioLeg leg) {
-        isBusy[leg.index()] = true;
+        setBusy(leg, true);
         needsWork = true;
         agenda.markWork();
     }

@@ -41,6 +41,10 @@ public final class BookSide {
     private final OrderSide side;
     private final TreeMap<Long, Long> lotsByRank = new TreeMap<>();
     private final Long2ObjectHashMap<Taken> takenByRank = new Long2ObjectHashMap<>();
+
+    /** False only if nothing is taken. Most quotes then need not touch the maps. */
+    private boolean hasTaken;
+
     private long quoteRank;
     private long quoteLots;
 
@@ -56,7 +60,10 @@ public final class BookSide {
     }
 
     void restoreLiquidity() {
-        takenByRank.clear();
+        if (hasTaken) {
+            takenByRank.clear();
+            hasTaken = false;
+        }
     }
 
     void onTrade(long priceTicks) {
@@ -87,7 +94,7 @@ public final class BookSide {
         if (rank == quoteRank && lots == quoteLots) {
             return;
         }
-        if (lotsByRank.isEmpty()) {
+        if (!hasTaken || lotsByRank.isEmpty()) {
             restoreLiquidity(); // without depth only the quote can be taken, and it is new
         } else {
             takenByRank.remove(rank);
@@ -130,6 +137,7 @@ public final class BookSide {
     long take(Basis basis, long limitTicks, long wantedLots, long sequence, Taker taker) {
         return walk(basis, side.rank(limitTicks), wantedLots, (rank, lots) -> {
             takenByRank.put(rank, new Taken(takenLots(rank) + lots, sequence));
+            hasTaken = true;
             taker.take(takenTicks(rank), lots);
         });
     }
