@@ -132,9 +132,12 @@ final class Scenes {
         final Map<String, String> parameters = new LinkedHashMap<>();
         facts(now, "parameters").forEach((name, value) -> parameters.put(name, value.toString()));
         final List<Remembered> remembered = new ArrayList<>();
-        facts(now, "variables")
-                .forEach((name, value) ->
-                        remembered.add(new Remembered(name, (Long) before.getOrDefault(name, value), (Long) value)));
+        facts(now, "variables").forEach((name, value) -> {
+            // The variables of a portfolio strategy are not whole numbers. Its signals explain the order instead.
+            if (value instanceof Long after) {
+                remembered.add(new Remembered(name, before.get(name) instanceof Long old ? old : after, after));
+            }
+        });
         return new Decider(slot.name(), slot.kind(), parameters, remembered, story.because);
     }
 

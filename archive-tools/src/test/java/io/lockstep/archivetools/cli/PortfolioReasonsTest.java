@@ -31,11 +31,13 @@ final class PortfolioReasonsTest {
                 private final Portfolio portfolio;
                 private final Instrument coin;
                 private final Param speaker;
+                private final Variable conviction;
 
                 public Talker(Portfolio portfolio) {
                     this.portfolio = portfolio;
                     coin = portfolio.instruments().get(0);
                     speaker = portfolio.param("speaker", 0.0, 0.0, 9.0);
+                    conviction = portfolio.variable("conviction", 0.75);
                     portfolio.timeframe("1m", 0);
                     portfolio.schedule("daily 00:03 UTC", () -> reason(6, "schedule"));
                 }
@@ -50,7 +52,7 @@ final class PortfolioReasonsTest {
 
                 public void onStart() {
                     coin.log("buying the first lot");
-                    coin.because("conviction", 0.75);
+                    coin.because("conviction", conviction.get());
                     coin.targetPosition(0.01);
                 }
 
@@ -116,6 +118,7 @@ final class PortfolioReasonsTest {
         recordSixMinutes(7);
         assertThat(archive("why-not")).contains("it recorded \"waiting for the weekend\"");
         assertThat(archive("why", "1")).contains("buying the first lot", "conviction", "0.75");
+        assertThat(archive("state")).contains("conviction 0.75");
         archive("why", "1", "--html=" + data.resolve("why.html"));
         assertThat(data.resolve("why.html")).content().contains("buying the first lot");
     }
