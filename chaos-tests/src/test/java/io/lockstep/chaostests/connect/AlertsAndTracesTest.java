@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,10 +102,9 @@ final class AlertsAndTracesTest {
             assertThat(mail.get("Snippet").asText())
                     .matches("The daily loss is [0-9.]+ USDT, and the limit is 0.0001 USDT.*");
 
-            trading.await(
-                    "the same complete trace from both instances",
-                    () -> filledTrace().isPresent());
-            assertNested(filledTrace().orElseThrow());
+            final Set<Span> trace = new HashSet<>();
+            trading.await("the same complete trace from both instances", () -> trace.addAll(filledTrace()));
+            assertNested(trace);
 
             trading.await("the standby's copy of the delivery", this::isHaltSettledEverywhere);
             trading.await("an active instance to kill", () -> {
@@ -158,8 +158,8 @@ final class AlertsAndTracesTest {
         }
     }
 
-    /** The halt has ended all orders, and with them their traces. */
-    private Optional<Set<Span>> filledTrace() {
+    /** Empty until both instances have exported one. The halt has ended all orders, and with them their traces. */
+    private Set<Span> filledTrace() {
         final Set<Span> second = Set.copyOf(receivers.getLast().spans());
         return receivers.getFirst().spans().stream()
                 .collect(Collectors.groupingBy(Span::getTraceId, Collectors.toSet()))
@@ -170,7 +170,8 @@ final class AlertsAndTracesTest {
                         .toList()
                         .containsAll(List.of("order", "attempt", "place", "report FILL")))
                 .filter(second::containsAll)
-                .findFirst();
+                .findFirst()
+                .orElse(Set.of());
     }
 
     private static void assertNested(Set<Span> trace) {
