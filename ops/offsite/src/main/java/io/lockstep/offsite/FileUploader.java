@@ -30,7 +30,12 @@ final class FileUploader {
 
     /** For a file that Aeron maps into memory, whose modification time is unreliable, or that still grows. */
     Manifest.Entry uploadChanging(Path file) throws IOException {
-        return upload(file, SMALL_CHUNK, 0);
+        return uploadUpTo(file, Long.MAX_VALUE);
+    }
+
+    /** For the log's last segment, most of which is still empty. The bytes from {@code end} on are stored as zeros. */
+    Manifest.Entry uploadUpTo(Path file, long end) throws IOException {
+        return upload(file, end, SMALL_CHUNK, 0);
     }
 
     /** Skips a file that has not changed since the previous upload. */
@@ -39,17 +44,22 @@ final class FileUploader {
         if (previous != null && previous.modifiedMs() == modifiedMs && previous.length() == Files.size(file)) {
             return previous;
         }
-        return upload(file, LARGE_CHUNK, System.currentTimeMillis() - modifiedMs > SETTLED_AFTER_MS ? modifiedMs : 0);
+        return upload(
+                file,
+                Long.MAX_VALUE,
+                LARGE_CHUNK,
+                System.currentTimeMillis() - modifiedMs > SETTLED_AFTER_MS ? modifiedMs : 0);
     }
 
     /** Reads from the end, so that a file that is appended to meanwhile has no gap before its last chunk. */
-    private Manifest.Entry upload(Path file, int chunkLength, long modifiedMs) throws IOException {
+    private Manifest.Entry upload(Path file, long limit, int chunkLength, long modifiedMs) throws IOException {
         final Map<Long, String> parts = new TreeMap<>();
         try (FileChannel channel = FileChannel.open(file)) {
             final long length = channel.size();
-            for (long offset = (length - 1) / chunkLength * chunkLength; offset >= 0; offset -= chunkLength) {
+            final long end = Math.min(length, limit);
+            for (long offset = (end - 1) / chunkLength * chunkLength; offset >= 0; offset -= chunkLength) {
                 final byte[] content = Channels.newInputStream(channel.position(offset))
-                        .readNBytes((int) Math.min(chunkLength, length - offset));
+                        .readNBytes((int) Math.min(chunkLength, end - offset));
                 if (!isZero(content)) {
                     final String sha256 = Chunks.sha256(content);
                     if (!stored.contains(sha256)) {

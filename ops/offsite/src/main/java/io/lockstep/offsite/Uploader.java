@@ -98,7 +98,7 @@ final class Uploader {
             stored.addAll(previous.chunks());
         }
         final FileUploader uploader = new FileUploader(new Chunks(bucket), stored);
-        final NavigableMap<Long, Manifest.Entry> segments = uploadLog(uploader, log, previous);
+        final NavigableMap<Long, Manifest.Entry> segments = uploadLog(uploader, log, position, previous);
         final Map<String, Manifest.Entry> files = uploadOthers(uploader);
         files.put(RAFT_LOG, uploader.uploadChanging(metadata.resolve(RecordingLog.RECORDING_LOG_FILE_NAME)));
         files.put("archive/archive.catalog", uploader.uploadChanging(catalog));
@@ -141,7 +141,7 @@ final class Uploader {
     }
 
     private NavigableMap<Long, Manifest.Entry> uploadLog(
-            FileUploader uploader, Recording log, @Nullable Manifest previous) throws IOException {
+            FileUploader uploader, Recording log, long position, @Nullable Manifest previous) throws IOException {
         final NavigableMap<Long, Manifest.Entry> segments =
                 new TreeMap<>(previous == null ? Map.of() : previous.segments());
         final NavigableMap<Long, Path> local = coldSegments(log.id());
@@ -155,7 +155,7 @@ final class Uploader {
             segments.put(
                     segment.getKey(),
                     segment.getKey().equals(local.lastKey())
-                            ? uploader.uploadChanging(segment.getValue())
+                            ? uploader.uploadUpTo(segment.getValue(), Math.max(0, position - segment.getKey()))
                             : uploader.uploadComplete(segment.getValue(), segments.get(segment.getKey())));
         }
         return segments;
