@@ -1,6 +1,9 @@
 package io.lockstep.cell.deploy.up;
 
+import io.lockstep.process.deployment.DeployedProcess;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.cell.deploy.Cli;
 import io.lockstep.cell.deploy.Shell;
@@ -16,6 +19,23 @@ import org.junit.jupiter.api.io.TempDir;
 final class SystemdUnitsTest {
     @TempDir
     private Path directory;
+
+    /** {@code systemd-analyze} only parses the files; it needs no running systemd. */
+    @Test
+    void shouldWriteUnitsThatSystemdAccepts() throws IOException {
+        final Path analyze = Path.of("/usr/bin/systemd-analyze");
+        assumeTrue(Files.isExecutable(analyze), "systemd is not installed");
+        final Deployment deployment = Cli.init(directory.resolve("100% of a cell"));
+        final SystemdUnits units = new SystemdUnits(new Launcher(deployment), "lockstep");
+        final List<String> command = new ArrayList<>(List.of(analyze.toString(), "verify", "--man=no"));
+        for (final DeployedProcess process : deployment.local()) {
+            command.add(Files.writeString(directory.resolve(SystemdUnits.name(process)), units.text(process)).toString());
+        }
+        // An unknown or invalid directive is only a warning on standard error.
+        command.addAll(0, List.of("sh", "-c", "\"$@\" 2>&1", "sh"));
+
+        assertThat(Shell.withTimeout(Duration.ofMinutes(1)).require(command)).doesNotContain("lockstep-");
+    }
 
     @Test
     void shouldInstallAServiceForEachProcessOfTheMachine() throws IOException {
