@@ -1,16 +1,16 @@
 package io.lockstep.cell.deploy.up;
 
-import io.lockstep.process.deployment.DeployedProcess;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.cell.deploy.Cli;
 import io.lockstep.cell.deploy.Shell;
+import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,8 @@ final class SystemdUnitsTest {
         final SystemdUnits units = new SystemdUnits(new Launcher(deployment), "lockstep");
         final List<String> command = new ArrayList<>(List.of(analyze.toString(), "verify", "--man=no"));
         for (final DeployedProcess process : deployment.local()) {
-            command.add(Files.writeString(directory.resolve(SystemdUnits.name(process)), units.text(process)).toString());
+            command.add(Files.writeString(directory.resolve(SystemdUnits.name(process)), units.text(process))
+                    .toString());
         }
         // An unknown or invalid directive is only a warning on standard error.
         command.addAll(0, List.of("sh", "-c", "\"$@\" 2>&1", "sh"));
