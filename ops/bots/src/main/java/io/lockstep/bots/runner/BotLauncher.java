@@ -22,7 +22,8 @@ import org.agrona.IoUtil;
 /** Starts {@code lockstep bot run} for an assignment. Each bot has a folder with its package, unpacked code, log and process ID. */
 final class BotLauncher {
     private static final Pattern INHERITED_OPTION = Pattern.compile(
-            "(--add-opens|--sun-misc|--enable-native-access|-Xmx|-Xlog:aot|-XX:\\+Use|-XX:Tiered|-XX:AOTCache=|-Dlockstep\\.(home|log)=).*");
+            "(--add-opens|--sun-misc|--enable-native-access|-Xmx|-Xlog:aot|-XX:\\+Use|-XX:Tiered|-XX:AOTCache="
+                    + "|-Djava\\.io\\.tmpdir=|-Dlockstep\\.(home|log)=).*");
     private static final String PID = "pid";
 
     private final RunnerConfig config;
