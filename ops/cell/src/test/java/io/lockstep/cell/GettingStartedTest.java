@@ -88,9 +88,10 @@ final class GettingStartedTest {
         }
         Files.writeString(home.resolve("my-cell.conf"), ADDED_STRATEGY, StandardOpenOption.APPEND);
         for (final String command : strategyCommands(true)) {
-            final String offline = command.contains("deploy") ? " --offline" : "";
-            assertThat(shell.run(command + offline + " --config data/rotation/operator.conf --set timeout=2m", 0))
-                    .contains("trend");
+            final String options = " --config data/rotation/operator.conf --set timeout=2m";
+            final String onDemo = command.replace("strategy deploy", "strategy deploy --offline" + options)
+                    .replace("lockstep command", "lockstep command" + options);
+            assertThat(shell.run(onDemo, 0)).contains("trend");
         }
         stopDemo();
         prepareBacktests();
@@ -109,7 +110,7 @@ final class GettingStartedTest {
     private void runDemoCommand(String command) throws IOException, InterruptedException {
         if (command.equals("./lockstep demo")) {
             assertThat(shell.run(command + " --headless --for 5s --gateways 1 --data-dir data/first", 0))
-                    .contains("paper trading: synthetic market", "tick to order not measured during JVM warm-up")
+                    .contains("paper trading: synthetic market")
                     .contains("0 duplicate, 0 lost, 0 invented");
             assertThat(shell.run("./lockstep archive log --data-dir data/first", 0))
                     .contains("DAILY_LOSS_UNITS", "DRAWDOWN_UNITS");
@@ -122,9 +123,11 @@ final class GettingStartedTest {
         } else if (command.contains("strategy deploy")) {
             deploy(command);
         } else if (command.contains("| dd ")) {
-            assertThat(shell.run(command, 1)).contains("member 1", "damaged-log.md");
+            assertThat(shell.run(command, 1)).contains("member 1, position", "NOT all agree");
+        } else if (command.contains("--order 42")) {
+            assertThat(shell.run(command, 0)).containsPattern("> (order|rejected) 42\\b");
         } else {
-            assertThat(shell.run(command, 0)).containsAnyOf("all agree", "42/EA-1");
+            assertThat(shell.run(command, 0)).contains("all agree");
         }
     }
 

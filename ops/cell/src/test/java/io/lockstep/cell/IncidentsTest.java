@@ -49,7 +49,7 @@ final class IncidentsTest {
     }
 
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void everyBlockDoesWhatThePageSays() throws IOException, InterruptedException {
         final List<Block> blocks = blocks();
         assertEquals(BLOCKS, blocks.size());

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,16 @@ final class StoredUserFilesTest {
 
     /** Exit code of {@code data check}: the exchange had outages in 2021. */
     private static final int HAS_GAPS = 1;
+
+    /**
+     * Two strategies share a shard. The release credited the price move before a fill to the new trader instead of the one that held
+     * the position. The correction moves 0.0135 USDT between them, and changes no total.
+     */
+    private static final Map<String, String> CORRECTED_ATTRIBUTION = Map.of(
+            "byStrategy[1].open", "-0.117",
+            "byStrategy[1].profit", "-11.8425736",
+            "byStrategy[4].open", "0.117",
+            "byStrategy[4].profit", "-3.03305");
 
     @TempDir
     private Path directory;
@@ -55,8 +66,10 @@ final class StoredUserFilesTest {
     @Test
     void shouldReportTheSamePnl() throws IOException, InterruptedException {
         StoredFolder.extract(stored("cell.tgz"), directory);
+        final Map<String, String> expected = new HashMap<>(values(Files.readString(stored("pnl.json"))));
+        expected.putAll(CORRECTED_ATTRIBUTION);
         assertThat(values(Programs.run(PnlMain.class, 0, "--json", "--data-dir", directory)))
-                .containsAllEntriesOf(values(Files.readString(stored("pnl.json"))));
+                .containsAllEntriesOf(expected);
     }
 
     @Test

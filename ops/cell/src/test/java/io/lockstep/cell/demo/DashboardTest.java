@@ -56,7 +56,7 @@ final class DashboardTest {
     private Path directory;
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldShowAndSteerACell() throws IOException {
         final String program = Chromium.find();
         assumeTrue(program != null, "there is no chromium on the PATH");

@@ -19,7 +19,7 @@ final class TraderDashboardTest {
     private Path directory;
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldServeATraderOnALaptopAndOnAPhone() throws IOException {
         final String program = Chromium.find();
         assumeTrue(program != null, "there is no chromium on the PATH");

@@ -130,9 +130,11 @@ final class TraderTasks {
         you.await("document.querySelector('" + OPEN_ORDERS + " .price small')?.textContent.startsWith('trigger')");
         you.awaitText("Risk checks are previewed here"); // the cleared ticket moves everything below it
         dismissNotifications();
-        you.page().point(OPEN_ORDERS + " .more", 1);
-        you.await("document.querySelector('button[aria-label^=\"Trigger price\"]')");
-        you.page().point("button[aria-label^=\"Trigger price\"]", 1);
+        // Not with the pointer: a strategy's fill can resize the position above, between aiming and clicking.
+        you.ask("document.querySelector('" + OPEN_ORDERS + " .more').click()");
+        final String trigger = "document.querySelector('button[aria-label^=\"Trigger price\"]')";
+        you.await(trigger);
+        you.ask(trigger + ".click()");
         you.fill("value", "99000");
         you.click("Set");
         you.awaitText("trigger 99\\u202f000");
