@@ -35,7 +35,7 @@ final class GettingStartedTest {
             .replace("shard.position()", "context.otherShard().position()")
             .replace("shard.book()", "context.otherShard().book()");
     private static final String MY_CELL = """
-        cell.strategies = [{ id = 1, name = my-trend, kind = trend, shards = [1, 3], start = true }]
+        cell.strategies = [{ id = 1, name = my-trend, kind = trend, shards = [1, 3], parameters = {}, start = true }]
         """;
 
     private static final String ADDED_STRATEGY = """
