@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,6 +130,7 @@ final class BisectCommandTest {
 
     /** The other build knows only the first of the two orders. */
     @Test
+    @Tag("slow")
     void shouldCompareThisBuildWithAnother() throws IOException {
         final Path recorded = directory.resolve("recorded");
         RecordedLog.record(recorded);

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -183,6 +184,7 @@ final class LogCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldEndQuietlyWhereTheMemberIsWriting() throws IOException {
         LogCopy.of(recorded, dataDir, RecordedLog.MEMBER);
         Files.copy(recorded.resolve("principals"), dataDir.resolve("principals"));

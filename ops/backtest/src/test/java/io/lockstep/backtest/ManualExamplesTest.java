@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +86,7 @@ final class ManualExamplesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTradeTwoHundredInstrumentsAndRefuseMore(@TempDir Path candles) throws IOException {
         writeCandles(candles, 200, 24);
         final String result = backtest("grid", candles, "--capital", "1000000");

@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An account that cannot keep its position, over sockets: 260 USDT and a leverage of 125 are enough to buy for 30,000; after
  * a fee of half a percent they are less than the 120 which that position must have.
  */
+@Tag("slow")
 final class LiquidationTest {
     private static HttpResponse<String> post(RunningVenue venue, String path) {
         return venue.ask(HttpRequest.newBuilder(

@@ -6,10 +6,12 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A paper venue that plays OKX's live market, which here is another paper venue's: our own OKX feed brings it. */
+@Tag("slow")
 final class OkxMarketTest {
     private static final Pattern LAST = Pattern.compile("\"last\":\"([0-9.]+)\"");
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Whoever asks too much is told so in time, then refused, then banned. The counts begin anew with each minute and day, so the venue's
  * clock moves only when a test moves it.
  */
+@Tag("slow")
 final class RateLimitsTest {
     private static final String DEPTH = "/fapi/v1/depth?symbol=BTCUSDT&limit=1000";
     private static final int DEPTH_WEIGHT = 20;
