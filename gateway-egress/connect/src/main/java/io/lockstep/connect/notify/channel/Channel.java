@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /** Sends messages to one recipient. Used by one thread at a time. */
 interface Channel {
-    /** Returns when the service has accepted the message. Secrets are read anew, so they can be rotated. */
+    /** Returns when the service has accepted the message. Each call reloads the secrets, to allow rotation. */
     void send(Message message) throws IOException, InterruptedException;
 
     /** Loads libraries without contacting the service, so that the first alert is not delayed. */
