@@ -110,9 +110,8 @@ public final class SampleLog implements EventSource {
                     if (next < events.size()) {
                         deliver(next++, start, listener);
                     } else {
-                        if (next
-                                > 0) { // as the timer entries of a real log do, this moves the cursor past the last
-                                       // event
+                        // Like the timer entries of a real log, this moves the cursor past the last event.
+                        if (next > 0) {
                             listener.onEntryEnd(
                                     events.get(next - 1).position() + 1,
                                     events.get(next - 1).timeNs());
