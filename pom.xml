@@ -29,6 +29,7 @@
     <module>gateway-egress</module>
     <module>gateway-egress/edge</module>
     <module>gateway-egress/connect</module>
+    <module>gateway-egress/firm-risk</module>
     <module>ops/backtest</module>
     <module>ops/bots</module>
     <module>ops/offsite</module>
@@ -140,6 +141,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>backtest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>bots</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>firm-risk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>edge</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>

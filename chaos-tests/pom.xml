@@ -27,6 +27,7 @@
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-ingress</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>firm-risk</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>

@@ -24,7 +24,7 @@ read_kill() {
     while [[ ${1:-} = --* ]]; do
         [[ $1 != --*=* ]] || set -- "${1%%=*}" "${1#*=}" "${@:2}"
         case "$1 ${2:-}" in
-            '--set cell-name'*) return 1 ;; # only the JVM can look a cell up
+            '--set cell-name'* | '--set firm'*) return 1 ;; # only the JVM can look a cell up
             '--set members'*) setting=$2 ;;
             '--config '*) config=$2 ;;
             '--set '* | '--cell '*) ;;
@@ -32,8 +32,10 @@ read_kill() {
         esac
         shift 2 || return 1
     done
+    [[ ${config:-${deployment:-}} != *'#'* ]] || return 1 # one cell of a file with several
     [ -n "$config" ] || ! { read_text "${deployment:-}" && [[ $text = *deployment* ]]; } || config=$deployment
-    ! { read_text "$config" && [[ $text =~ cell-name[[:space:]\"]*[=:][[:space:]]*\"?[^\"[:space:]] ]]; } || return 1
+    ! { read_text "$config" && [[ $text =~ (cell-name|firm)[[:space:]\"]*[=:][[:space:]]*\"?[^\"[:space:]] ]]; } || return 1
+    ! { read_text "$config" && [[ $text =~ (^|[[:space:]])cells[[:space:]]*[{.=:] ]]; } || return 1
     [ "${1:-}" = kill ] && read_scope "${@:2}" && read_members "$setting" "$config"
 }
 

@@ -641,4 +641,23 @@
         <field name="accountId" id="2" type="AccountId"/>
         <field name="epoch" id="3" type="Epoch"/>
     </sbe:message>
+
+    <sbe:message name="BudgetGranted" id="92" sinceVersion="4" description="The firm's risk service replaces the cell's budget. It has no origin: the serial number makes it apply at most once.">
+        <field name="previousSerial" id="1" type="int64" description="The number of grants so far, as the service has observed it."/>
+        <field name="epoch" id="2" type="Epoch" description="Of the service's term of office. It never falls."/>
+        <field name="observedNs" id="3" type="TimeNs" description="The log's time when the service observed the cell. The budget's lifetime starts there."/>
+        <field name="lifetimeNs" id="4" type="DurationNs" description="Becomes BUDGET_LIFETIME_NS if that limit is not set."/>
+        <group name="lines" id="5" dimensionType="groupSizeEncoding">
+            <field name="kind" id="1" type="BudgetKind"/>
+            <field name="name" id="2" type="Asset" description="The base asset, or a label for the venues."/>
+            <field name="venues" id="3" type="Venues"/>
+            <field name="units" id="4" type="Units" description="The cell's share of the limit."/>
+            <field name="unmanagedUnits" id="5" type="Units" description="What the cell's accounts hold at the venues beyond its positions."/>
+            <field name="priceUnits" id="6" type="Units" description="The value of one of the asset; 0 if unknown, or not an asset."/>
+            <field name="limitUnits" id="7" type="Units" description="The firm's limit."/>
+        </group>
+        <group name="accounts" id="6" dimensionType="groupSizeEncoding" description="The accounts that may take new risk.">
+            <field name="accountId" id="1" type="AccountId"/>
+        </group>
+    </sbe:message>
 </sbe:messageSchema>

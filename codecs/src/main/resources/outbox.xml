@@ -104,6 +104,9 @@
             <validValue name="VENUE_UNREACHABLE">71</validValue>
             <validValue name="VENUE_RATE_LIMIT">72</validValue>
             <validValue name="GATEWAY_BLOCKED">73</validValue>
+            <validValue name="NO_BUDGET">74</validValue>
+            <validValue name="FIRM_EXPOSURE">75</validValue>
+            <validValue name="FIRM_LOSS">76</validValue>
         </enum>
         <enum name="StateCause" encodingType="uint8" description="Why a trading state changed.">
             <validValue name="COMMAND">1</validValue>
@@ -130,6 +133,7 @@
             <validValue name="BOT_OFFLINE" description="Its heartbeat stopped; its limit orders are cancelled. first: strategy">10</validValue>
             <validValue name="STALE_SIGNAL" description="A bot's decision was too old to trade. first: strategy, second: its age in nanoseconds">11</validValue>
             <validValue name="CALCULATION_FAILED" description="The first of consecutive failures. first: strategy, second: CalculationStatus">12</validValue>
+            <validValue name="BUDGET_EXPIRED" description="first: the serial number of the last grant">13</validValue>
         </enum>
     </types>
 
@@ -252,6 +256,18 @@
         <field name="accountId" id="1" type="AccountId"/>
         <field name="epoch" id="2" type="Epoch"/>
         <field name="highestOrderId" id="3" type="OrderId" description="No order of this log with a higher id can be at the venue before the holder sends it."/>
+    </sbe:message>
+
+    <sbe:message name="LeaseBudget" id="87" description="The cell's budget, for the pre-trade check of a lease holder. It follows each grant of a lease or budget, and each renewal.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="expiresNs" id="2" type="TimeNs" description="0 if the budget does not include the account; the largest value if the cell needs no budget."/>
+        <group name="lines" id="3" dimensionType="groupSizeEncoding" description="The limits on exposure.">
+            <field name="kind" id="1" type="BudgetKind"/>
+            <field name="name" id="2" type="Asset"/>
+            <field name="venues" id="3" type="Venues"/>
+            <field name="maxUnits" id="4" type="Units" description="The cell's share, plus what its accounts hold beyond its positions."/>
+            <field name="priceUnits" id="5" type="Units"/>
+        </group>
     </sbe:message>
 
     <sbe:message name="RecoveryInfo" id="86" description="Part of the response to RiskStatusQuery while everything is halted for LOG_LOSS or SEND_JOURNAL_LOSS: what gateways have reported since, for each account.">

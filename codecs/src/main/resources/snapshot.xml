@@ -453,6 +453,26 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="BudgetRow" id="71" sinceVersion="4" description="The cell's share of the firm's limits.">
+        <field name="serial" id="1" type="int64"/>
+        <field name="epoch" id="2" type="Epoch"/>
+        <field name="observedNs" id="3" type="TimeNs"/>
+        <field name="lossUnits" id="4" type="Units"/>
+        <field name="isExpiryReported" id="5" type="uint8"/>
+        <group name="lines" id="6" dimensionType="groupSizeEncoding">
+            <field name="kind" id="1" type="BudgetKind"/>
+            <field name="name" id="2" type="Asset" description="The base asset, or a label for the venues."/>
+            <field name="venues" id="3" type="Venues"/>
+            <field name="units" id="4" type="Units" description="The cell's share of the limit."/>
+            <field name="unmanagedUnits" id="5" type="Units" description="What the cell's accounts hold at the venues beyond its positions."/>
+            <field name="priceUnits" id="6" type="Units" description="The value of one of the asset; 0 if unknown, or not an asset."/>
+            <field name="limitUnits" id="7" type="Units" description="The firm's limit."/>
+        </group>
+        <group name="accounts" id="7" dimensionType="groupSizeEncoding" description="The accounts that may take new risk.">
+            <field name="accountId" id="1" type="AccountId"/>
+        </group>
+    </sbe:message>
+
     <sbe:message name="SnapshotEnd" id="15" description="A snapshot without it is not one.">
         <field name="rowCount" id="1" type="Count" description="Messages before this one, SnapshotBegin included."/>
         <field name="checksum" id="2" type="Hash" description="Of the bytes of all of them."/>

@@ -126,6 +126,12 @@
         <validValue name="OKX_SWAP" description="Perpetuals; quantities are contracts.">4</validValue>
         <validValue name="OKX_FUTURES" description="Contracts with an expiry; quantities are contracts.">5</validValue>
     </enum>
+    <enum name="BudgetKind" encodingType="uint8" description="What a line of a budget limits.">
+        <validValue name="ASSET" description="Gross exposure in one base asset.">1</validValue>
+        <validValue name="VENUE" description="Gross exposure at some venues.">2</validValue>
+        <validValue name="DAILY_LOSS" description="Loss since midnight UTC.">3</validValue>
+    </enum>
+    <type name="Venues" primitiveType="uint32" description="A set of venues: bit N stands for the Venue with the value N."/>
     <enum name="Liquidity" encodingType="uint8" description="Which side of a trade we were.">
         <validValue name="MAKER">1</validValue>
         <validValue name="TAKER">2</validValue>
@@ -211,6 +217,7 @@
         <validValue name="OPERATOR">3</validValue>
         <validValue name="MEMBER">4</validValue>
         <validValue name="READER" description="Reads the log from an archive, and writes nothing.">5</validValue>
+        <validValue name="RISK" description="The firm's risk service, which grants budgets.">6</validValue>
     </enum>
     <enum name="OrderState" encodingType="uint8" description="The life of an attempt, and of the synthetic order it works.">
         <validValue name="PENDING" description="Committed; no answer yet.">1</validValue>
@@ -251,6 +258,7 @@
         <validValue name="LIQUIDATION_DISTANCE_PPM" description="Of the mark: nearer to liquidation only reducing orders pass.">18</validValue>
         <validValue name="FUNDS_UNITS" description="Allocated: gross exposure over leverage may take no more, in the reporting asset.">19</validValue>
         <validValue name="DIFFERENCE_UNITS" description="Of an account: a balance may differ by so much from the ledger, for rounding.">20</validValue>
+        <validValue name="BUDGET_LIFETIME_NS" description="Of the whole cell: new risk needs a budget from the firm's risk service, which lasts this long.">21</validValue>
     </enum>
     <enum name="MarginMode" encodingType="uint8" description="What stands behind a derivative's position.">
         <validValue name="CROSS" description="All of the account's wallet of the settlement asset.">1</validValue>

@@ -145,7 +145,7 @@ public final class Principals {
             }
         }
         throw new IllegalArgumentException(
-                "a principal's name must begin with its role (member, feed, gateway, operator or reader), but is \""
+                "a principal's name must begin with its role (member, feed, gateway, operator, reader or risk), but is \""
                         + name + "\". Use a name such as operator-" + name);
     }
 

@@ -24,6 +24,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -148,6 +149,17 @@ public final class BlockingSession implements AutoCloseable, VenueSession.Listen
                 throw new IOException(what + ": rejected by the venue with " + code + " " + message);
             case VenueAnswer.Unknown<T>(var why) -> throw new IOException(what + ": " + why);
         };
+    }
+
+    /** Keeps the connection alive for a while. An interrupt ends the wait. */
+    public void pause(Duration duration) {
+        final long untilNs = System.nanoTime() + duration.toNanos();
+        while (System.nanoTime() < untilNs && !Thread.currentThread().isInterrupted()) {
+            if (mailbox.drain(DRAIN) == 0) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+            }
+            session.onTimer(ProcessClock.epochNs());
+        }
     }
 
     public SessionFigures figures() {

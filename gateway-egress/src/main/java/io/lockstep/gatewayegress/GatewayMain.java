@@ -1,8 +1,10 @@
 package io.lockstep.gatewayegress;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.process.FirmFile;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.discovery.ServiceKind;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -64,6 +66,9 @@ public final class GatewayMain implements Callable<Integer> {
         settings.set("venue-url", venueUrl);
         return settings.runRegistered(ServiceKind.GATEWAY, (file, all) -> {
             final GatewayConfig config = GatewayConfig.load(file, all);
+            if (file != null && FirmFile.cellOf(file) != null) {
+                Firm.load(FirmFile.withoutCell(file)).requireDisjointCells();
+            }
             final String refusal = LiveConsent.refusal(config, live, LiveConsent::askAtTerminal);
             if (refusal != null) {
                 throw new IllegalArgumentException(refusal);

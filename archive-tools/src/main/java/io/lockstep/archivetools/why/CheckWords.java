@@ -50,7 +50,7 @@ public final class CheckWords {
             case PRICE_STEP, SELF_TRADE -> Unit.PRICE;
             case PRICE_COLLAR -> Unit.HALF_TICKS;
             case MIN_NOTIONAL, MAX_NOTIONAL -> Unit.QUOTE;
-            case GROSS_EXPOSURE, NET_EXPOSURE, MARGIN, FUNDS -> Unit.SETTLE;
+            case GROSS_EXPOSURE, NET_EXPOSURE, MARGIN, FUNDS, FIRM_LOSS, FIRM_EXPOSURE -> Unit.SETTLE;
             case BALANCE -> Unit.PAYMENT;
             case BOOK_AGE_NS -> Unit.NS;
             case LIQUIDATION_DISTANCE -> Unit.PPM;
@@ -65,6 +65,7 @@ public final class CheckWords {
                     ORDER_RATE,
                     REDUCE_ONLY,
                     MARGIN_KNOWN,
+                    FIRM_BUDGET,
                     DUPLICATE -> Unit.YES_NO;
         };
     }

@@ -212,7 +212,23 @@ enum Mutant {
     BUILDS_NOT_IN_SNAPSHOT(
             "snapshots lack which levels the members' builds know",
             Checker.AGREEMENT,
-            engine("Levels", "restoreMember", new Change.DoesNothing()));
+            engine("Levels", "restoreMember", new Change.DoesNothing())),
+    BUDGET_FREED_WHEN_SENT(
+            "the risk service forgets the grants that it has sent but not yet observed",
+            Checker.BUDGET,
+            new Mutation("firmrisk.budget.CellRecord", "onSent", new Change.DoesNothing())),
+    RAISED_BEFORE_TAKEOVER(
+            "a risk service raises budgets before it has taken over every cell",
+            Checker.BUDGET,
+            new Mutation("firmrisk.budget.BudgetKeeper", "mayRaise", new Change.SaysYes())),
+    LATE_GRANT_APPLIED(
+            "a late or repeated grant is applied",
+            Checker.BUDGET,
+            engine("budget.BudgetDesk", "isOutdated", new Change.DoesNothing())),
+    BUDGET_NEVER_EXPIRES(
+            "an expired budget still admits new risk",
+            Checker.BUDGET,
+            engine("risk.BudgetChecks", "isValidFor", new Change.SaysYes()));
 
     private final String what;
     private final Checker checker;

@@ -3,6 +3,7 @@ package io.lockstep.simulation;
 import io.lockstep.cell.audit.CommittedOrders;
 import io.lockstep.cell.audit.OrderAudit;
 import io.lockstep.cell.audit.VenueLedgerFile;
+import io.lockstep.simulation.firm.FirmSimulation;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.DoubtEvidence;
@@ -86,6 +87,9 @@ final class Simulation implements ClusterObserver {
         try (world) {
             try {
                 live();
+                if (violations.isEmpty() && checkers.contains(Checker.BUDGET)) {
+                    new FirmSimulation(seed, this).run();
+                }
             } catch (RuntimeException | Error e) {
                 onViolation(
                         Checker.THROWN,

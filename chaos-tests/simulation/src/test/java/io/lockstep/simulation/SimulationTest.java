@@ -189,7 +189,14 @@ final class SimulationTest {
 
     /** The worlds that have old tails, or an upgrade, must make them hurt: otherwise it means nothing that they are clean. */
     @ParameterizedTest
-    @CsvSource({"OLD_TAIL_IS_COUNTED, 5", "RAISED_TOO_EARLY, 7", "BUILDS_NOT_IN_SNAPSHOT, 17"})
+    @CsvSource({
+        "OLD_TAIL_IS_COUNTED, 5",
+        "RAISED_TOO_EARLY, 7",
+        "BUILDS_NOT_IN_SNAPSHOT, 17",
+        "RAISED_BEFORE_TAKEOVER, 1",
+        "LATE_GRANT_APPLIED, 1",
+        "BUDGET_NEVER_EXPIRES, 1"
+    })
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
     void shouldCatchWhatOnlyRareFaultsShow(Mutant mutant, long seed) {
         assertThat(new MutantRun(mutant).caughtBy(seed, EnumSet.of(mutant.checker())))

@@ -2,9 +2,11 @@ package io.lockstep.chaostests.chaos;
 
 import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.cell.demo.Durations;
+import io.lockstep.cell.firm.FirmReport;
 import io.lockstep.chaostests.chaos.containers.Images;
 import io.lockstep.chaostests.chaos.containers.Shell;
 import io.lockstep.chaostests.connect.ConnectChaos;
+import io.lockstep.chaostests.firm.FirmChaos;
 import io.lockstep.chaostests.kubernetes.KubernetesChaos;
 import io.lockstep.chaostests.python.BotChaos;
 import io.lockstep.chaostests.python.PythonChaos;
@@ -25,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code ./lockstep chaos}. */
 @Command(
@@ -106,6 +110,10 @@ public final class ChaosMain implements Callable<Integer> {
             description = "Adds a row with the results to a table in this Markdown file.")
     private @Nullable Path record;
 
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
     public static void main(String[] args) {
         System.exit(new CommandLine(new ChaosMain())
                 .registerConverter(Duration.class, new Durations())
@@ -123,11 +131,14 @@ public final class ChaosMain implements Callable<Integer> {
                 System.out.printf("%-20s %s%n", KubernetesChaos.NAME, KubernetesChaos.DESCRIPTION);
                 System.out.printf("%-20s %s%n", BotChaos.NAME, BotChaos.DESCRIPTION);
                 System.out.printf("%-20s %s%n", WorkerChaos.NAME, WorkerChaos.DESCRIPTION);
+                System.out.printf("%-20s %s%n", FirmChaos.NAME, FirmChaos.DESCRIPTION);
                 return 0;
             } else if (BotChaos.NAME.equals(scenario) || WorkerChaos.NAME.equals(scenario)) {
                 return runPython(BotChaos.NAME.equals(scenario));
             } else if (KubernetesChaos.NAME.equals(scenario)) {
                 return runKubernetes();
+            } else if (FirmChaos.NAME.equals(scenario)) {
+                return runFirm();
             }
             return ConnectChaos.NAME.equals(scenario) ? runConnect() : run();
         } catch (IOException
@@ -153,6 +164,16 @@ public final class ChaosMain implements Callable<Integer> {
         final Path directory = directoryOfSingleRun(KubernetesChaos.NAME).toAbsolutePath();
         final Path home = Path.of(System.getProperty("lockstep.home", ".")).toAbsolutePath();
         final KubernetesChaos.Result result = KubernetesChaos.run(home, imageFile, directory, System.out::println);
+        return finishSingleRun(directory, result, result.violations(), result.summary());
+    }
+
+    private int runFirm() throws IOException {
+        if (!FirmChaos.isIsolated()) {
+            return FirmChaos.runIsolated(
+                    ChaosMain.class, spec.commandLine().getParseResult().originalArgs());
+        }
+        final Path directory = directoryOfSingleRun(FirmChaos.NAME).toAbsolutePath();
+        final FirmReport result = FirmChaos.run(seed, directory, System.out::println);
         return finishSingleRun(directory, result, result.violations(), result.summary());
     }
 

@@ -44,18 +44,19 @@ final class ModulesTest {
         gateway-egress: archive-tools codecs events gateway-ingress process state-machine
         gateway-egress/edge: archive-tools codecs commands events gateway-egress history process state-machine strategies
         gateway-egress/connect: archive-tools codecs commands events gateway-egress process state-machine strategies
+        gateway-egress/firm-risk: archive-tools codecs gateway-egress process state-machine strategies
         ops/backtest: archive-tools codecs events gateway-egress gateway-ingress history market-files process python\
          state-machine strategies venue-simulator
         ops/bots: archive-tools backtest codecs commands edge gateway-egress gateway-ingress history process python state-machine\
          strategies
         ops/offsite: archive-tools cluster-node codecs process
         ops/cli: cluster-node codecs gateway-egress gateway-ingress
-        ops/cell: archive-tools backtest bots cli cluster-node codecs edge events gateway-egress gateway-ingress history market-files\
-         process python state-machine strategies venue-simulator
-        chaos-tests: archive-tools cell cluster-node codecs connect events gateway-egress gateway-ingress process services\
-         state-machine venue-simulator
+        ops/cell: archive-tools backtest bots cli cluster-node codecs edge events firm-risk gateway-egress gateway-ingress history\
+         market-files process python state-machine strategies venue-simulator
+        chaos-tests: archive-tools cell cluster-node codecs connect events firm-risk gateway-egress gateway-ingress process\
+         services state-machine venue-simulator
         chaos-tests/services:
-        chaos-tests/simulation: cell codecs gateway-egress gateway-ingress process state-machine venue-simulator
+        chaos-tests/simulation: cell codecs firm-risk gateway-egress gateway-ingress process state-machine venue-simulator
         chaos-tests/benchmarks: archive-tools backtest cell chaos-tests cluster-node codecs connect events gateway-egress\
          gateway-ingress market-files process services state-machine venue-simulator
         ops/compatibility:

@@ -2,9 +2,11 @@ package io.lockstep.edge;
 
 import io.lockstep.edge.api.AccessControl;
 import io.lockstep.edge.api.Api;
+import io.lockstep.edge.api.CellRouter;
 import io.lockstep.edge.api.ChartRoutes;
 import io.lockstep.edge.api.CommandRoutes;
 import io.lockstep.edge.api.DemoRoutes;
+import io.lockstep.edge.api.FirmRoutes;
 import io.lockstep.edge.api.HistoryRoutes;
 import io.lockstep.edge.api.InboxRoutes;
 import io.lockstep.edge.api.MarketHistoryRoutes;
@@ -29,6 +31,7 @@ import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Members;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Sections;
+import io.lockstep.process.deployment.FirmDirectory;
 import io.lockstep.process.secrets.Secret;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslContext;
@@ -42,28 +45,27 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
-/** The edge of a cell: its API, its live stream and its dashboard, at one address. */
+/** The edge of one or several cells: its API, its live stream and its dashboard, at one address. */
 public final class Edge implements AutoCloseable {
     private static final String WELCOME = "#welcome=";
 
     private final EdgeConfig config;
     private final SignIn signIn;
-    private final Api api;
-    private final Members members;
-    private final Desk desk;
+    private final Identity identity;
+    private final Audit audit;
+    private final CellRouter router;
+    private final List<AutoCloseable> resources = new ArrayList<>();
     private final WebServer server;
 
-    /**
-     * Starts listening.
-     *
-     * @param history is fed by the observer behind the replica
-     * @param desk submits commands; it is closed with the edge
-     * @param demo null unless the cell is a demo
-     * @throws IOException if the address is taken, or the certificate cannot be used
-     */
+    /** The edge of one cell: see {@link EdgeCell}. */
     public Edge(
             EdgeConfig config,
             Replica replica,
@@ -72,35 +74,79 @@ public final class Edge implements AutoCloseable {
             Desk desk,
             DemoRoutes.@Nullable Demo demo)
             throws IOException {
-        this.config = config;
-        this.desk = desk;
-        members = new Members(config.cluster());
+        this(
+                List.of(new EdgeCell(
+                        config, replica, history, desk, new FirmDirectory.Entry("lockstep", List.of(), List.of()))),
+                people,
+                demo);
+    }
+
+    /**
+     * Starts listening.
+     *
+     * @param demo null unless the cell is a demo
+     * @throws IOException if the address is taken, or the certificate cannot be used
+     */
+    public Edge(List<EdgeCell> cells, People people, DemoRoutes.@Nullable Demo demo) throws IOException {
+        config = cells.getFirst().config();
+        final List<String> principals = cells.getFirst().desk().principals();
         final SslContext tls = tls(config);
-        final Sections sections = new Sections(history, members, config.mode());
-        final Audit audit = new Audit(
-                config.people() == null
-                        ? null
-                        : config.people().resolveSibling(config.people().getFileName() + "-audit.jsonl"));
-        final Identity identity = new Identity(config, people, audit, desk.principals(), this::publicUrl);
+        audit = new Audit(besidePeople("-audit.jsonl"));
+        identity = new Identity(config, people, audit, principals, this::publicUrl);
         signIn = identity.signIn();
-        final List<Route> routes = new ArrayList<>(identity.routes());
-        routes.addAll(new StateRoutes(replica, sections, config.dataDir()).routes());
+
+        final FirmRoutes firm = new FirmRoutes();
+        final List<Route> shared = new ArrayList<>(identity.routes());
+        shared.addAll(demo == null ? List.of() : new DemoRoutes(demo).routes());
+        shared.addAll(new MarketHistoryRoutes(config.history()).routes());
+        shared.addAll(new PeopleRoutes(people, signIn, audit, principals, this::announce).routes());
+        shared.addAll(firm.routes());
+        final SequencedMap<String, Api> apis = new LinkedHashMap<>();
+        final Map<EdgeCell, Sections> sections = new LinkedHashMap<>();
+        for (final EdgeCell cell : cells) {
+            final Members members = new Members(cell.config().cluster());
+            resources.addAll(List.of(cell.desk(), members));
+            final Sections own =
+                    new Sections(cell.history(), members, cell.config().mode());
+            sections.put(cell, own);
+            firm.add(cell.contents().name(), cell.replica(), own);
+            apis.put(cell.contents().name(), api(cell, own, shared, cells.size() > 1));
+        }
+        router = new CellRouter(
+                new FirmDirectory("", cells.stream().map(EdgeCell::contents).toList()),
+                apis,
+                shared,
+                identity.access());
+
+        final ApiEndpoint endpoint = new ApiEndpoint(router, identity);
+        server = new WebServer(config.host(), config.port(), tls, endpoint);
+        sections.forEach((cell, own) -> {
+            endpoint.hubs.put(cell.contents().name(), new StreamHub(cell.replica(), cell.history(), own, loop()));
+            cell.history().inbox().watchCluster(loop());
+        });
+    }
+
+    private Api api(EdgeCell cell, Sections sections, List<Route> shared, boolean isOneOfSeveral) throws IOException {
+        final String name = cell.contents().name();
+        final Replica replica = cell.replica();
+        final CellHistory history = cell.history();
+        final Path dataDir = cell.config().dataDir();
+        final List<Route> routes = new ArrayList<>(shared);
+        routes.addAll(new StateRoutes(replica, sections, dataDir).routes());
         routes.addAll(new ChartRoutes(replica, history).routes());
         routes.addAll(new HistoryRoutes(replica, history).routes());
-        routes.addAll(new CommandRoutes(replica, history, desk).routes());
-        if (demo != null) {
-            routes.addAll(new DemoRoutes(demo).routes());
-        }
-        routes.addAll(new MarketHistoryRoutes(config.history()).routes());
-        routes.addAll(new InboxRoutes(history.inbox(), InboxUsers.beside(config.people())).routes());
-        routes.addAll(new WhyRoutes(config.dataDir()).routes());
-        routes.addAll(new StatementRoutes(config.dataDir()).routes());
-        routes.addAll(new PeopleRoutes(people, signIn, audit, desk.principals(), this::announce).routes());
-        api = new Api(identity.access(), audit, sections, routes);
-        final ApiEndpoint endpoint = new ApiEndpoint(api, identity);
-        server = new WebServer(config.host(), config.port(), tls, endpoint);
-        endpoint.hub = new StreamHub(replica, history, sections, loop());
-        history.inbox().watchCluster(loop());
+        routes.addAll(new CommandRoutes(replica, history, cell.desk()).routes());
+        routes.addAll(
+                new InboxRoutes(history.inbox(), InboxUsers.beside(besidePeople(isOneOfSeveral ? "-" + name : "")))
+                        .routes());
+        routes.addAll(new WhyRoutes(dataDir).routes());
+        routes.addAll(new StatementRoutes(dataDir).routes());
+        return new Api(identity.access(), audit, sections, routes, isOneOfSeveral ? "?cell=" + name : "");
+    }
+
+    private @Nullable Path besidePeople(String suffix) {
+        final Path people = config.people();
+        return people == null ? null : people.resolveSibling(people.getFileName() + suffix);
     }
 
     private static @Nullable SslContext tls(EdgeConfig config) throws IOException {
@@ -123,30 +169,30 @@ public final class Edge implements AutoCloseable {
     }
 
     private static final class ApiEndpoint implements Endpoint {
-        private final Api api;
+        private final CellRouter router;
         private final Identity identity;
-        private volatile @Nullable StreamHub hub;
+        private final Map<String, StreamHub> hubs = new ConcurrentHashMap<>();
 
-        private ApiEndpoint(Api api, Identity identity) {
-            this.api = api;
+        private ApiEndpoint(CellRouter router, Identity identity) {
+            this.router = router;
             this.identity = identity;
         }
 
         @Override
         public Response answer(Request request) {
-            return request.path().startsWith("/v1") ? api.answer(request) : identity.answer(request);
+            return request.path().startsWith("/v1") ? router.answer(request) : identity.answer(request);
         }
 
         @Override
         public int bodyLimit(Request head) {
-            return api.isAuthorisedUpload(head) ? BotPackage.MAX_BYTES : BODY_LIMIT;
+            return router.first().isAuthorisedUpload(head) ? BotPackage.MAX_BYTES : BODY_LIMIT;
         }
 
         @Override
         public ChannelHandler stream(Request request, boolean isCompressed) {
-            final StreamHub present = hub;
             final AccessControl access = identity.access();
             AccessControl.check(request, access.session(request), Scope.READ);
+            final StreamHub present = hubs.get(router.cellOf(request));
             if (present == null) {
                 throw new IllegalStateException("the stream was requested before the edge had started");
             }
@@ -155,7 +201,7 @@ public final class Edge implements AutoCloseable {
     }
 
     Api api() {
-        return api;
+        return router.first();
     }
 
     /** The event loop of all client connections. */
@@ -192,7 +238,6 @@ public final class Edge implements AutoCloseable {
     @Override
     public void close() {
         server.close();
-        desk.close();
-        members.close();
+        CloseHelper.closeAll(resources);
     }
 }

@@ -7,13 +7,22 @@ import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
+import io.lockstep.process.FirmFile;
+import io.lockstep.process.SettingsFile;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Firm;
+import io.lockstep.process.deployment.FirmDirectory;
 import io.lockstep.process.discovery.ServiceKind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.agrona.CloseHelper;
@@ -68,22 +77,40 @@ public final class EdgeMain implements Callable<Integer> {
     @Override
     public Integer call() {
         return settings.runRegistered(ServiceKind.EDGE, (file, all) -> {
-            final EdgeConfig config = EdgeConfig.load(file, all);
-            return () -> WorkLoop.run("edge", () -> new Running(config, linkFor, resetSecondFactor));
+            final SequencedMap<FirmDirectory.Entry, EdgeConfig> cells = cells(file, all);
+            return () -> WorkLoop.run("edge", () -> new Running(cells, linkFor, resetSecondFactor));
         });
     }
 
-    /** An edge with an observer of its own. */
+    private static SequencedMap<FirmDirectory.Entry, EdgeConfig> cells(@Nullable Path file, List<String> settings) {
+        final SequencedMap<FirmDirectory.Entry, EdgeConfig> cells = new LinkedHashMap<>();
+        if (file == null || SettingsFile.read(file).cells().isEmpty()) {
+            final String name = file == null || SettingsFile.ifDeployment(file) == null
+                    ? "lockstep"
+                    : Deployment.load(file).name();
+            cells.put(new FirmDirectory.Entry(name, List.of(), List.of()), EdgeConfig.load(file, settings));
+        } else {
+            Firm.load(file)
+                    .directory()
+                    .cells()
+                    .forEach(cell -> cells.put(cell, EdgeConfig.load(FirmFile.withCell(file, cell.name()), settings)));
+        }
+        return cells;
+    }
+
+    /** An edge with an observer of its own for each cell. */
     private static final class Running implements WorkLoop.Worker {
-        private final LogFollower follower;
+        private final List<LogFollower> followers = new ArrayList<>();
         private final Edge edge;
 
-        private Running(EdgeConfig config, @Nullable String linkFor, @Nullable String resetSecondFactor)
+        private Running(
+                SequencedMap<FirmDirectory.Entry, EdgeConfig> configs,
+                @Nullable String linkFor,
+                @Nullable String resetSecondFactor)
                 throws IOException {
-            final CellHistory history = new CellHistory(config.sourceId());
-            follower = new LogFollower(config, history);
             try {
-                final Path file = Objects.requireNonNull(config.people());
+                final Path file =
+                        Objects.requireNonNull(configs.firstEntry().getValue().people());
                 final People people = People.in(file, FIRST);
                 if (linkFor != null && people.find(linkFor) == null) {
                     throw new IOException("there is no user " + linkFor + " in " + file);
@@ -94,10 +121,11 @@ public final class EdgeMain implements Callable<Integer> {
                     throw new IOException(resetSecondFactor + " has no second factor in " + file
                             + ": start the edge without --reset-second-factor");
                 }
-                final Replica replica = follower.stream()::ask;
-                final ClusterDesk desk = new ClusterDesk(
-                        config.cluster(), follower.aeronDirectory(), history, replica, config.principals());
-                edge = new Edge(config, replica, history, people, desk, null);
+                final List<EdgeCell> cells = new ArrayList<>();
+                for (final Map.Entry<FirmDirectory.Entry, EdgeConfig> cell : configs.entrySet()) {
+                    cells.add(follow(cell.getKey(), cell.getValue()));
+                }
+                edge = new Edge(cells, people, null);
                 System.out.println("dashboard: " + edge.address());
                 final boolean isClosed = people.isClosedToAll(); // as at the first start
                 for (final Person person : people.all()) {
@@ -107,9 +135,19 @@ public final class EdgeMain implements Callable<Integer> {
                     }
                 }
             } catch (IOException | RuntimeException e) {
-                CloseHelper.quietClose(follower);
+                CloseHelper.quietCloseAll(followers);
                 throw e;
             }
+        }
+
+        private EdgeCell follow(FirmDirectory.Entry contents, EdgeConfig config) throws IOException {
+            final CellHistory history = new CellHistory(config.sourceId());
+            final LogFollower follower = new LogFollower(config, history, followers.size());
+            followers.add(follower);
+            final Replica replica = follower.stream()::ask;
+            final ClusterDesk desk =
+                    new ClusterDesk(config.cluster(), follower.aeronDirectory(), history, replica, config.principals());
+            return new EdgeCell(config, replica, history, desk, contents);
         }
 
         @Override
@@ -124,7 +162,8 @@ public final class EdgeMain implements Callable<Integer> {
 
         @Override
         public void close() {
-            CloseHelper.quietCloseAll(edge, follower);
+            CloseHelper.quietClose(edge);
+            CloseHelper.quietCloseAll(followers);
         }
     }
 }

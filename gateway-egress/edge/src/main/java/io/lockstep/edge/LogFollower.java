@@ -26,8 +26,13 @@ final class LogFollower implements AutoCloseable {
     private final LiveEventStream stream;
 
     LogFollower(EdgeConfig config, CellHistory history) throws IOException {
+        this(config, history, 0);
+    }
+
+    /** @param index among the followers of this process */
+    LogFollower(EdgeConfig config, CellHistory history, int index) throws IOException {
         final ObservedLog source = ObservedLog.of(config.cluster(), config.principals());
-        runtime = new RuntimeDirectory("edge");
+        runtime = new RuntimeDirectory(index == 0 ? "edge" : "edge-" + index);
         driver = EmbeddedDriver.launchCalm(runtime);
         stream = new LiveEventStream(
                 source, driver.aeronDirectoryName(), strategies(config), StreamStart.BEGINNING, null);

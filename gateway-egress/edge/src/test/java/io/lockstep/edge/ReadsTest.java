@@ -65,7 +65,8 @@ final class ReadsTest {
                 new AccessControl(signIn, new AccessTokens(signIn, new SigningKey(null), () -> "", Duration.ZERO)),
                 new Audit(null),
                 sections,
-                new HistoryRoutes(busy, cell.history()).routes());
+                new HistoryRoutes(busy, cell.history()).routes(),
+                "");
     }
 
     @AfterEach

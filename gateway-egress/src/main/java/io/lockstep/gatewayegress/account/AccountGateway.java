@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.account;
 
 import io.lockstep.codecs.log.ExecutionKind;
+import io.lockstep.gatewayegress.outbox.AccountBudget;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.OrderHistory;
 import io.lockstep.gatewayegress.outbox.OutboxReader;
@@ -189,6 +190,11 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     }
 
     @Override
+    public void onBudget(AccountBudget budget) {
+        sender.onBudget(budget, orders::isWorked);
+    }
+
+    @Override
     public OrderHistory history() {
         return lostOrders;
     }
@@ -274,7 +280,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         final AttemptId id = tradeReader.attempt(shard, trade.clientOrderId());
         tradeReader.learn(trade.venueOrderId(), id, trade.origin());
         tradeReader.onTold(shard.shardId(), trade.tradeId());
-        sender.onTrade(shard, trade);
+        sender.onTrade(id, shard, trade);
         report(id, trade);
     }
 

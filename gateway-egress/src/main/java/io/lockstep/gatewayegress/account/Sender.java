@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.gatewayegress.outbox.AccountBudget;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.SentAttempts;
@@ -12,6 +13,7 @@ import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.io.IOException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +71,12 @@ final class Sender {
         isClosedTold = false;
     }
 
-    void onTrade(VenueShard shard, VenueTrade trade) {
+    void onBudget(AccountBudget budget, Predicate<AttemptId> isAtVenue) {
+        gate.budget().onBudget(budget, isAtVenue);
+    }
+
+    void onTrade(AttemptId id, VenueShard shard, VenueTrade trade) {
+        gate.budget().onFill(id, trade.quantityLots());
         gate.onTrade(shard, trade);
     }
 

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.OutboxResumeEncoder;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
+import io.lockstep.codecs.outbox.LeaseBudgetDecoder;
 import io.lockstep.codecs.outbox.LeaseGrantedDecoder;
 import io.lockstep.codecs.outbox.LeaseOrderDecoder;
 import io.lockstep.codecs.outbox.LeaseOrderIdsDecoder;
@@ -51,6 +52,8 @@ public final class OutboxReader {
         void onCancel(AttemptId id);
 
         void onResolve(ResolveRequest request);
+
+        default void onBudget(AccountBudget budget) {}
 
         /** What lease requests report about earlier orders. */
         default OrderHistory history() {
@@ -193,6 +196,8 @@ public final class OutboxReader {
                 onGranted(nowNs, new LeaseGrantedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LeaseOrderIdsDecoder.TEMPLATE_ID ->
                 onOrderIds(new LeaseOrderIdsDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case LeaseBudgetDecoder.TEMPLATE_ID ->
+                onBudget(new LeaseBudgetDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LeaseShardDecoder.TEMPLATE_ID ->
                 onShard(nowNs, new LeaseShardDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LeaseOrderDecoder.TEMPLATE_ID ->
@@ -219,6 +224,14 @@ public final class OutboxReader {
         ordersToCome = message.orderCount();
         renewedNs = nowNs;
         beginIfComplete(nowNs);
+        return true;
+    }
+
+    private boolean onBudget(LeaseBudgetDecoder message) {
+        if (message.accountId() != accountId) {
+            return false;
+        }
+        listener.onBudget(AccountBudget.of(message));
         return true;
     }
 

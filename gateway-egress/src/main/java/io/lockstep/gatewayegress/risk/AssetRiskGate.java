@@ -48,6 +48,7 @@ public final class AssetRiskGate {
     private final Map<Integer, Long> contractUnits = new HashMap<>();
     private final Map<Integer, Long> positionLots = new HashMap<>();
     private final AvailableFunds funds = new AvailableFunds();
+    private final BudgetGate budget = new BudgetGate();
     private @Nullable String tripped;
 
     /**
@@ -87,6 +88,10 @@ public final class AssetRiskGate {
         }
         if (disk != null && disk.isNearlyFull() && isNewRisk(request, shard)) {
             return Refusal.of(NotSentCause.DISK_FULL);
+        }
+        final String overBudget = isNewRisk(request, shard) ? budget.refusal(nowNs, request, shard) : null;
+        if (overBudget != null) {
+            return new Refusal(NotSentCause.FIRM_BUDGET, overBudget);
         }
         if (ordersInSecond.sum(nowNs) >= limits.ordersPerSecond()) {
             return breach("more than " + limits.ordersPerSecond() + " orders in a second");
@@ -159,11 +164,13 @@ public final class AssetRiskGate {
     /** What the venue says is available of an asset. */
     public void onBalance(VenueBalance balance) {
         funds.onAvailable(balance.asset(), balance.availableUnits(), balance.venueTimeNs());
+        budget.onBalance(balance);
     }
 
     /** What the venue says is the position of a shard. */
     public void onPosition(VenueShard shard, long lots) {
         positionLots.put(shard.shardId(), lots);
+        budget.onPosition(shard, lots);
     }
 
     /** An order ended, and not by trading all of it. */
@@ -178,6 +185,7 @@ public final class AssetRiskGate {
         unitsInMinute.add(nowNs, notionalUnits(request, shard));
         funds.onSent(request.id(), asset(request, shard), neededUnits(request, shard));
         onPrice(shard, request.priceTicks());
+        budget.onSent(request, shard);
         sent.add(request.id());
         if (sent.size() > REMEMBERED) {
             sent.remove(sent.iterator().next());
@@ -209,6 +217,7 @@ public final class AssetRiskGate {
     /** How much a quantity of one is; 0 where that is not known yet. */
     public void onContract(VenueShard shard, long units) {
         contractUnits.put(shard.shardId(), units);
+        budget.onContract(shard, units);
     }
 
     private long oneUnits(VenueShard shard) {
@@ -249,6 +258,10 @@ public final class AssetRiskGate {
     /** What closed the gate for good; null where nothing did. */
     public @Nullable String closedBecause() {
         return tripped;
+    }
+
+    public BudgetGate budget() {
+        return budget;
     }
 
     /** What stops the account's orders by hand. */

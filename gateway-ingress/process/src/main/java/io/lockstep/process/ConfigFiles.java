@@ -68,6 +68,15 @@ public final class ConfigFiles {
                 .getConfig(name);
     }
 
+    /** Another process's section without derived values. It can refer to environment variables that only that process has. */
+    public static Config loadPartly(String name, Path file) {
+        return SettingsFile.read(file)
+                .forSection(name)
+                .withFallback(defaults(name))
+                .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true))
+                .getConfig(name);
+    }
+
     /** @throws ConfigException if a section of the file has an unknown setting */
     public static void requireKnownSettings(String name, SettingsFile file) {
         explicit(name, file, List.of());

@@ -32,7 +32,16 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
     private static final String DEFAULT_FILE_PROPERTY = "lockstep.config";
 
     /** @throws ConfigException if it is unreadable or malformed, or if a deployment includes a missing file */
-    public static SettingsFile read(Path file) {
+    public static SettingsFile read(Path path) {
+        final Path file = FirmFile.withoutCell(path);
+        final String cell = FirmFile.cellOf(path);
+        final SettingsFile whole = readWhole(file);
+        return cell == null
+                ? whole
+                : new SettingsFile(FirmFile.project(whole.content, file, cell), whole.missingIncludes);
+    }
+
+    private static SettingsFile readWhole(Path file) {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new ConfigException.Generic("cannot read the configuration file " + file);
         }
@@ -74,6 +83,11 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
         return content.root().containsKey(Deployment.SECTION);
     }
 
+    /** The names in its section {@code cells}: see {@link FirmFile}. */
+    public List<String> cells() {
+        return FirmFile.cellNames(content);
+    }
+
     /** The sections that it has, among those with a file in {@code ops/config}. */
     public List<String> sections() {
         return content.root().keySet().stream()
@@ -84,7 +98,7 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
 
     /** Drops the sections of other processes, which may refer to environment variables that only those have. */
     Config forSection(String name) {
-        Config own = content;
+        Config own = cells().isEmpty() ? content : content.withoutPath(FirmFile.CELLS);
         if (isDeployment()) {
             for (final String section : sections()) {
                 own = section.equals(name) || section.equals(Deployment.SECTION) ? own : own.withoutPath(section);

@@ -1,5 +1,6 @@
 package io.lockstep.process;
 
+import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.discovery.Registration;
 import io.lockstep.process.discovery.ServiceKind;
 import io.lockstep.process.status.ProcessInfo;
@@ -62,7 +63,7 @@ public final class SettingsOptions {
         final IntSupplier process;
         try {
             final Path chosen = SettingsFile.orDefault(file);
-            if (chosen != null && Files.isReadable(chosen)) {
+            if (chosen != null && Files.isReadable(FirmFile.withoutCell(chosen))) {
                 inspect(chosen);
             }
             process = preparation.prepare(chosen, settings);
@@ -75,11 +76,15 @@ public final class SettingsOptions {
 
     /** As {@link #run}, and keeps the process registered for service discovery. */
     public int runRegistered(ServiceKind kind, Preparation preparation) {
-        return run((chosen, all) -> Registration.during(kind, chosen, all, preparation.prepare(chosen, all)));
+        return run((chosen, all) -> Registration.during(
+                kind,
+                chosen != null && kind.isFirmWide() ? Firm.homeOf(chosen) : chosen,
+                all,
+                preparation.prepare(chosen, all)));
     }
 
     private static void inspect(Path chosen) {
-        final SettingsFile parsed = SettingsFile.read(chosen);
+        final SettingsFile parsed = SettingsFile.read(Firm.homeOf(chosen));
         parsed.missingIncludes()
                 .forEach(name -> System.err.println("warning: " + SettingsFile.missingIncludeMessage(chosen, name)));
         if (parsed.isDeployment()) {

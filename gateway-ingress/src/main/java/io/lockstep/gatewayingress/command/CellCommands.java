@@ -66,15 +66,20 @@ final class CellCommands {
 
         @Override
         public Integer call() {
+            return parent.dispatch(parent.hasCellFile() ? Routing.ONE_CELL : Routing.ALL_CELLS, this::apply);
+        }
+
+        private int apply(Dispatch.Call call) {
             final CellConfig cell;
             final HistorySource history;
             try {
                 history = history();
-                cell = CellConfig.load(parent.cellFile(), List.of());
+                cell = CellConfig.load(parent.cellFile(call.cell()), List.of());
             } catch (RuntimeException e) {
-                return parent.fail(2, e);
+                return call.fail(2, e);
             }
             return parent.run(
+                    call,
                     commands -> ifNew && !commands.directory().shards().isEmpty()
                             ? "the cell already has shards: nothing was applied"
                             : new CellApply(commands.desk(), cell, commands.timeoutNs(), history).apply(prune));
@@ -95,8 +100,10 @@ final class CellCommands {
 
         @Override
         public Integer call() {
-            return parent.run(commands -> commands.query(cell -> CellText.of(cell, strategy))
-                    + (strategy == null ? RiskReport.query(commands, RiskReport::all) : ""));
+            return parent.run(
+                    new Routing(null, null, strategy, true),
+                    commands -> commands.query(cell -> CellText.of(cell, strategy))
+                            + (strategy == null ? RiskReport.query(commands, RiskReport::all) : ""));
         }
     }
 
@@ -164,7 +171,7 @@ final class CellCommands {
 
         @Override
         public Integer call() {
-            return parent.run(commands -> commands.upgrade(level));
+            return parent.run(Routing.ONE_CELL, commands -> commands.upgrade(level));
         }
     }
 
@@ -180,13 +187,13 @@ final class CellCommands {
     static final class Snapshot extends Subcommand {
         @Override
         public Integer call() {
-            return parent.withConfig(config -> {
-                try (OperatorDesk desk = new OperatorDesk(config)) {
+            return parent.dispatch(Routing.ALL_CELLS, call -> {
+                try (OperatorDesk desk = new OperatorDesk(call.config())) {
                     desk.takeSnapshot();
-                    spec.commandLine().getOut().println("every member has taken a snapshot");
+                    call.out().println("every member has taken a snapshot");
                     return 0;
                 } catch (IOException | IllegalArgumentException e) {
-                    return parent.fail(1, e);
+                    return call.fail(1, e);
                 }
             });
         }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -94,8 +93,16 @@ public final class CommandMain {
     @Option(
             names = "--cell-name",
             paramLabel = "NAME",
-            description = "Find the cell by name at ZooKeeper ($LOCKSTEP_ZOOKEEPER); same as --set cell-name=NAME.")
+            description =
+                    "One of the deployment file's several cells; otherwise a cell to find at ZooKeeper ($LOCKSTEP_ZOOKEEPER).")
     private @Nullable String cellName;
+
+    @Option(
+            names = "--firm",
+            paramLabel = "NAME",
+            description =
+                    "Find all cells of this deployment at ZooKeeper, and route the command by its account, shard or strategy.")
+    private @Nullable String firm;
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -119,13 +126,12 @@ public final class CommandMain {
     }
 
     @Nullable
-    Path cellFile() {
-        return cell == null ? deploymentFile() : cell;
+    Path cellFile(Recipient recipient) {
+        return cell == null ? recipient.deploymentFile() : cell;
     }
 
-    @Nullable
-    Path deploymentFile() {
-        return SettingsFile.ifDeployment(SettingsFile.orDefault(config));
+    boolean hasCellFile() {
+        return cell != null;
     }
 
     Connector connector() {
@@ -138,40 +144,41 @@ public final class CommandMain {
         return exitCode;
     }
 
-    int withConfig(ToIntFunction<OperatorConfig> command) {
-        if (cellName != null) {
-            if (cellName.isEmpty()) { // an undefined shell variable must not select the default cell
-                return fail(2, new IllegalArgumentException("--cell-name must not be empty"));
-            }
-            settings.add("cell-name=" + cellName);
+    int dispatch(Routing routing, Dispatch.Task task) {
+        if ("".equals(cellName) || "".equals(firm)) { // an undefined shell variable must not select the default cell
+            return fail(
+                    2,
+                    new IllegalArgumentException(("".equals(firm) ? "--firm" : "--cell-name") + " must not be empty"));
+        } else if (firm != null) {
+            settings.add("firm=" + firm);
         }
-        final OperatorConfig operatorConfig;
+        final List<Recipient> cells;
         try {
-            operatorConfig = OperatorConfig.load(SettingsFile.orDefault(config), settings);
+            cells = Recipient.find(SettingsFile.orDefault(config), settings, cellName, routing);
         } catch (RuntimeException e) {
             return fail(2, e);
         }
-        return command.applyAsInt(operatorConfig);
+        return Dispatch.run(
+                cells, task, spec.commandLine().getOut(), spec.commandLine().getErr());
     }
 
-    int run(Action action) {
-        return withConfig(operatorConfig -> {
-            try {
-                run(action, new Commands(connector.connect(operatorConfig), operatorConfig.timeoutNs()));
-                return 0;
-            } catch (IOException | IllegalArgumentException e) {
-                return fail(1, e);
-            }
-        });
+    int run(Routing routing, Action action) {
+        return dispatch(routing, call -> run(call, action));
     }
 
-    private void run(Action action, Commands commands) throws IOException {
+    int run(Dispatch.Call call, Action action) {
         try {
-            spec.commandLine().getOut().println(action.run(commands));
-        } finally {
-            commands.warnings()
-                    .forEach(warning -> spec.commandLine().getErr().println("lockstep command: warning: " + warning));
-            commands.desk().close();
+            final Commands commands =
+                    new Commands(connector.connect(call.config()), call.config().timeoutNs());
+            try {
+                call.out().println(action.run(commands));
+            } finally {
+                commands.warnings().forEach(warning -> call.err().println("lockstep command: warning: " + warning));
+                commands.desk().close();
+            }
+            return 0;
+        } catch (IOException | IllegalArgumentException e) {
+            return call.fail(1, e);
         }
     }
 }

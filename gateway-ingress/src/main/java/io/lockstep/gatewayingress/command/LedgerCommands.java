@@ -24,7 +24,7 @@ final class LedgerCommands {
 
         @Override
         public Integer call() {
-            return parent.run(commands -> {
+            return parent.run(Routing.ONE_CELL, commands -> {
                 final LedgerReport report = commands.query(cell -> new LedgerReport(cell.directory(), cell.ledger()));
                 return isJson ? report.json() : report.text();
             });

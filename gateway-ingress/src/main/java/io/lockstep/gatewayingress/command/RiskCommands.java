@@ -34,13 +34,12 @@ final class RiskCommands {
 
         @Override
         public Integer call() {
-            return parent.withConfig(config -> new Kill(
-                            config,
-                            parent.connector(),
-                            spec.commandLine().getOut(),
-                            spec.commandLine().getErr())
-                    .withDeployment(parent.deploymentFile())
-                    .run(new HaltTrading(scope.shard, scope.account(), scope.strategy)));
+            final HaltTrading halt = new HaltTrading(scope.shard, scope.account(), scope.strategy);
+            return parent.dispatch(
+                    Routing.of(halt),
+                    call -> new Kill(call.config(), parent.connector(), call.out(), call.err())
+                            .withDeployment(call.cell().deploymentFile())
+                            .run(halt));
         }
     }
 
@@ -64,8 +63,9 @@ final class RiskCommands {
 
         @Override
         public Integer call() {
-            return parent.run(commands -> RiskReport.unkill(
-                    commands, new SetTradingState(TradingState.ACTIVE, scope.shard, scope.account(), scope.strategy)));
+            final SetTradingState resume =
+                    new SetTradingState(TradingState.ACTIVE, scope.shard, scope.account(), scope.strategy);
+            return parent.run(Routing.of(resume), commands -> RiskReport.unkill(commands, resume));
         }
     }
 
@@ -276,8 +276,10 @@ final class RiskCommands {
 
         @Override
         public Integer call() {
-            return parent.run(commands -> commands.execute(new DecideChange(change, DecideChange.Decision.APPROVE))
-                    + RiskReport.query(commands, RiskReport::remaining));
+            return parent.run(
+                    Routing.ONE_CELL,
+                    commands -> commands.execute(new DecideChange(change, DecideChange.Decision.APPROVE))
+                            + RiskReport.query(commands, RiskReport::remaining));
         }
     }
 

@@ -106,8 +106,10 @@ final class StrategyCommands {
 
         @Override
         public Integer call() {
-            return parent.run(commands -> commands.execute(
-                    new DefineStrategy(id, name, commands.desk().versions().installed(kind), shard, otherShard)));
+            return parent.run(
+                    new Routing(shard, null, null, false),
+                    commands -> commands.execute(new DefineStrategy(
+                            id, name, commands.desk().versions().installed(kind), shard, otherShard)));
         }
     }
 }

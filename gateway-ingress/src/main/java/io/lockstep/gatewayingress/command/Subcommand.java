@@ -27,7 +27,7 @@ abstract class Subcommand implements Callable<Integer> {
         @Override
         public final Integer call() {
             final OperatorCommand command = bind();
-            return parent.run(commands -> commands.execute(command));
+            return parent.run(Routing.of(command), commands -> commands.execute(command));
         }
     }
 

@@ -56,16 +56,21 @@ public final class CellReport {
      */
     public static CellReport of(Path directory, List<Long> leaderKillsNs, List<Long> gatewayKillsNs)
             throws IOException {
+        return of(directory, TradingCell.CELL, leaderKillsNs, gatewayKillsNs);
+    }
+
+    /** @param cell the number in its client order ids */
+    public static CellReport of(Path directory, int cell, List<Long> leaderKillsNs, List<Long> gatewayKillsNs)
+            throws IOException {
         final Verification verification = Verification.of(directory);
         final Path archive = directory.resolve("node-" + longest(verification)).resolve("archive");
-        final CommittedOrders committed =
-                CommittedOrders.read(archive, verification.committedPosition(), TradingCell.CELL);
-        final OrderAudit audit = OrderAudit.of(VenueLedgerFile.read(ledgerIn(directory)), committed, TradingCell.CELL);
+        final CommittedOrders committed = CommittedOrders.read(archive, verification.committedPosition(), cell);
+        final OrderAudit audit = OrderAudit.of(VenueLedgerFile.read(ledgerIn(directory)), committed, cell);
         final List<PairExposure> pairs = PairAudit.read(archive, verification.committedPosition());
         return new CellReport(committed, audit, pairs, verification, leaderKillsNs, gatewayKillsNs);
     }
 
-    static Path ledgerIn(Path directory) {
+    public static Path ledgerIn(Path directory) {
         return directory.resolve("venue").resolve("venue-ledger.jsonl");
     }
 

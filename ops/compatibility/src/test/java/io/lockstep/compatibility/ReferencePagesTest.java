@@ -32,6 +32,7 @@ final class ReferencePagesTest {
             "notify",
             "offsite",
             "calc",
+            "risk",
             "runner",
             "operator",
             "record",

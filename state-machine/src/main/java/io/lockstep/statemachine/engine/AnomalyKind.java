@@ -31,7 +31,9 @@ public enum AnomalyKind {
     /** The first of a bot's consecutive decisions that were too old to trade. First: strategy id, second: age in nanoseconds. */
     STALE_SIGNAL,
     /** The first of a calculation's consecutive failures. First: strategy id, second: the status as on the wire. */
-    CALCULATION_FAILED;
+    CALCULATION_FAILED,
+    /** The firm's risk service has not renewed the budget, so only reducing orders pass. First: the number of grants so far. */
+    BUDGET_EXPIRED;
 
     /** Whether the first number is a strategy id. */
     public boolean concernsStrategy() {

@@ -162,7 +162,11 @@ public enum Behaviour {
     BOTS_AND_CALCULATIONS(
             7,
             "A bot's decisions and checkpoints enter the log under a lease, and portfolio strategies request calculations from workers.",
-            "Older builds run only strategies that are written in Java, and cannot request a calculation.");
+            "Older builds run only strategies that are written in Java, and cannot request a calculation."),
+    FIRM_BUDGETS(
+            7,
+            "With the limit BUDGET_LIFETIME_NS, new risk needs an unexpired budget from the firm's risk service, and must fit into it.",
+            "Limits across several cells must hold without a service on the order's path.");
 
     private final int level;
     private final String what;

@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine;
 
 import io.lockstep.statemachine.engine.bot.BotDesk;
+import io.lockstep.statemachine.engine.budget.BudgetDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
 import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
 import io.lockstep.statemachine.engine.deployment.Deployments;
@@ -89,6 +90,7 @@ public final class Engine implements Inputs {
     private final CommandHandler commands;
     private final LedgerDesk ledgerDesk;
     private final BotDesk bots;
+    private final BudgetDesk budgets;
 
     public Engine(Outputs out, StrategyFactory strategyFactory) {
         strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
@@ -107,7 +109,7 @@ public final class Engine implements Inputs {
                 new Reconciliation(limits, assets, ledger, bookkeeper, levels, shards, tolerances, supervision, out);
         final Executions executions =
                 new Executions(limits, assets, orders, desk, bookkeeper, supervision, out, strategies, levels);
-        leases = new Leases(clock, timers, accounts, shards, orders, outbox, levels, out, executions);
+        leases = new Leases(clock, timers, accounts, shards, orders, outbox, scopes.budget(), levels, out, executions);
         lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, levels);
         changes = new ChangeDesk(limits, levels, sessions, scopes, supervision, lossReview, corrections, out);
 
@@ -145,6 +147,7 @@ public final class Engine implements Inputs {
                 out);
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
         bots = new BotDesk(strategies, sessions, out);
+        budgets = new BudgetDesk(state(), configuration, out);
     }
 
     /** What a snapshot holds. */
@@ -190,7 +193,10 @@ public final class Engine implements Inputs {
                 case STRATEGY -> strategies.onTimer(subject);
                 case ORDER_EXPIRY -> desk.onExpiryTimer(subject);
                 case ORDER_SLICE -> desk.onSliceTimer(subject);
-                case RISK_REVIEW -> lossReview.onTimer();
+                case RISK_REVIEW -> {
+                    lossReview.onTimer();
+                    budgets.reportExpiry();
+                }
             }
             carryOutProposals();
         }
@@ -285,6 +291,11 @@ public final class Engine implements Inputs {
     @Override
     public BotDesk bots() {
         return bots;
+    }
+
+    @Override
+    public BudgetDesk budgets() {
+        return budgets;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine;
 
 import io.lockstep.statemachine.engine.bot.BotDesk;
+import io.lockstep.statemachine.engine.budget.BudgetDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
 import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
 import io.lockstep.statemachine.engine.ledger.LedgerDesk;
@@ -67,6 +68,8 @@ public interface Inputs {
 
     /** The leases and decisions of bots. */
     BotDesk bots();
+
+    BudgetDesk budgets();
 
     /** The responses of calculation workers. */
     CalculationDesk calculations();

@@ -85,7 +85,11 @@ public enum RejectReason {
     VENUE_UNREACHABLE("not sent: the connection to the venue was down, or the request was lost on the way"),
     VENUE_RATE_LIMIT("not sent: it would have exceeded the venue's rate limit"),
     GATEWAY_BLOCKED(
-            "not sent: a kill file, the gateway's last check or its full disk blocked it; see the gateway's log");
+            "not sent: a kill file, the gateway's last check or its full disk blocked it; see the gateway's log"),
+    NO_BUDGET(
+            "the budget from the firm's risk service has expired, or does not include the account: only reducing orders pass"),
+    FIRM_EXPOSURE("exposure in the asset, or at the venue, would exceed the cell's share of the firm's limit"),
+    FIRM_LOSS("the cell's daily loss has reached its share of the firm's limit: only reducing orders pass");
 
     private final String meaning;
 

@@ -124,7 +124,7 @@ final class ConfigurationDispatcher {
     private RejectReason onRiskLimit(long sessionId, RiskLimitSetDecoder message) {
         final Scope scope = WireEnums.of(SCOPES, message.scopeKindRaw());
         final RiskLimit limit = WireEnums.of(RISK_LIMITS, message.limitKindRaw());
-        if (scope == null || limit == null) {
+        if (scope == null || limit == null || !targets.exists(limit)) {
             return RejectReason.INVALID_VALUE;
         }
         return targets.isOther(scope, message.scopeId(), message.target())

@@ -7,17 +7,19 @@ import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.statemachine.engine.Inputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.bot.BotDesk;
+import io.lockstep.statemachine.engine.budget.BudgetDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationSlot;
 import io.lockstep.statemachine.engine.calculation.CalculationStatus;
 import org.agrona.DirectBuffer;
 
-/** Decodes the inputs of bots and calculation workers. They have no origin, because epochs and request ids identify repetitions. */
+/** Decodes the inputs of bots, calculation workers and the risk service. They have no origin, because their own numbers identify repetitions. */
 final class ExternalDispatcher {
     private static final CalculationStatus[] STATUSES = CalculationStatus.values();
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
 
     private final BotDesk bots;
+    private final BudgetDesk budgets;
     private final CalculationDesk calculations;
     private final BotClaimDecoder claim = new BotClaimDecoder();
     private final DecisionView decision = new DecisionView();
@@ -27,20 +29,24 @@ final class ExternalDispatcher {
 
     ExternalDispatcher(Inputs inputs) {
         bots = inputs.bots();
+        budgets = inputs.budgets();
         calculations = inputs.calculations();
     }
 
     static boolean handles(int templateId) {
         return templateId == BotDecisionDecoder.TEMPLATE_ID
                 || templateId == BotClaimDecoder.TEMPLATE_ID
-                || templateId == CalculationAnsweredDecoder.TEMPLATE_ID;
+                || templateId == CalculationAnsweredDecoder.TEMPLATE_ID
+                || templateId == BudgetMessages.TEMPLATE_ID;
     }
 
     /** @param message begins with the header, and contains at least its fixed block */
     RejectReason dispatch(
             long sessionId, long position, MessageHeaderDecoder header, DirectBuffer message, int length) {
         final int blockLength = header.blockLength();
-        if (header.templateId() == BotDecisionDecoder.TEMPLATE_ID) {
+        if (header.templateId() == BudgetMessages.TEMPLATE_ID) {
+            return BudgetMessages.dispatch(budgets, sessionId, header, message, length);
+        } else if (header.templateId() == BotDecisionDecoder.TEMPLATE_ID) {
             return decision.wrap(message, BODY, length - BODY, blockLength, header.version())
                     ? bots.onDecision(sessionId, decision)
                     : RejectReason.MALFORMED;

@@ -3,16 +3,21 @@ package io.lockstep.statemachine.wire;
 import io.lockstep.codecs.outbox.BotCheckpointInfoEncoder;
 import io.lockstep.codecs.outbox.BotLeaseChangedEncoder;
 import io.lockstep.codecs.outbox.BotLeaseInfoEncoder;
+import io.lockstep.codecs.outbox.BudgetKind;
 import io.lockstep.codecs.outbox.CalculationEndedEncoder;
 import io.lockstep.codecs.outbox.CalculationRequestedEncoder;
+import io.lockstep.codecs.outbox.LeaseBudgetEncoder;
 import io.lockstep.statemachine.engine.ExternalOutputs;
 import io.lockstep.statemachine.engine.bot.BotCheckpoint;
 import io.lockstep.statemachine.engine.bot.BotLease;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
+import io.lockstep.statemachine.engine.budget.Budget;
+import io.lockstep.statemachine.engine.budget.BudgetLine;
 import io.lockstep.statemachine.engine.calculation.CalculationSlot;
 import io.lockstep.statemachine.engine.calculation.CalculationStatus;
+import io.lockstep.statemachine.engine.outbox.Account;
 
-/** Encodes the outputs about bots and calculations. */
+/** Encodes the outputs about bots, calculations and budgets. */
 abstract class ExternalEncoder extends LedgerEncoder implements ExternalOutputs {
     private static final int WORDS_PER_MESSAGE = 100;
 
@@ -21,6 +26,7 @@ abstract class ExternalEncoder extends LedgerEncoder implements ExternalOutputs 
     private final BotCheckpointInfoEncoder checkpointInfo = new BotCheckpointInfoEncoder();
     private final CalculationRequestedEncoder requested = new CalculationRequestedEncoder();
     private final CalculationEndedEncoder ended = new CalculationEndedEncoder();
+    private final LeaseBudgetEncoder leaseBudget = new LeaseBudgetEncoder();
 
     ExternalEncoder(OutputChain chain, OutputSink sink) {
         super(chain, sink);
@@ -100,5 +106,25 @@ abstract class ExternalEncoder extends LedgerEncoder implements ExternalOutputs 
                 .elapsedNs(elapsedNs)
                 .name(calculation.name());
         say(OutputSink.EVENT, ended.encodedLength());
+    }
+
+    @Override
+    public void leaseBudget(Account account, Budget budget) {
+        final BudgetLine[] lines = budget.grant().lines();
+        final int count = budget.isRequired() ? lines.length : 0;
+        final LeaseBudgetEncoder.LinesEncoder group = leaseBudget
+                .wrapAndApplyHeader(buffer, 0, header)
+                .accountId(account.accountId())
+                .expiresNs(budget.expiresNs(account.accountId()))
+                .linesCount(count);
+        for (int i = 0; i < count; i++) {
+            group.next()
+                    .kind(BudgetKind.get(WireEnums.code(lines[i].kind())))
+                    .name(lines[i].name())
+                    .venues(lines[i].venues())
+                    .maxUnits(lines[i].units() + lines[i].unmanagedUnits())
+                    .priceUnits(lines[i].priceUnits());
+        }
+        say(account.holderSessionId(), leaseBudget.encodedLength());
     }
 }

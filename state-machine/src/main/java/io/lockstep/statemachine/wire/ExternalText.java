@@ -4,14 +4,17 @@ import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.BotClaimDecoder;
 import io.lockstep.codecs.log.BotDecisionDecoder;
+import io.lockstep.codecs.log.BudgetGrantedDecoder;
 import io.lockstep.codecs.log.CalculationAnsweredDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.AnomalyDecoder;
+import io.lockstep.codecs.outbox.AnomalyKind;
 import io.lockstep.codecs.outbox.BotCheckpointInfoDecoder;
 import io.lockstep.codecs.outbox.BotLeaseChangedDecoder;
 import io.lockstep.codecs.outbox.BotLeaseInfoDecoder;
 import io.lockstep.codecs.outbox.CalculationEndedDecoder;
 import io.lockstep.codecs.outbox.CalculationRequestedDecoder;
+import io.lockstep.codecs.outbox.LeaseBudgetDecoder;
 import io.lockstep.statemachine.engine.bot.DecisionEnd;
 import io.lockstep.statemachine.engine.bot.DecisionPart;
 import io.lockstep.statemachine.engine.bot.IntentKind;
@@ -20,7 +23,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the messages about bots and calculations. */
+/** Prints the messages about bots, calculations and budgets. */
 final class ExternalText {
     private final Names names;
 
@@ -31,7 +34,9 @@ final class ExternalText {
     /** For the messages of {@link ExternalDispatcher}. */
     LogLine input(DirectBuffer buffer, int offset, int length, MessageHeaderDecoder header) {
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-        if (header.templateId() == BotClaimDecoder.TEMPLATE_ID) {
+        if (header.templateId() == BudgetMessages.TEMPLATE_ID) {
+            return BudgetMessages.text(new BudgetGrantedDecoder().wrapAndApplyHeader(buffer, offset, header));
+        } else if (header.templateId() == BotClaimDecoder.TEMPLATE_ID) {
             final var m = new BotClaimDecoder().wrapAndApplyHeader(buffer, offset, header);
             return LogLine.other(
                     "BotClaim", "claim of bot " + names.strategy(m.strategyId()) + " after epoch " + m.previousEpoch());
@@ -125,6 +130,8 @@ final class ExternalText {
                         request(m.strategyId(), m.requestId(), m.name(), m.shardId()) + " " + m.status() + " after "
                                 + Unit.NANOSECONDS.format(m.elapsedNs()));
             }
+            case LeaseBudgetDecoder.TEMPLATE_ID ->
+                BudgetMessages.text(new LeaseBudgetDecoder().wrap(buffer, body, blockLength, version));
             case AnomalyDecoder.TEMPLATE_ID -> anomaly(new AnomalyDecoder().wrap(buffer, body, blockLength, version));
             default -> null;
         };
@@ -147,6 +154,11 @@ final class ExternalText {
     }
 
     private @Nullable LogLine anomaly(AnomalyDecoder m) {
+        if (m.kind() == AnomalyKind.BUDGET_EXPIRED) {
+            return LogLine.other(
+                    "Anomaly",
+                    "anomaly BUDGET_EXPIRED: the firm's risk service has not renewed the budget, so only reducing orders pass");
+        }
         final String detail = switch (m.kind()) {
             case BOT_OFFLINE -> "its heartbeat stopped, so its limit orders are cancelled; its exits stay";
             case STALE_SIGNAL -> "a signal was " + m.second() / 1_000_000 + " ms old, and was not traded";

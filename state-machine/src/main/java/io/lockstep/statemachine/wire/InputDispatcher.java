@@ -235,7 +235,7 @@ public final class InputDispatcher {
         if (templateId == InstrumentQueryDecoder.TEMPLATE_ID && role == Role.FEED) {
             return !levels.has(Behaviour.FEEDS_ASK_FOR_UNITS);
         }
-        if (isUnknownToAMember(templateId)) {
+        if (isUnknownToAMember(templateId) || templateId == BudgetMessages.TEMPLATE_ID) { // here only below its level
             return role != Role.OPERATOR;
         }
         return role != InputTable.sender(templateId);

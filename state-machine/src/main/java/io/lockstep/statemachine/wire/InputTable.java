@@ -140,6 +140,7 @@ final class InputTable {
         add(CalculationAnsweredDecoder.TEMPLATE_ID, MARKET, FEED);
         add(BotClaimDecoder.TEMPLATE_ID, HOST, OPERATOR);
         add(BotDecisionDecoder.TEMPLATE_ID, HOST, OPERATOR);
+        add(BudgetMessages.TEMPLATE_ID, HOST, Role.RISK);
 
         add(LeaseRequestDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(LeaseRenewDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);

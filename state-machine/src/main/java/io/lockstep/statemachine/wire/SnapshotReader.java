@@ -7,6 +7,7 @@ import io.lockstep.codecs.snapshot.AccountRowDecoder;
 import io.lockstep.codecs.snapshot.AssetRowDecoder;
 import io.lockstep.codecs.snapshot.BookingRowDecoder;
 import io.lockstep.codecs.snapshot.BracketsRowDecoder;
+import io.lockstep.codecs.snapshot.BudgetRowDecoder;
 import io.lockstep.codecs.snapshot.ChangeRowDecoder;
 import io.lockstep.codecs.snapshot.ComparisonRowDecoder;
 import io.lockstep.codecs.snapshot.DeploymentRowDecoder;
@@ -212,6 +213,9 @@ public final class SnapshotReader {
                 PortfolioTables.read(wrap(new PortfolioStateRowDecoder(), buffer, at), state);
             case DeploymentRowDecoder.TEMPLATE_ID ->
                 DeploymentTables.read(wrap(new DeploymentRowDecoder(), buffer, at), state.deployments());
+            case BudgetRowDecoder.TEMPLATE_ID ->
+                BudgetTable.read(
+                        wrap(new BudgetRowDecoder(), buffer, at), state.scopes().budget());
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
             case OrderRowDecoder.TEMPLATE_ID -> OrderTables.readOrder(wrap(orderRow, buffer, at), state);
             case OutboxRowDecoder.TEMPLATE_ID -> OrderTables.readOutbox(wrap(outboxRow, buffer, at), state);

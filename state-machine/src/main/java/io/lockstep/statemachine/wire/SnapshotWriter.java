@@ -67,6 +67,7 @@ public final class SnapshotWriter {
         new OrderTables.Writer(writer.rows).write(state);
         RecoveryTables.write(writer.rows, state);
         DeploymentTables.write(writer.rows, state.deployments());
+        BudgetTable.write(writer.rows, state.scopes().budget());
         writer.rows.end();
     }
 

@@ -3,9 +3,11 @@ package io.lockstep.statemachine.wire;
 import static io.lockstep.statemachine.wire.WireEnums.code;
 
 import io.lockstep.codecs.TargetDigest;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
@@ -23,6 +25,11 @@ final class Targets {
     /** Of a message that got further fields with schema version 2: whether it ends before its version says. */
     static boolean isCut(int blockLength, int version, int firstLength, int wholeLength) {
         return blockLength < (version < 2 ? firstLength : wholeLength);
+    }
+
+    /** Whether the behaviour level has this limit. */
+    boolean exists(RiskLimit limit) {
+        return limit != RiskLimit.BUDGET_LIFETIME_NS || state.levels().has(Behaviour.FIRM_BUDGETS);
     }
 
     boolean isOther(Scope scope, int id, long digest) {

@@ -7,13 +7,19 @@ import io.lockstep.codecs.log.CalculationStatus;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.codecs.log.IntentKind;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
+import io.lockstep.statemachine.engine.budget.BudgetKind;
+import io.lockstep.statemachine.engine.budget.BudgetLine;
+import io.lockstep.statemachine.engine.budget.Grant;
+import io.lockstep.statemachine.engine.market.Venue;
+import io.lockstep.statemachine.wire.BudgetMessages;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** The lines of a story about bots and calculations. */
+/** The lines of a story about bots, calculations and budgets. */
 final class StoryBots {
     private static final Map<String, IntentKind> KINDS = Map.of(
             "position", IntentKind.TARGET_LOTS,
@@ -46,6 +52,7 @@ final class StoryBots {
                                 .previousEpoch(StoryWords.option(w, "after", 0)));
             case "decide" -> decide(String.join(" ", w).split(" \\| ", -1));
             case "answer" -> answer(w);
+            case "grant" -> grant(w);
             default -> {
                 return false;
             }
@@ -119,5 +126,34 @@ final class StoryBots {
 
     private static long bits(String number) {
         return Double.doubleToLongBits(Double.parseDouble(number));
+    }
+
+    /** {@code grant 0 epoch=1 accounts=0,1 BTC:1000 BINANCE_SPOT:2000 loss:50}. */
+    private void grant(String[] w) {
+        final BudgetLine[] lines = Arrays.stream(w)
+                .filter(word -> word.contains(":"))
+                .map(StoryBots::line)
+                .toArray(BudgetLine[]::new);
+        final int[] accounts = Arrays.stream(w)
+                .filter(word -> word.startsWith("accounts="))
+                .flatMap(word ->
+                        Arrays.stream(word.substring("accounts=".length()).split(",")))
+                .mapToInt(Integer::parseInt)
+                .toArray();
+        final long observedNs = world.host().state().clock().nowNs() - StoryWords.option(w, "ageMs", 0) * 1_000_000;
+        final Grant grant = new Grant(StoryWords.option(w, "epoch", 1), observedNs, lines, accounts);
+        log.sendRaw(
+                world.as(StoryWorld.OPERATOR),
+                BudgetMessages.encode(log.buffer(), Long.parseLong(w[1]), 5_000_000_000L, grant));
+    }
+
+    private static BudgetLine line(String word) {
+        final String name = word.split(":")[0];
+        final long units = Long.parseLong(word.split(":")[1]) * 100_000_000;
+        if (name.contains("_")) {
+            return new BudgetLine(BudgetKind.VENUE, name, BudgetLine.bit(Venue.valueOf(name)), units, 0, 0, units);
+        }
+        return new BudgetLine(
+                name.equals("loss") ? BudgetKind.DAILY_LOSS : BudgetKind.ASSET, name, 0, units, 0, 0, units);
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.AnomalyKind;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.bot.DecisionEnd;
 import io.lockstep.statemachine.engine.bot.IntentKind;
+import io.lockstep.statemachine.engine.budget.BudgetKind;
 import io.lockstep.statemachine.engine.calculation.CalculationStatus;
 import io.lockstep.statemachine.engine.deployment.DeploymentAction;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
@@ -80,6 +81,7 @@ final class WireEnumsTest {
         same(OrderState.values(), io.lockstep.codecs.outbox.OrderState.values());
         same(StrategyState.values(), io.lockstep.codecs.outbox.StrategyState.values());
         same(AnomalyKind.values(), io.lockstep.codecs.outbox.AnomalyKind.values());
+        same(BudgetKind.values(), io.lockstep.codecs.log.BudgetKind.values());
         same(IntentKind.values(), io.lockstep.codecs.log.IntentKind.values());
         same(DecisionEnd.values(), io.lockstep.codecs.log.DecisionEnd.values());
         same(CalculationStatus.values(), io.lockstep.codecs.log.CalculationStatus.values());

@@ -16,11 +16,16 @@ import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Limits, trading states and definitions; and the consent that lets a halted world go on. */
 final class ChangeMaker {
+    /** The model has no budgets, which the simulator checks separately. */
+    private static final RiskLimit[] MODELLED =
+            Arrays.copyOf(RiskLimit.values(), RiskLimit.BUDGET_LIFETIME_NS.ordinal());
+
     private static final long ONE = 100_000_000;
 
     private static final RiskLimit[] OFTEN = {
@@ -84,15 +89,15 @@ final class ChangeMaker {
         for (int tries = 0; tries < 20; tries++) {
             final Scope kind = chance.of(Scope.values());
             final ModelScope scope = model.world().scope(kind, orders.scopeId(kind));
-            final RiskLimit limit = RiskLimit.values()[
+            final RiskLimit limit = MODELLED[
                     RiskLimit.GROSS_EXPOSURE_UNITS.ordinal()
-                            + chance.below(RiskLimit.values().length - RiskLimit.GROSS_EXPOSURE_UNITS.ordinal())];
+                            + chance.below(MODELLED.length - RiskLimit.GROSS_EXPOSURE_UNITS.ordinal())];
             if (scope != null && scope.limit(limit) != RiskLimit.NONE) {
                 return new Input.SetLimit(kind, scope.id, limit, RiskLimit.NONE);
             }
         }
         final Scope scope = chance.of(Scope.values());
-        return new Input.SetLimit(scope, orders.scopeId(scope), chance.of(RiskLimit.values()), RiskLimit.NONE);
+        return new Input.SetLimit(scope, orders.scopeId(scope), chance.of(MODELLED), RiskLimit.NONE);
     }
 
     Input state() {
@@ -101,9 +106,7 @@ final class ChangeMaker {
     }
 
     Input limit() {
-        final RiskLimit limit = chance.oneIn(2)
-                ? chance.of(OFTEN)
-                : RiskLimit.values()[4 + chance.below(RiskLimit.values().length - 4)];
+        final RiskLimit limit = chance.oneIn(2) ? chance.of(OFTEN) : MODELLED[4 + chance.below(MODELLED.length - 4)];
         final Scope scope = chance.oneIn(5) ? chance.of(Scope.values()) : usual(limit);
         return new Input.SetLimit(scope, orders.scopeId(scope), limit, chance.odd(value(limit), 1L << 60));
     }

@@ -9,26 +9,33 @@ import io.lockstep.statemachine.engine.risk.RiskTrace;
 import io.lockstep.statemachine.engine.risk.Scope;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** How often the engine gave each answer, refused by each check, told each anomaly, made each step of an order's life. */
 final class Coverage implements RiskTrace {
+    /** The model has no budgets. */
+    private static final Set<RejectReason> NOT_EXPECTED =
+            Set.of(RejectReason.NONE, RejectReason.NO_BUDGET, RejectReason.FIRM_EXPOSURE, RejectReason.FIRM_LOSS);
+
     private final Map<String, Long> counts = new TreeMap<>();
 
     Coverage() {
         for (RejectReason reason : RejectReason.values()) {
-            if (reason != RejectReason.NONE) {
+            if (!NOT_EXPECTED.contains(reason)) {
                 counts.put(reason.name(), 0L);
             }
         }
         for (AnomalyKind kind : AnomalyKind.values()) {
-            if (!kind.concernsExternalCode()) { // the model has no portfolio strategies
+            if (!kind.concernsExternalCode() && kind != AnomalyKind.BUDGET_EXPIRED) { // not in the model
                 counts.put("anomaly " + kind, 0L);
             }
         }
         for (Check check : Check.values()) {
-            counts.put("refused by " + check, 0L);
+            if (!check.concernsBudget()) {
+                counts.put("refused by " + check, 0L);
+            }
         }
         for (OrderState from : OrderState.values()) {
             for (ExecutionKind event : ExecutionKind.values()) {

@@ -75,6 +75,7 @@ final class ModelRetries {
             case 11 -> RejectReason.SEND_DEADLINE;
             case 12, 13, 15 -> RejectReason.GATEWAY_FAILOVER;
             case 16, 17, 18 -> RejectReason.GATEWAY_BLOCKED;
+            case 19 -> RejectReason.FIRM_EXPOSURE;
             default -> RejectReason.NONE;
         };
     }

@@ -31,6 +31,8 @@ public enum Checker {
     REPLAY,
     /** Orders, risk, ledger and markets do what an independent model of them does, which is given the same log. */
     MODEL,
+    /** Budgets and exposure stay within the firm's limits, and a cell without a budget only reduces positions. */
+    BUDGET,
     /** Nothing throws. */
     THROWN
 }

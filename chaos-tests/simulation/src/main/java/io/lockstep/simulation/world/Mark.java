@@ -59,5 +59,11 @@ public enum Mark {
     /** A higher behaviour level was asked for while a member had the old build. */
     RAISE_ASKED_TOO_EARLY,
     /** The behaviour level was raised while orders were open. */
-    RAISED_WITH_OPEN_ORDERS
+    RAISED_WITH_OPEN_ORDERS,
+    /** A risk service took over while the other was still active. */
+    TWO_RISK_SERVICES_ACTIVE,
+    /** A cell placed a reducing order after its budget had expired. */
+    REDUCED_WITHOUT_BUDGET,
+    /** The firm's exposure was within 5% of a limit. */
+    FIRM_LIMIT_NEARLY_USED
 }

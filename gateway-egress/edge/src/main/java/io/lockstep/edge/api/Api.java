@@ -31,9 +31,12 @@ public final class Api {
     private final AccessControl access;
     private final Audit audit;
     private final Sections sections;
+    private final String auditSuffix;
     private byte @Nullable [] description;
 
-    public Api(AccessControl access, Audit audit, Sections sections, List<Route> routes) {
+    /** @param auditSuffix names the cell in the audit log, if there are several */
+    public Api(AccessControl access, Audit audit, Sections sections, List<Route> routes, String auditSuffix) {
+        this.auditSuffix = auditSuffix;
         this.sections = sections;
         this.access = access;
         this.audit = audit;
@@ -69,6 +72,15 @@ public final class Api {
         return false;
     }
 
+    @Nullable
+    Route find(Request request) {
+        final List<String> parts = Route.segments(request.path());
+        return routes.stream()
+                .filter(route -> route.method().equals(request.method()) && route.match(parts) != null)
+                .findFirst()
+                .orElse(null);
+    }
+
     /** @throws Problem if the route does not exist, or the caller may not use it */
     public Response answer(Request request) {
         final List<String> parts = Route.segments(request.path());
@@ -92,8 +104,9 @@ public final class Api {
     private Response answer(Route route, Request request, Map<String, String> pathParameters) {
         final Session session = access.session(request);
         final String who = session == null ? Audit.NOBODY : session.person().name();
-        final String what = request.method() + " " + request.path();
-        final boolean isAudited = !request.method().equals("GET") && !NOT_AUDITED.contains(what);
+        final String operation = request.method() + " " + request.path();
+        final String what = operation + auditSuffix;
+        final boolean isAudited = !request.method().equals("GET") && !NOT_AUDITED.contains(operation);
         try {
             final Response answer = answer(route, request, pathParameters, session);
             if (isAudited) {

@@ -120,6 +120,10 @@ final class OpenApi {
         for (final QueryParameter each : route.query()) {
             parameter(operation, each.name(), "query", each.type()).put("description", each.description());
         }
+        if (route.scope() != null) {
+            parameter(operation, CellRouter.PARAMETER, "query", String.class)
+                    .put("description", "With several cells: the one to use");
+        }
         final Route.Success success = route.success();
         if (!route.method().equals("GET") && success.type() == CommandResult.class) {
             parameter(operation, "Idempotency-Key", "header", String.class)

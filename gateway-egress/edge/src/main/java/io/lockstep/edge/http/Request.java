@@ -1,5 +1,6 @@
 package io.lockstep.edge.http;
 
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -36,5 +37,12 @@ public record Request(
     /** The session's secret; null without the cookie. */
     public @Nullable String sessionSecret() {
         return cookies.get(cookie(port));
+    }
+
+    /** A copy without a query parameter. */
+    public Request without(String parameter) {
+        final Map<String, String> rest = new HashMap<>(query);
+        rest.remove(parameter);
+        return new Request(method, path, rest, cookies, bearer, commandKey, from, port, body);
     }
 }

@@ -44,4 +44,12 @@ public final class RequestBody {
                 .map(field -> field.getKey() + "=" + field.getValue().shown())
                 .collect(Collectors.joining(" "));
     }
+
+    /** The fields that are not null. */
+    public Map<String, String> texts() {
+        return fields.entrySet().stream()
+                .filter(field -> !field.getValue().isNull())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, field -> field.getValue().text()));
+    }
 }

@@ -2,6 +2,7 @@ package io.lockstep.edge.view;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.lockstep.edge.model.Balance;
+import io.lockstep.edge.model.CellBudget;
 import io.lockstep.edge.model.Change;
 import io.lockstep.edge.model.DailyPnl;
 import io.lockstep.edge.model.GatewayLease;
@@ -91,6 +92,11 @@ public final class Sections {
                 new TypeReference<List<LimitUsage>>() {},
                 Risks::limits);
         historical(
+                "budget",
+                "Get the cell's share of the firm's limits",
+                new TypeReference<CellBudget>() {},
+                CellBudget::of);
+        historical(
                 "limit-types",
                 "List the risk limits that can be added",
                 new TypeReference<List<LimitType>>() {},
@@ -128,7 +134,7 @@ public final class Sections {
         return members;
     }
 
-    private Summary summary(EngineState state) {
+    public Summary summary(EngineState state) {
         return new Summary(
                 Badge.of(state, mode),
                 state.scopes().total().state(),

@@ -2,11 +2,11 @@
 // Trading actions that several pages offer, with their confirmations.
 import { confirmed } from './dialogs.js';
 import { exact, scopeName } from './format.js';
-import { call, command, explain, note } from './live.js';
+import { call, cell, command, explain, note } from './live.js';
 
 export async function haltEverything() {
   const text = 'All open orders are cancelled and new orders are rejected. Positions stay open. Resuming needs the approval of a second user.';
-  if (await confirmed('Halt all trading?', text, 'Halt everything')) {
+  if (await confirmed(cell.name ? `Halt all trading in all ${cell.names.length} cells?` : 'Halt all trading?', text, 'Halt everything')) {
     await command('Halt trading', 'POST', '/v1/halts', {}, () => 'All trading halted');
   }
 }

@@ -9,6 +9,7 @@ import { Profit, State, today } from './parts.js';
 import { SignIn } from './sign-in.js';
 import * as bots from './pages/bots.js';
 import * as cluster from './pages/cluster.js';
+import * as firm from './pages/firm.js';
 import * as history from './pages/history.js';
 import * as inbox from './pages/inbox.js';
 import * as keys from './pages/keys.js';
@@ -38,6 +39,9 @@ const PAGES = [
 
 const BOTS = { id: 'bots', name: 'Bots', icon: 'M5 8h14v11H5zM12 8V4M9 12v2M15 12v2M2 12v3M22 12v3', page: bots };
 
+/** Only with several cells, or under firm-wide limits. */
+const FIRM = { id: 'firm', name: 'Firm', icon: 'M4 4h7v7H4zM13 4h7v7h-7zM4 13h7v7H4zM13 13h7v7h-7z', page: firm };
+
 const KEYS = { id: 'keys', name: 'API keys', icon: 'M8 19a4 4 0 100-8 4 4 0 000 8zM11 12l9-9M17 6l3 3', page: keys };
 
 /** Only for administrators and auditors. */
@@ -52,7 +56,13 @@ const WHY = { id: 'why', name: 'Why', icon: '', page: why };
 /** Opened from the bell. */
 const INBOX = { id: 'inbox', name: 'Inbox', icon: '', page: inbox };
 
-const listed = () => (may('people') || may('audit') ? [...PAGES, BOTS, KEYS, PEOPLE] : [...PAGES, BOTS, KEYS]);
+const listed = () => [
+  ...PAGES,
+  ...(cell.name || cell.figures.budget?.data.isRequired ? [FIRM] : []),
+  BOTS,
+  KEYS,
+  ...(may('people') || may('audit') ? [PEOPLE] : []),
+];
 
 const dialogs = { help: false };
 
@@ -89,11 +99,11 @@ function turnTheme() {
 const Icon = ({ d }) => html`<svg viewBox="0 0 24 24" aria-hidden="true"><path d=${d} /></svg>`;
 
 /**
- * What passes: full disks stop new risk, whatever people have allowed.
+ * What passes: full disks and an expired budget stop new risk, whatever people have allowed.
  * @param {Api<'Summary'>} summary
  * @returns {'ACTIVE' | 'REDUCING' | 'HALTED'}
  */
-const trading = (summary) => (summary.trading === 'ACTIVE' && summary.diskSpace !== 'ENOUGH' ? 'REDUCING' : summary.trading);
+const trading = (summary) => (summary.trading === 'ACTIVE' && (summary.diskSpace !== 'ENOUGH' || cell.figures.budget?.data.isExpired) ? 'REDUCING' : summary.trading);
 
 function FullDisks() {
   const space = cell.figures.summary?.data.diskSpace ?? 'ENOUGH';
@@ -101,10 +111,23 @@ function FullDisks() {
     <span>Only orders that reduce a position are accepted until space is freed. Each member's /health names the disk.</span></div>`;
 }
 
+function ExpiredBudget() {
+  return cell.figures.budget?.data.isExpired && html`<div class="banner" role="status"><b>The budget from the firm's risk service has expired.</b>
+    <span>Only orders that reduce a position are accepted until the service renews it.</span></div>`;
+}
+
+/** Reloads the page, so that nothing of the previous cell remains. */
+function CellChoice() {
+  const choose = (/** @type {FieldEvent} */ event) => location.assign(`/?cell=${encodeURIComponent(event.target.value)}${location.hash.split('/')[0]}`);
+  return cell.name && html`<select aria-label="cell" onChange=${choose}>
+    ${cell.names.map((name) => html`<option key=${name} selected=${name === cell.name}>${name}</option>`)}</select>`;
+}
+
 function Top() {
   const summary = cell.figures.summary?.data;
   return html`<header class="top">
     <a class="brand" href="#overview"><img src="/icon.svg" alt="" width="26" height="26" /><b>Lockstep</b></a>
+    <${CellChoice} />
     <span class="mode ${summary?.mode ?? ''}">${summary?.mode ?? '…'}</span>
     ${cell.demoMarket && html`<span class="demo-market dim">${cell.demoMarket}</span>`}
     ${summary && html`<${State} state=${trading(summary)} text=${{ ACTIVE: 'Trading', REDUCING: 'Reduce-only', HALTED: 'Halted' }[trading(summary)]} />`}
@@ -160,12 +183,12 @@ function App() {
     return html`<${SignIn} onSignedIn=${enter}><${Notes} /><//>`;
   }
   const chosen = present();
-  follow({ summary: 500, ...(typeof chosen.page.channels === 'function' ? chosen.page.channels() : chosen.page.channels) });
+  follow({ summary: 500, budget: 1000, ...(typeof chosen.page.channels === 'function' ? chosen.page.channels() : chosen.page.channels) });
   const { Page } = chosen.page;
   return html`<${Top} /><nav class="pages" aria-label="pages">${listed().map(
     (each, i) => html`<a key=${each.id} href="#${each.id}" aria-current=${each === chosen ? 'page' : undefined} title=${i < PAGES.length ? `${each.name} ( ${i + 1} )` : each.name}><${Icon} d=${each.icon} /><span>${each.name}</span></a>`,
   )}</nav>
-  <main><${Election} /><${FullDisks} /><${Halted} /><h1 class="hidden">${chosen.name}</h1><${Page} key=${location.hash} about=${location.hash.split('/')[1]} /></main>
+  <main><${Election} /><${FullDisks} /><${ExpiredBudget} /><${Halted} /><h1 class="hidden">${chosen.name}</h1><${Page} key=${location.hash} about=${location.hash.split('/')[1]} /></main>
   <${Notes} /><${Confirmation} />${dialogs.help && html`<${HelpDialog} />`}`;
 }
 
@@ -200,6 +223,9 @@ function onKey(event) {
 
 /** @param {Api<'CurrentUser'>} me the user who has signed in */
 async function enter(me) {
+  cell.names = (await call('GET', '/v1/cells')).data?.data.map((each) => each.name) ?? [];
+  const wanted = new URLSearchParams(location.search).get('cell');
+  cell.name = cell.names.length > 1 ? (cell.names.find((name) => name === wanted) ?? cell.names[0]) : '';
   cell.me = me;
   connect();
   changed();

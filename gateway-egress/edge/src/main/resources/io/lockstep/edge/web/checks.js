@@ -34,6 +34,9 @@ const CHECKS = {
   FUNDS: ['Allocated funds used', 'at most'],
   LIVE_PRICES: ['Prices from the live exchange'],
   MARGIN_KNOWN: ['Margin settings known'],
+  FIRM_BUDGET: ['Firm budget valid'],
+  FIRM_LOSS: ['Daily loss, against the firm budget', 'below'],
+  FIRM_EXPOSURE: ['Exposure, against the firm budget', 'at most'],
 };
 
 /** @param {{checks: (Api<'OrderCheckStep'> | Api<'StoryChecked'>)[]}} props */

@@ -25,8 +25,13 @@ export const cell = {
   notes: [],
   isDemo: false,
   demoMarket: '',
+  /** @type {string[]} all cells of the edge */
+  names: [],
+  /** The one that is shown, if there are several. */
+  name: '',
 };
 
+const HALT_ALL_CELLS = 'POST /v1/halts {}';
 const KEPT = 300;
 const KEPT_ENDED = 100;
 const KEPT_ATTEMPTS = 20;
@@ -103,8 +108,11 @@ export function follow(channels) {
   wanted = next;
 }
 
+/** A path of the API, for the cell that is shown. @param {string} path */
+export const inCell = (path) => (cell.name ? `${path}${path.includes('?') ? '&' : '?'}cell=${encodeURIComponent(cell.name)}` : path);
+
 export function connect() {
-  const own = new WebSocket(`${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/v1/stream`);
+  const own = new WebSocket(`${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${inCell('/v1/stream')}`);
   socket = own;
   begunAt = Date.now();
   own.addEventListener('open', () => {
@@ -241,7 +249,7 @@ export async function call(method, path, body, withinMs) {
       headers['Content-Type'] = 'application/json';
     }
     const signal = withinMs === undefined ? undefined : AbortSignal.timeout(withinMs);
-    const answer = await fetch(path, { method, headers, body: body && JSON.stringify(body), signal });
+    const answer = await fetch(said === HALT_ALL_CELLS ? path : inCell(path), { method, headers, body: body && JSON.stringify(body), signal });
     const data = answer.status === 204 ? {} : await answer.json();
     if (data.outcome !== 'unknown') {
       unanswered.delete(said);

@@ -42,6 +42,8 @@ public final class RejectionRemedies {
             case LEVEL_UNKNOWN, MALFORMED -> "Run the same build on all members, then run ./lockstep command upgrade.";
             case NOT_AUTHORISED -> "Use a principal whose role is OPERATOR.";
             case PRICES_NOT_LIVE -> "Connect the feed to the live exchange.";
+            case NO_BUDGET -> "Check the firm's risk service: ./lockstep risk status.";
+            case FIRM_EXPOSURE, FIRM_LOSS -> "Reduce positions, or raise the firm's limit: see ./lockstep risk status.";
             case MARGIN_UNKNOWN ->
                 "Start the account's gateway, and try again when it has reported the margin settings.";
             case LIMIT_NOT_APPLICABLE -> "Set the limit on another scope.";

@@ -1,8 +1,11 @@
 package io.lockstep.process.deployment;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigUtil;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.FirmFile;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.SettingsFile;
 import java.nio.file.Path;
@@ -23,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param createBefore null if the cell already exists
  * @param secrets a directory, or a secret reference
+ * @param firmName of the whole file; the same as the name if the file has only this cell
+ * @param firmDataDir for the processes that serve all cells
  * @param processes in the order in which they start
  */
 public record Deployment(
@@ -34,6 +39,8 @@ public record Deployment(
         String secrets,
         String strategies,
         String zookeeper,
+        String firmName,
+        Path firmDataDir,
         List<DeployedProcess> processes) {
     public static final String SECTION = "deployment";
 
@@ -41,6 +48,7 @@ public record Deployment(
     private static final int MAX_GATEWAY_ID = 19;
 
     private static final int MAX_FEED_ID = 9;
+    private static final int MAX_RISK_ID = 3;
     private static final int MAX_PORT = 65_535;
     private static final Pattern SECRET_REFERENCE = Pattern.compile("(file|env|vault):.*");
 
@@ -61,14 +69,25 @@ public record Deployment(
 
     /** @throws RuntimeException that names the invalid setting */
     public static Deployment load(Path file) {
-        if (!SettingsFile.read(file).isDeployment()) {
+        final SettingsFile parsed = SettingsFile.read(file);
+        if (!parsed.cells().isEmpty()) {
+            throw new IllegalArgumentException(
+                    file + " describes the cells " + String.join(", ", parsed.cells()) + ". Choose one, as in --config "
+                            + FirmFile.withCell(file, parsed.cells().getFirst()));
+        } else if (!parsed.isDeployment()) {
             throw new IllegalArgumentException(
                     file + " has no section \"deployment\". Create a deployment file with ./lockstep init");
         }
         final Config config = ConfigFiles.load(SECTION, file, List.of());
         final Path absolute = file.toAbsolutePath().normalize();
-        final Path dataDir =
+        final boolean isOneOfSeveral = FirmFile.cellOf(file) != null;
+        final Config firm = isOneOfSeveral ? ConfigFiles.load(SECTION, FirmFile.withoutCell(file), List.of()) : config;
+        final Path firmDataDir =
+                absolute.resolveSibling(firm.getString("data-dir")).normalize();
+        final Path configured =
                 absolute.resolveSibling(config.getString("data-dir")).normalize();
+        final Path dataDir =
+                isOneOfSeveral && !hasOwnDataDir(file) ? firmDataDir.resolve(config.getString("name")) : configured;
         final String secrets = config.getString("secrets");
         final String strategies = config.getString("strategies");
         return new Deployment(
@@ -80,9 +99,20 @@ public record Deployment(
                 SECRET_REFERENCE.matcher(secrets).matches()
                         ? secrets
                         : absolute.resolveSibling(secrets).toString(),
-                (strategies.isEmpty() ? dataDir.resolve("strategies") : absolute.resolveSibling(strategies)).toString(),
+                (strategies.isEmpty() ? firmDataDir.resolve("strategies") : absolute.resolveSibling(strategies))
+                        .toString(),
                 config.getString("zookeeper"),
+                firm.getString("name"),
+                firmDataDir,
                 processes(config));
+    }
+
+    private static boolean hasOwnDataDir(Path cell) {
+        final String path = ConfigUtil.joinPath(FirmFile.CELLS, FirmFile.cellOf(cell), SECTION, "data-dir");
+        return SettingsFile.read(FirmFile.withoutCell(cell))
+                .content()
+                .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true))
+                .hasPath(path);
     }
 
     /** Null for an empty text. */
@@ -104,6 +134,7 @@ public record Deployment(
         all.addAll(single(config, "backup", ProcessKind.BACKUP));
         all.addAll(single(config, "offsite", ProcessKind.OFFSITE));
         all.addAll(single(config, "edge", ProcessKind.EDGE));
+        all.addAll(numbered(config, "risk", ProcessKind.RISK, MAX_RISK_ID));
         all.addAll(listed(config, "connectors", ProcessKind.CONNECT, 1));
         return List.copyOf(all);
     }
@@ -181,6 +212,19 @@ public record Deployment(
 
     /** The directory that a process writes to. */
     public Path dataDirOf(DeployedProcess process) {
-        return dataDir.resolve(process.kind() == ProcessKind.MEMBER ? "node-" + process.id() : process.name());
+        return (process.kind().isFirmWide() ? firmDataDir : dataDir)
+                .resolve(process.kind() == ProcessKind.MEMBER ? "node-" + process.id() : process.name());
+    }
+
+    /** A process's name among all cells of its file. */
+    public String qualifiedName(DeployedProcess process) {
+        return FirmFile.cellOf(file) == null || process.kind().isFirmWide()
+                ? process.name()
+                : name + "-" + process.name();
+    }
+
+    /** What a process gets as {@code --config}. */
+    public Path fileOf(DeployedProcess process) {
+        return process.kind().isFirmWide() ? FirmFile.withoutCell(file) : file;
     }
 }

@@ -42,7 +42,9 @@ public final class DerivedSettings {
             return ConfigFactory.empty();
         }
         deriveCommon(section);
-        if (kind != null) {
+        if (kind == ProcessKind.RISK && deployment.all(kind).isEmpty()) {
+            usePrincipal(kind.label() + "-" + settings.getInt("id"));
+        } else if (kind != null) {
             select(kind).ifPresent(this::deriveFor);
         } else if (section.equals(OPERATOR)) {
             deriveOperator();
@@ -98,7 +100,8 @@ public final class DerivedSettings {
     private DeployedProcess selectById(ProcessKind kind, List<DeployedProcess> listed) {
         final String idPath = kind == ProcessKind.FEED ? "source-id" : "id";
         final List<Integer> ids = listed.stream().map(DeployedProcess::id).toList();
-        final String where = "deployment." + kind.label() + "s in " + deployment.file();
+        final String where =
+                "deployment." + kind.label() + (kind == ProcessKind.RISK ? "" : "s") + " in " + deployment.file();
         if (isExplicit.test(idPath)) {
             final int id = settings.getInt(idPath);
             if (!ids.contains(id)) {
@@ -130,6 +133,7 @@ public final class DerivedSettings {
                 derived.put("port", process.address().port());
             }
             case EDGE -> deriveEdge(process);
+            case RISK -> usePrincipal(process.name());
             case MEMBER, BACKUP, OFFSITE, CONNECT -> {}
         }
     }

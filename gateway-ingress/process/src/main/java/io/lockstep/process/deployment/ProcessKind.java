@@ -11,6 +11,7 @@ public enum ProcessKind {
     BACKUP("backup", "node", 6),
     OFFSITE("offsite", "offsite", 0),
     EDGE("edge", "edge", 0),
+    RISK("risk", "risk", 0),
     CONNECT("connect", "connect", 0);
 
     private final String command;
@@ -39,12 +40,17 @@ public enum ProcessKind {
 
     /** Whether its command takes {@code --id}. */
     public boolean hasIdOption() {
-        return this == MEMBER || this == FEED || this == GATEWAY;
+        return this == MEMBER || this == FEED || this == GATEWAY || this == RISK;
     }
 
     /** Whether it uses the nine ports after its own. */
     public boolean usesPortBlock() {
         return this == MEMBER || this == BACKUP;
+    }
+
+    /** Whether one process serves all cells of a deployment file. */
+    public boolean isFirmWide() {
+        return this == EDGE || this == RISK;
     }
 
     public String label() {

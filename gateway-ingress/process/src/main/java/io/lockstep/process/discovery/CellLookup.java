@@ -3,6 +3,7 @@ package io.lockstep.process.discovery;
 import com.typesafe.config.Config;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.HostPort;
+import io.lockstep.process.deployment.FirmDirectory;
 import io.lockstep.process.deployment.LocalHost;
 import io.lockstep.process.log.ClusterAddress;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Finds the members of the cell that a client's settings name. */
 public final class CellLookup {
@@ -39,6 +41,36 @@ public final class CellLookup {
             throw new IllegalArgumentException(
                     "cannot find the cell \"" + name + "\": " + e.getMessage()
                             + ". To reach it without ZooKeeper, pass its deployment file with --config, and no cell name",
+                    e);
+        }
+    }
+
+    /**
+     * Looks the setting {@code firm} up in ZooKeeper. Any running process knows all cells of its firm, including those that are down.
+     *
+     * @throws IllegalArgumentException if the lookup fails
+     */
+    public static FirmDirectory firm(Config config) {
+        final String name = config.getString("firm");
+        final String servers = config.getString("zookeeper");
+        if (servers.isEmpty()) {
+            throw new IllegalArgumentException("finding the firm \"" + name
+                    + "\" needs ZooKeeper's address: set LOCKSTEP_ZOOKEEPER or the setting zookeeper to HOST:PORT");
+        }
+        try (Registry registry = Registry.connect(servers, config.getDuration("timeout"))) {
+            return registry.cells().values().stream()
+                    .flatMap(List::stream)
+                    .sorted(Comparator.comparingLong(RegisteredProcess::startedAtMs)
+                            .reversed())
+                    .flatMap(process -> Stream.ofNullable(process.firm()))
+                    .filter(firm -> firm.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("no process of the firm \"" + name
+                            + "\" is registered. Use the deployment.name of a file with several cells"));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "cannot find the firm \"" + name + "\": " + e.getMessage()
+                            + ". To reach it without ZooKeeper, pass its deployment file with --config",
                     e);
         }
     }

@@ -1,8 +1,11 @@
 package io.lockstep.process.discovery;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lockstep.process.deployment.FirmDirectory;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A running process, as it is stored in ZooKeeper. Other versions read these fields, so they may only grow.
@@ -14,6 +17,7 @@ import java.util.stream.Stream;
  * @param url of that port as the process listens on it, which can be a loopback address
  * @param cellIdentity empty if the deployment file has none
  * @param members host and base port of all members of its cell, including those that are down
+ * @param firm all cells of its deployment file; null if that has only one
  */
 public record RegisteredProcess(
         String name,
@@ -24,7 +28,8 @@ public record RegisteredProcess(
         String version,
         long startedAtMs,
         String cellIdentity,
-        List<String> members) {
+        List<String> members,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FirmDirectory firm) {
     public RegisteredProcess {
         Stream.of(name, kind, host, url, version, cellIdentity).forEach(Objects::requireNonNull);
         members = List.copyOf(members);

@@ -3,10 +3,12 @@ package io.lockstep.process.discovery;
 import com.typesafe.config.Config;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.FirmFile;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.ProcessKind;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +22,8 @@ public enum ServiceKind {
     EDGE("edge"),
     CONNECT("connect"),
     CALC("calc"),
-    RUNNER("runner");
+    RUNNER("runner"),
+    RISK("risk");
 
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]");
 
@@ -32,6 +35,11 @@ public enum ServiceKind {
 
     public String label() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether one process serves all cells of a deployment file. */
+    public boolean isFirmWide() {
+        return this == EDGE || this == RISK;
     }
 
     /** @param overrides the process's {@code --set} options */
@@ -48,7 +56,10 @@ public enum ServiceKind {
                 Release.VERSION,
                 ProcessClock.epochMs(),
                 config.getString("cell-identity"),
-                members);
+                members,
+                FirmFile.cellOf(deployment.file()) == null
+                        ? null
+                        : Firm.load(FirmFile.withoutCell(deployment.file())).directory());
     }
 
     private HostPort address(Config config, List<String> members) {
@@ -73,7 +84,7 @@ public enum ServiceKind {
 
     private String processName(Deployment deployment, Config config) {
         final String id = switch (this) {
-            case MEMBER, GATEWAY -> config.getString("id");
+            case MEMBER, GATEWAY, RISK -> config.getString("id");
             case FEED -> config.getString("source-id");
             case RUNNER -> config.getString("name");
             case CONNECT -> listedConnector(deployment, config.getInt("http-port"));

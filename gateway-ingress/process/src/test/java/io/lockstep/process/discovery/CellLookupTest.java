@@ -14,7 +14,8 @@ final class CellLookupTest {
     private static final String B = "00000000000000bb";
 
     private static RegisteredProcess process(String kind, long startedAtMs, String identity, String... members) {
-        return new RegisteredProcess(kind, kind, "127.0.0.1", 1, "", "1", startedAtMs, identity, List.of(members));
+        return new RegisteredProcess(
+                kind, kind, "127.0.0.1", 1, "", "1", startedAtMs, identity, List.of(members), null);
     }
 
     private static ClusterAddress select(long pinned, RegisteredProcess... processes) {

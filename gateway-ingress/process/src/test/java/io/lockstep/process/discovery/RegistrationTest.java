@@ -49,7 +49,8 @@ final class RegistrationTest {
                 "1",
                 startedAtMs,
                 "",
-                List.of("127.0.0.1:21000"));
+                List.of("127.0.0.1:21000"),
+                null);
     }
 
     /** Each call starts a server without data. */

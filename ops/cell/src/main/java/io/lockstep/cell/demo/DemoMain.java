@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -25,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code ./lockstep demo}. */
 @Command(
@@ -45,6 +49,8 @@ import picocli.CommandLine.Option;
         })
 public final class DemoMain implements Callable<Integer> {
 
+    private static final Set<String> FIRM_OPTIONS =
+            Set.of("--cells", "--for", "--seed", "--speed", "--data-dir", "--report", "--headless");
     private static final long ROUND_MILLIS = 20;
     private static final long DRAW_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long TELL_NS = TimeUnit.SECONDS.toNanos(5);
@@ -139,6 +145,18 @@ public final class DemoMain implements Callable<Integer> {
     @Option(names = "--report", paramLabel = "FILE", description = "Also write the report to this file as JSON.")
     private @Nullable Path report;
 
+    @Option(
+            names = "--cells",
+            paramLabel = "N",
+            defaultValue = "1",
+            description =
+                    "Run up to 4 cells under firm-wide risk limits. Combines with --for, --seed, --speed, --data-dir and --report.")
+    private int cells;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
     @Mixin
     private final DemoCellOptions cellOptions = new DemoCellOptions();
 
@@ -161,7 +179,7 @@ public final class DemoMain implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            return run(options());
+            return cells == 1 ? run(options()) : firmDemo().run();
         } catch (IOException | RuntimeException e) {
             System.err.println("lockstep demo: " + e.getMessage());
             return 2;
@@ -188,14 +206,7 @@ public final class DemoMain implements Callable<Integer> {
         }
         final OwnStrategies own = strategyJar == null ? null : OwnStrategies.of(strategyJar, parameters);
         final DemoPython pythonCode = python.load(parameters, own != null);
-        final Path directory = dataDir == null ? Files.createTempDirectory("lockstep-demo-") : dataDir;
-        if (Files.exists(directory)) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-                if (files.iterator().hasNext()) {
-                    throw new IOException(directory + " is not empty: the demo needs a new or empty directory");
-                }
-            }
-        }
+        final Path directory = emptyDirectory();
         final DemoCellOptions.Choice choice =
                 cellOptions.choose(CellFiles.load(cellName(own), Files.createDirectories(directory)), own, pythonCode);
         return new DemoOptions(
@@ -213,6 +224,33 @@ public final class DemoMain implements Callable<Integer> {
                 report,
                 choice,
                 cache.folder());
+    }
+
+    private Path emptyDirectory() throws IOException {
+        final Path directory = dataDir == null ? Files.createTempDirectory("lockstep-demo-") : dataDir;
+        if (Files.exists(directory)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+                if (files.iterator().hasNext()) {
+                    throw new IOException(directory + " is not empty: the demo needs a new or empty directory");
+                }
+            }
+        }
+        return directory;
+    }
+
+    FirmDemo firmDemo() throws IOException {
+        if (cells < 1 || cells > FirmDemo.MAX_CELLS) {
+            throw new IOException("--cells must be 1 to " + FirmDemo.MAX_CELLS + ", but is " + cells);
+        } else if (duration == null && (headless || !Screen.isPossible())) {
+            throw new IOException("a headless demo needs a duration: add --for 60s, for example");
+        }
+        for (final OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (!FIRM_OPTIONS.contains(option.longestName())) {
+                throw new IOException("--cells and " + option.longestName()
+                        + " cannot be combined: use ./lockstep init --cells, and edit its file");
+            }
+        }
+        return new FirmDemo(cells, emptyDirectory(), duration, seed, speed, report);
     }
 
     /** The NAME of the cell-NAME.conf to run. */

@@ -4,8 +4,10 @@ import com.typesafe.config.ConfigException;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.process.SettingsFile;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Firm;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,13 +43,22 @@ public abstract class DeploymentCommand implements Callable<Integer> {
         }
     }
 
+    /** For a command that works on one cell. */
     protected final Deployment deployment() {
+        return Deployment.load(file());
+    }
+
+    protected final List<Deployment> cells() {
+        return Firm.load(file()).cells();
+    }
+
+    private Path file() {
         final Path found = SettingsFile.orDefault(file);
         if (found == null) {
             throw new IllegalArgumentException("there is no deployment file. Create lockstep.conf with ./lockstep init,"
                     + " or name one with --config FILE or LOCKSTEP_CONFIG");
         }
-        return Deployment.load(found);
+        return found;
     }
 
     protected final void print(String line) {

@@ -7,8 +7,8 @@ import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.Release;
 import io.lockstep.gatewayingress.command.CellConfig;
-import io.lockstep.process.deployment.DeployedProcess;
-import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.FirmFile;
+import io.lockstep.process.deployment.Firm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -20,7 +20,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -46,6 +45,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  ./lockstep init",
             "  ./lockstep init cell --name prod --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --operators alice,bob",
+            "  ./lockstep init --cells majors,alts",
             "",
             "Exit codes: 0 created, 2 invalid options, or the files exist or cannot be written.",
             "More: ops/docs/deployment.md"
@@ -96,6 +96,14 @@ public final class InitMain implements Callable<Integer> {
     private @Nullable Path cell;
 
     @Option(
+            names = "--cells",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Several cells under firm-wide risk limits, each on the next " + Layout.PORTS
+                    + " ports; --name then names the firm.")
+    private List<String> cells = List.of();
+
+    @Option(
             names = "--zookeeper",
             paramLabel = "HOST:PORT",
             description = "Your ZooKeeper servers, separated by commas (default: none).")
@@ -121,7 +129,7 @@ public final class InitMain implements Callable<Integer> {
         return 2;
     }
 
-    private Deployment create(Path file, Path secrets) throws IOException {
+    private Firm create(Path file, Path secrets) throws IOException {
         for (final Path path : List.of(file, secrets)) {
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
                 throw new IOException(
@@ -129,28 +137,48 @@ public final class InitMain implements Callable<Integer> {
             }
         }
         final List<String> people = people();
-        final String text = text();
+        if (!cells.isEmpty() && cell != null) {
+            throw new IllegalArgumentException(
+                    "--cell and --cells cannot be combined: edit each cell's section afterwards");
+        }
+        final String text = cells.isEmpty()
+                ? text()
+                : new FirmTemplate(name, FirmTemplate.sideBySide(cells, hosts, basePort), dataDir, zookeeper).text();
         Files.createDirectories(directory.toAbsolutePath());
         Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
-        final Deployment deployment;
+        final Firm firm;
         try {
-            deployment = Deployment.load(file);
-            CellConfig.load(file, List.of());
+            firm = Firm.load(file);
+            firm.cells().forEach(each -> CellConfig.load(each.file(), List.of()));
         } catch (RuntimeException e) {
             Files.delete(file);
             throw e;
         }
+        createSecrets(firm, secrets, people);
+        return firm;
+    }
+
+    /** All cells of a file share them. */
+    public static void createSecrets(Firm firm, Path secrets, List<String> people) throws IOException {
         Files.createDirectory(
                 secrets, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        final List<String> principals = new ArrayList<>(people);
-        deployment.processes().stream()
+        final Set<String> principals = new LinkedHashSet<>(people);
+        firm.cells().stream()
+                .flatMap(each -> each.processes().stream())
                 .filter(process -> process.kind().hasIdOption())
                 .forEach(process -> principals.add(process.name()));
         principals.add("reader");
         for (final String principal : principals) {
             Principals.create(secrets.resolve(principal), List.of(principal));
         }
-        return deployment;
+    }
+
+    static String newIdentity() {
+        return CellIdentity.format(new SecureRandom().nextLong() | 1); // never CellIdentity.NONE
+    }
+
+    static Instant creationDeadline() {
+        return Instant.now().plus(CREATION_WINDOW).truncatedTo(ChronoUnit.SECONDS);
     }
 
     private List<String> people() {
@@ -167,7 +195,6 @@ public final class InitMain implements Callable<Integer> {
     }
 
     private String text() throws IOException {
-        final long identity = new SecureRandom().nextLong() | 1; // never CellIdentity.NONE
         return """
                 # This file describes the whole cell, and is the same on every machine. Its settings: ops/config/deployment.conf.
                 deployment {
@@ -189,8 +216,8 @@ public final class InitMain implements Callable<Integer> {
 
                 %s""".formatted(
                         ConfigUtil.quoteString(name),
-                        CellIdentity.format(identity),
-                        Instant.now().plus(CREATION_WINDOW).truncatedTo(ChronoUnit.SECONDS),
+                        newIdentity(),
+                        creationDeadline(),
                         ConfigUtil.quoteString(dataDir),
                         new Layout(hosts, basePort).text().indent(2).stripTrailing(),
                         ConfigUtil.quoteString(zookeeper),
@@ -199,17 +226,19 @@ public final class InitMain implements Callable<Integer> {
                                 : Files.readString(cell));
     }
 
-    private void printNextSteps(Deployment deployment) {
+    private void printNextSteps(Firm firm) {
         final PrintWriter out = spec.commandLine().getOut();
-        out.println("created " + deployment.file() + " and " + deployment.secrets());
-        for (final String host : deployment.hosts()) {
+        final Path file = FirmFile.withoutCell(firm.home().file());
+        out.println("created " + file + " and " + firm.home().secrets());
+        for (final String host : firm.home().hosts()) {
             out.println("  " + host + ": "
-                    + deployment.processes().stream()
-                            .filter(process -> process.host().equals(host))
-                            .map(DeployedProcess::name)
+                    + firm.cells().stream()
+                            .flatMap(each -> each.processes().stream()
+                                    .filter(process -> process.host().equals(host))
+                                    .map(each::qualifiedName))
                             .collect(Collectors.joining(", ")));
         }
-        final String up = "./lockstep up" + (directory.toString().isEmpty() ? "" : " --config " + deployment.file());
+        final String up = "./lockstep up" + (directory.toString().isEmpty() ? "" : " --config " + file);
         out.println(
                 hosts.size() == 1
                         ? "Start the cell within 24 hours: " + up

@@ -7,16 +7,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Where {@code init} places each process. On several machines, gateways and feeds are doubled, so that any one machine may fail. */
-record Layout(List<String> hosts, int basePort) {
-    static final int PORTS = 200;
+public record Layout(List<String> hosts, int basePort) {
+    public static final int PORTS = 200;
 
     private static final int MEMBER_PORTS = 10;
     private static final int VENUE = 100;
     private static final int FEED = 101;
     private static final int GATEWAY = 110;
     private static final int EDGE = 130;
+    private static final int RISK = 180;
 
-    Layout {
+    public Layout {
         hosts = hosts.stream().map(String::strip).map(HostPort::bracketed).toList();
         if (!Set.of(1, 3, 5).contains(hosts.size()) || Set.copyOf(hosts).size() < hosts.size()) {
             throw new IllegalArgumentException("--hosts takes one, three or five different machines, but got " + hosts);
@@ -34,6 +35,16 @@ record Layout(List<String> hosts, int basePort) {
 
     /** The lines of the section {@code deployment} that hold addresses. */
     String text() {
+        return cellText() + "edge = " + address(0, EDGE) + "\n";
+    }
+
+    /** The processes that serve all cells of a firm. */
+    String firmText() {
+        return "edge = %s\nrisk { 1 = %s, 2 = %s }\n"
+                .formatted(address(0, EDGE), address(1, RISK), address(2, RISK + 1));
+    }
+
+    String cellText() {
         final boolean isOneMachine = hosts.size() == 1;
         final String members = IntStream.range(0, Math.max(3, hosts.size()))
                 .mapToObj(id -> isOneMachine ? address(0, id * MEMBER_PORTS) : address(id, 0))
@@ -43,15 +54,13 @@ record Layout(List<String> hosts, int basePort) {
                 gateways { 1 = %s%s }
                 feeds { 1 = %s%s }
                 paper-venue = %s
-                edge = %s
                 """.formatted(
                         members,
                         address(0, GATEWAY),
                         isOneMachine ? "" : ", 2 = " + address(1, GATEWAY),
                         address(2, FEED),
                         isOneMachine ? "" : ", 2 = " + address(1, FEED),
-                        address(2, VENUE),
-                        address(0, EDGE));
+                        address(2, VENUE));
     }
 
     private String address(int machine, int portOffset) {

@@ -18,7 +18,8 @@ public enum NotSentCause {
     NOT_READY(15, "the gateway had not yet loaded the instrument"),
     KILL_FILE(16, "a kill file stopped it"),
     GATE_CLOSED(17, "the gateway's last check was breached"),
-    DISK_FULL(18, "the gateway's disk was nearly full");
+    DISK_FULL(18, "the gateway's disk was nearly full"),
+    FIRM_BUDGET(19, "the gateway found the firm's budget expired or used up");
 
     private static final NotSentCause[] ALL = values();
 
@@ -62,6 +63,7 @@ public enum NotSentCause {
             case DEADLINE_PASSED -> RejectReason.SEND_DEADLINE;
             case LEASE_CHANGED, SHUTDOWN, NOT_READY -> RejectReason.GATEWAY_FAILOVER;
             case KILL_FILE, GATE_CLOSED, DISK_FULL -> RejectReason.GATEWAY_BLOCKED;
+            case FIRM_BUDGET -> RejectReason.FIRM_EXPOSURE;
         };
     }
 }

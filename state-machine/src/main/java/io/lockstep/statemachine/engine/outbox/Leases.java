@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.budget.Budget;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.time.EngineClock;
@@ -33,6 +34,7 @@ public final class Leases {
     private final Slots<Shard> shards;
     private final SyntheticOrders orders;
     private final Outbox outbox;
+    private final Budget budget;
     private final Levels levels;
     private final Outputs out;
     private final Listener listener;
@@ -44,6 +46,7 @@ public final class Leases {
             Slots<Shard> shards,
             SyntheticOrders orders,
             Outbox outbox,
+            Budget budget,
             Levels levels,
             Outputs out,
             Listener listener) {
@@ -54,6 +57,7 @@ public final class Leases {
         this.shards = shards;
         this.orders = orders;
         this.outbox = outbox;
+        this.budget = budget;
         this.out = out;
         this.listener = listener;
     }
@@ -83,6 +87,7 @@ public final class Leases {
         recordEnvironment(account, environment);
         out.leaseChanged(account);
         out.leaseGranted(account, onBook(account, false));
+        sendBudget(account);
         tellShards(account);
         onBook(account, true);
         outbox.resume(account, 0);
@@ -110,7 +115,15 @@ public final class Leases {
         acknowledge(account, acknowledgedSequence);
         recordEnvironment(account, environment);
         out.leaseRenewed(account);
+        sendBudget(account);
         return RejectReason.NONE;
+    }
+
+    /** Repeated with each renewal, because a message to a gateway can be lost. */
+    private void sendBudget(Account account) {
+        if (budget.isInUse()) {
+            out.leaseBudget(account, budget);
+        }
     }
 
     /** A gateway of an older build reports nothing, and must not make a live account look harmless. */

@@ -32,7 +32,10 @@ public enum Check {
     MARGIN("the margin needed is within the equity and the limit"),
     LIQUIDATION_DISTANCE("no position is closer to liquidation than the limit"),
     FUNDS("the allocated funds are enough"),
-    MARGIN_KNOWN("the venue's leverage, brackets and wallet balance are known, as a margin limit requires");
+    MARGIN_KNOWN("the venue's leverage, brackets and wallet balance are known, as a margin limit requires"),
+    FIRM_BUDGET("the firm's risk service has granted a budget for the account, and it has not expired"),
+    FIRM_LOSS("the cell's daily loss is below its share of the firm's limit"),
+    FIRM_EXPOSURE("exposure in the asset, or at the venue, is within the cell's share of the firm's limit");
 
     private final String meaning;
 
@@ -43,5 +46,9 @@ public enum Check {
     /** What must hold, in one line for people. */
     public String meaning() {
         return meaning;
+    }
+
+    public boolean concernsBudget() {
+        return this == FIRM_BUDGET || this == FIRM_LOSS || this == FIRM_EXPOSURE;
     }
 }

@@ -43,7 +43,8 @@ public final class LimitValidator {
         if (limit == RiskLimit.MARGIN_USE_PPM || limit == RiskLimit.LIQUIDATION_DISTANCE_PPM) {
             return checkMargin(scope);
         }
-        if (limit == RiskLimit.DIFFERENCE_UNITS && scope.kind() != Scope.ACCOUNT) {
+        if ((limit == RiskLimit.DIFFERENCE_UNITS && scope.kind() != Scope.ACCOUNT)
+                || (limit == RiskLimit.BUDGET_LIFETIME_NS && scope.kind() != Scope.TOTAL)) {
             return RejectReason.LIMIT_NOT_APPLICABLE;
         }
         return sumsShards(limit) && !hasOneUnit(scope) ? RejectReason.MIXED_ASSETS : RejectReason.NONE;

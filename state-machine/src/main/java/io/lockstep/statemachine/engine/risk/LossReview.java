@@ -46,9 +46,11 @@ public final class LossReview {
         }
     }
 
-    /** Whether a limit is one on losses. */
+    /** Whether a limit needs the review: a budget includes a limit on losses. */
     public static boolean isReviewed(RiskLimit limit) {
-        return limit == RiskLimit.DAILY_LOSS_UNITS || limit == RiskLimit.DRAWDOWN_UNITS;
+        return limit == RiskLimit.DAILY_LOSS_UNITS
+                || limit == RiskLimit.DRAWDOWN_UNITS
+                || limit == RiskLimit.BUDGET_LIFETIME_NS;
     }
 
     /** The timer. */
@@ -67,7 +69,9 @@ public final class LossReview {
 
     private void review(RiskScope scope) {
         final RiskLimits limits = scope.limits();
-        if (!limits.has(RiskLimit.DAILY_LOSS_UNITS) && !limits.has(RiskLimit.DRAWDOWN_UNITS)) {
+        if (!limits.has(RiskLimit.DAILY_LOSS_UNITS)
+                && !limits.has(RiskLimit.DRAWDOWN_UNITS)
+                && !limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
             return;
         }
         final long profit = portfolio.profitUnits(scope, levels.has(Behaviour.LOSSES_AT_LAST_PRICES));
@@ -79,6 +83,9 @@ public final class LossReview {
         final long dayStart = isFirst || today != scope.day() ? profit : scope.dayStartUnits();
         final long peak = isFirst ? profit : Math.max(profit, scope.peakUnits());
         scope.restoreProfit(today, dayStart, peak);
+        if (limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
+            scopes.budget().setLossUnits(dayStart - profit);
+        }
         if (exceeds(limits, RiskLimit.DAILY_LOSS_UNITS, dayStart, profit)) {
             halt(scope, StateCause.DAILY_LOSS);
         } else if (exceeds(limits, RiskLimit.DRAWDOWN_UNITS, peak, profit)) {

@@ -3,6 +3,8 @@ package io.lockstep.statemachine.engine.risk;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.budget.Budget;
+import io.lockstep.statemachine.engine.budget.BudgetUse;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -98,5 +100,9 @@ public final class Portfolio {
             }
         }
         return sum;
+    }
+
+    BudgetUse useOf(Budget budget) {
+        return new BudgetUse(shards, valuation, budget);
     }
 }

@@ -27,6 +27,7 @@ public final class RiskEngine {
     private final Levels levels;
     private final Checks checks;
     private final VenueFilters venueFilters;
+    private final BudgetChecks budgetChecks;
     private final CheckedOrder order = new CheckedOrder();
 
     public RiskEngine(EngineClock clock, RiskScopes scopes, Portfolio portfolio, Margins margins, Levels levels) {
@@ -35,6 +36,7 @@ public final class RiskEngine {
         this.levels = levels;
         checks = new Checks();
         venueFilters = new VenueFilters(levels, checks);
+        budgetChecks = new BudgetChecks(clock, scopes.budget(), portfolio.useOf(scopes.budget()), checks);
         scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, checks);
     }
 
@@ -140,6 +142,8 @@ public final class RiskEngine {
             return RejectReason.REDUCING;
         } else if (shard.lacksLivePrices()) {
             return RejectReason.PRICES_NOT_LIVE;
+        } else if (!budgetChecks.isValidFor(shard)) {
+            return RejectReason.NO_BUDGET;
         }
         return shard.inDoubt() == 0 ? RejectReason.NONE : RejectReason.SHARD_IN_DOUBT;
     }
@@ -207,7 +211,7 @@ public final class RiskEngine {
             return RejectReason.PRICES_NOT_LIVE;
         }
         return checks.show(Check.IN_DOUBT, shard.inDoubt(), 0, reduces || shard.inDoubt() == 0)
-                ? RejectReason.NONE
+                ? budgetChecks.checkAttempt(order)
                 : RejectReason.SHARD_IN_DOUBT;
     }
 
@@ -303,6 +307,7 @@ public final class RiskEngine {
         if (!checks.show(Check.POSITION, reached, most, reached != Money.OVERFLOW && reached <= most)) {
             return RejectReason.POSITION_LIMIT;
         }
-        return scopeChecks.check(order);
+        final RejectReason reason = scopeChecks.check(order);
+        return reason == RejectReason.NONE ? budgetChecks.checkExposure(order) : reason;
     }
 }

@@ -25,7 +25,9 @@ public enum RiskLimit {
     MARGIN_USE_PPM(false, "initial margin of positions and orders, as part of the equity"),
     LIQUIDATION_DISTANCE_PPM(true, "least distance to the liquidation price after an order, as part of the mark price"),
     FUNDS_UNITS(false, "allocated funds: most gross exposure divided by leverage"),
-    DIFFERENCE_UNITS(false, "accounts only: tolerance of the settlement asset; for other assets at most 0.00001");
+    DIFFERENCE_UNITS(false, "accounts only: tolerance of the settlement asset; for other assets at most 0.00001"),
+    BUDGET_LIFETIME_NS(
+            false, "whole cell only: new risk needs a budget from the firm's risk service, which lasts this long");
 
     /** In place of a value: no limit. */
     public static final long NONE = -1;

@@ -2,12 +2,14 @@ package io.lockstep.statemachine.engine.risk;
 
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.budget.Budget;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import org.jspecify.annotations.Nullable;
 
 /** The scopes there are: one in all, one per account, strategy and shard, and one of the operators' own orders. */
 public final class RiskScopes {
     private final RiskScope total = new RiskScope(Scope.TOTAL, 0);
+    private final Budget budget = new Budget(total.limits());
     private final RiskScope operators = new RiskScope(Scope.STRATEGY, SyntheticOrder.NO_STRATEGY);
     private final Slots<RiskScope> accounts = new Slots<>();
     private final Slots<RiskScope> strategies = new Slots<>();
@@ -21,6 +23,11 @@ public final class RiskScopes {
 
     public RiskScope total() {
         return total;
+    }
+
+    /** The cell's share of the firm's limits. */
+    public Budget budget() {
+        return budget;
     }
 
     /** An account, strategy or shard was defined; to do it again changes nothing. */

@@ -51,7 +51,8 @@ public final class Valuation {
         return inReporting(assetId, units, false);
     }
 
-    private long inReporting(int assetId, long units, boolean atAnyAge) {
+    /** @param atAnyAge whether the last price counts, however old, if there is no fresh one */
+    public long inReporting(int assetId, long units, boolean atAnyAge) {
         if (reportingAssetId == Assets.NONE || assetId == reportingAssetId || units == 0 || units == Money.OVERFLOW) {
             return units;
         }
@@ -101,18 +102,25 @@ public final class Valuation {
 
     /** What a shard's lots are worth: long is positive, also where inverse. */
     public long exposure(Shard shard, long lots) {
+        return exposure(shard, lots, false);
+    }
+
+    /** @param atAnyAge whether the last price counts, however old, if there is no fresh one */
+    public long exposure(Shard shard, long lots, boolean atAnyAge) {
         if (lots == 0) {
             return 0;
         }
         final Instrument instrument = shard.instrument();
-        final long ticks = ticks(shard.book(), false);
+        final long ticks = ticks(shard.book(), atAnyAge);
         final long units = Money.multiply(lots, instrument.unitsPerLot());
         if (ticks == 0 || units == Money.OVERFLOW) {
             return Money.OVERFLOW;
         }
         final long value = instrument.valueUnits(ticks, units);
         return inReporting(
-                instrument.settleAssetId(), instrument.kind().isInverse() && value != Money.OVERFLOW ? -value : value);
+                instrument.settleAssetId(),
+                instrument.kind().isInverse() && value != Money.OVERFLOW ? -value : value,
+                atAnyAge);
     }
 
     /** What a shard has at most, with its working orders on a side and some lots more; signed. */

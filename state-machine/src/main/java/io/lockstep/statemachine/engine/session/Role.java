@@ -11,5 +11,7 @@ public enum Role {
     /** Reports of a member's own state. */
     MEMBER,
     /** Nothing: it only reads the log from a member's archive. */
-    READER
+    READER,
+    /** Budgets. */
+    RISK
 }

@@ -1,7 +1,7 @@
 // @ts-check
 import { scopeName } from '../format.js';
 import { html } from '../lib.js';
-import { cell, changed } from '../live.js';
+import { cell, changed, inCell } from '../live.js';
 import { Choice, Fetched, Fills, Panel, Select } from '../parts.js';
 import { OrderTable } from './orders.js';
 
@@ -55,7 +55,7 @@ function results(rows, problem) {
   const paging = html`<button class="small" onClick=${() => turnTo([])}>Refresh</button>
     <button class="small" disabled=${view.cursors.length === 0} onClick=${() => turnTo(view.cursors.slice(0, -1))}>Newer</button>
     <button class="small" disabled=${!last} onClick=${() => last && turnTo([...view.cursors, 'at' in last ? last.at : String(last.id)])}>Older</button>
-    <a href="/v1/${view.list}.csv?${query()}" download>Export CSV</a>`;
+    <a href=${inCell(`/v1/${view.list}.csv?${query()}`)} download>Export CSV</a>`;
   return html`<${Panel} title=${isFills ? 'Fill history' : 'Order history'} value=${rows} problem=${problem} isEmpty=${rows?.length === 0} why="Nothing matches the filter." actions=${paging}>
     ${isFills ? html`<${Fills} fills=${rows?.flatMap((row) => ('data' in row ? [row.data] : []))} />` : html`<${OrderTable} orders=${rows} />`}
   <//>`;

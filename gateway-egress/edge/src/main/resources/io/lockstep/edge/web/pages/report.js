@@ -2,7 +2,7 @@
 import { PnlChart } from '../curve.js';
 import { amount, dateTime, exact, label, percent, sign, sourceOf, sum } from '../format.js';
 import { html } from '../lib.js';
-import { cell } from '../live.js';
+import { cell, inCell } from '../live.js';
 import { Figure, Panel, Profit } from '../parts.js';
 import { StatementPanel } from './statement.js';
 
@@ -48,7 +48,7 @@ export function Page() {
   const of = (/** @type {string} */ asset, /** @type {'profit' | 'closed' | 'open' | 'fees' | 'funding'} */ part) =>
     sum(rows.filter((row) => row.asset === asset).map((row) => row[part]));
   return html`<div class="title"><h2>Report</h2><p>${report && html`From ${dateTime(report.data.since)} to ${dateTime(report.time)}, log position ${exact(report.position)}.`}</p>
-      <button class="small" onClick=${() => print()}>Print</button><a href="/v1/report" download="report.json">Download JSON</a></div>
+      <button class="small" onClick=${() => print()}>Print</button><a href=${inCell('/v1/report')} download="report.json">Download JSON</a></div>
     <dl class="figures precise">${assets.map((asset) => html`
       <${Figure} label="Total PnL" hint=${asset} class="main">${exact(of(asset, 'profit'))}<//>
       <${Figure} label="Realised PnL" hint="before fees">${exact(of(asset, 'closed'))}<//>

@@ -1,7 +1,7 @@
 // @ts-check
 import { exact, sourceOf } from '../format.js';
 import { html } from '../lib.js';
-import { call, cell, changed, explain } from '../live.js';
+import { call, cell, changed, explain, inCell } from '../live.js';
 import { Figure, Panel, Profit, Select } from '../parts.js';
 
 /**
@@ -44,9 +44,9 @@ function Summary({ statement, query }) {
       <${Figure} label="Closed trades" hint="win rate ${percent(statement.winRate)}">${exact(String(statement.trades))}<//>
     </dl>
     ${statement.notes.map((text) => html`<p class="dim" key=${text}>Note: ${text}.</p>`)}
-    <p class="downloads"><a href="/v1/statement.html?${query}" target="_blank">Open the full statement</a>
-      <a href="/v1/statement.html?${query}" download="statement.html">HTML</a><a href="/v1/statement?${query}" download="statement.json">JSON</a>
-      <span class="dim">CSV:</span>${TABLES.map((table) => html`<a key=${table} href="/v1/statement.csv?table=${table}&${query}" download>${table}</a>`)}</p>`;
+    <p class="downloads"><a href=${inCell(`/v1/statement.html?${query}`)} target="_blank">Open the full statement</a>
+      <a href=${inCell(`/v1/statement.html?${query}`)} download="statement.html">HTML</a><a href=${inCell(`/v1/statement?${query}`)} download="statement.json">JSON</a>
+      <span class="dim">CSV:</span>${TABLES.map((table) => html`<a key=${table} href=${inCell(`/v1/statement.csv?table=${table}&${query}`)} download>${table}</a>`)}</p>`;
 }
 
 /** @param {{label: string, name: 'strategy' | 'account' | 'asset', all: string, values: string[], text?: (value: string) => string}} props */

@@ -57,4 +57,13 @@ public final class Doctor {
         }
         return findings;
     }
+
+    /** The same for all cells of a file. */
+    public static Findings examine(List<Deployment> cells, boolean includesCell) throws IOException {
+        final Findings all = new Findings();
+        for (final Deployment cell : cells) {
+            all.addAll(examine(cell, includesCell), cells.size() > 1 ? cell.name() + ": " : "");
+        }
+        return all;
+    }
 }

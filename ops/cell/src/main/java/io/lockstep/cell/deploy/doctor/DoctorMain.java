@@ -32,7 +32,7 @@ public final class DoctorMain extends DeploymentCommand {
 
     @Override
     protected int run() throws IOException {
-        final Findings findings = Doctor.examine(deployment(), true);
+        final Findings findings = Doctor.examine(cells(), true);
         if (isJson) {
             print(JsonOutput.of(Map.of("findings", findings.all())));
         } else {

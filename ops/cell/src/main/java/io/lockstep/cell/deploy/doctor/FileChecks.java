@@ -4,13 +4,16 @@ import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Principals;
 import io.lockstep.edge.EdgeConfig;
+import io.lockstep.firmrisk.RiskConfig;
 import io.lockstep.gatewayegress.GatewayConfig;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedConfig;
 import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.FirmFile;
 import io.lockstep.process.SettingsFile;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.LocalHost;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.venue.VenueConfig;
@@ -45,6 +48,7 @@ final class FileChecks {
         final Set<String> errors = new LinkedHashSet<>();
         file.sections().forEach(section -> attempt(() -> ConfigFiles.requireKnownSettings(section, file), errors));
         attempt(() -> CellConfig.load(deployment.file(), List.of()), errors);
+        attempt(() -> Firm.load(FirmFile.withoutCell(deployment.file())).requireDisjointCells(), errors);
         deployment.local().forEach(process -> attempt(() -> load(process), errors));
         errors.forEach(error -> findings.fail(SETTINGS, error, "correct " + deployment.file()));
         findings.otherwiseOk(SETTINGS, deployment.file() + " is valid");
@@ -69,6 +73,7 @@ final class FileChecks {
             case FEED -> FeedConfig.load(file, List.of("source-id=" + process.id(), egress));
             case VENUE -> VenueConfig.load(file, List.of());
             case EDGE -> EdgeConfig.load(file, List.of(egress));
+            case RISK -> RiskConfig.load(file, List.of("id=" + process.id(), egress));
             case OFFSITE -> ConfigFiles.load(process.kind().section(), file, List.of());
             case CONNECT -> ConfigFiles.load(process.kind().section(), file, List.of(egress));
         }

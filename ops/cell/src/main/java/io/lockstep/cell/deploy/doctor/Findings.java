@@ -38,6 +38,11 @@ public final class Findings {
         }
     }
 
+    void addAll(Findings other, String prefix) {
+        other.all.forEach(
+                each -> all.add(new Finding(each.check(), each.level(), prefix + each.message(), each.remedy())));
+    }
+
     public List<Finding> all() {
         return List.copyOf(all);
     }

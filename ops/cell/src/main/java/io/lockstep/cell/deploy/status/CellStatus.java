@@ -125,6 +125,7 @@ public record CellStatus(
                 count(status.path("books"), "phase", "SYNCED") + " of "
                         + status.path("books").size() + " books in sync";
             case CONNECT -> String.join(", ", status.path("connectors").findValuesAsText("name"));
+            case RISK -> status.path("active").asBoolean() ? "active" : "standby";
             case VENUE, EDGE -> "";
         };
     }

@@ -6,6 +6,7 @@ import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.deployment.Deployment;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine;
@@ -48,25 +49,38 @@ public final class StatusMain extends DeploymentCommand {
         System.exit(new CommandLine(new StatusMain()).execute(args));
     }
 
+    /** The JSON of a file with several cells. */
+    private record FirmState(String name, boolean ready, List<CellStatus> cells) {}
+
     @Override
     protected int run() {
-        final Deployment deployment = deployment();
+        final List<Deployment> cells = cells();
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
-        try (StatusClient client = new StatusClient(deployment)) {
-            CellStatus status = CellStatus.query(deployment, client);
+        final List<CellStatus> all =
+                cells.stream().map(cell -> await(cell, deadlineNs)).toList();
+        if (isJson) {
+            final boolean isReady = all.stream().allMatch(CellStatus::ready);
+            print(JsonOutput.of(
+                    all.size() == 1
+                            ? all.getFirst()
+                            : new FirmState(cells.getFirst().firmName(), isReady, all)));
+        } else {
+            all.forEach(status -> status.print(this::print));
+            if (!all.stream().allMatch(CellStatus::processesReady)) {
+                print("To find the cause, run ./lockstep doctor on the machine of a process that is not ready.");
+            }
+        }
+        return all.stream().allMatch(this::isSatisfied) ? 0 : 1;
+    }
+
+    private CellStatus await(Deployment cell, long deadlineNs) {
+        try (StatusClient client = new StatusClient(cell)) {
+            CellStatus status = CellStatus.query(cell, client);
             while (!isSatisfied(status) && System.nanoTime() - deadlineNs < 0) {
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
-                status = CellStatus.query(deployment, client);
+                status = CellStatus.query(cell, client);
             }
-            if (isJson) {
-                print(JsonOutput.of(status));
-            } else {
-                status.print(this::print);
-                if (!status.processesReady()) {
-                    print("To find the cause, run ./lockstep doctor on the machine of a process that is not ready.");
-                }
-            }
-            return isSatisfied(status) ? 0 : 1;
+            return status;
         }
     }
 }

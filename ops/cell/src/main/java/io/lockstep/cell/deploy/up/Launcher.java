@@ -25,11 +25,16 @@ public record Launcher(Deployment deployment) {
     }
 
     List<String> of(DeployedProcess process) {
-        final List<String> arguments = new ArrayList<>(
-                List.of(process.kind().command(), "--config", deployment.file().toString()));
+        return lockstep(arguments(process));
+    }
+
+    /** The subcommand and its options. */
+    public List<String> arguments(DeployedProcess process) {
+        final List<String> arguments = new ArrayList<>(List.of(
+                process.kind().command(), "--config", deployment.fileOf(process).toString()));
         arguments.addAll(
                 switch (process.kind()) {
-                    case MEMBER, FEED, GATEWAY -> List.of("--id", Integer.toString(process.id()));
+                    case MEMBER, FEED, GATEWAY, RISK -> List.of("--id", Integer.toString(process.id()));
                     case BACKUP ->
                         List.of(
                                 "--follow",
@@ -39,7 +44,7 @@ public record Launcher(Deployment deployment) {
                         List.of("--set", "http-port=" + process.status().port());
                     case VENUE, OFFSITE, EDGE -> List.<String>of();
                 });
-        return lockstep(arguments);
+        return arguments;
     }
 
     List<String> applyIfNew() {

@@ -52,7 +52,7 @@ final class Supervisor implements AutoCloseable {
                                     .directory(launcher.workingDirectory().toFile()),
                             PidFile.of(deployment, process),
                             new LogFile(logs.resolve(process.name() + ".log"), MAX_LOG_LENGTH),
-                            line -> lines.accept("%-9s | %s".formatted(process.name(), line))));
+                            line -> lines.accept("%-9s | %s".formatted(deployment.qualifiedName(process), line))));
         }
     }
 

@@ -59,19 +59,19 @@ public final class SystemdUnits {
         deployment = launcher.deployment();
     }
 
-    public static String name(DeployedProcess process) {
-        return "lockstep-" + process.name() + ".service";
+    public static String name(Deployment deployment, DeployedProcess process) {
+        return "lockstep-" + deployment.qualifiedName(process) + ".service";
     }
 
     String text(DeployedProcess process) {
         final String earlier = deployment.local().stream()
                 .filter(other -> other.kind().compareTo(process.kind()) < 0)
-                .map(other -> " " + name(other))
+                .map(other -> " " + name(launcher.deployment(), other))
                 .collect(Collectors.joining());
         final String coldDir = ConfigFiles.loadFor(ProcessKind.BACKUP, deployment.file(), List.of())
                 .getString("retain.cold-dir");
         return TEMPLATE.formatted(
-                name(process),
+                name(launcher.deployment(), process),
                 process.name(),
                 earlier,
                 user,
@@ -108,8 +108,9 @@ public final class SystemdUnits {
         }
         final List<String> enable = new ArrayList<>(List.of("systemctl", "enable", "--now"));
         for (final DeployedProcess process : deployment.local()) {
-            lines.accept("wrote " + Files.writeString(unitDirectory.resolve(name(process)), text(process)));
-            enable.add(name(process));
+            lines.accept("wrote "
+                    + Files.writeString(unitDirectory.resolve(name(launcher.deployment(), process)), text(process)));
+            enable.add(name(launcher.deployment(), process));
         }
         shell.require(List.of("systemctl", "daemon-reload"));
         shell.require(enable);

@@ -5,13 +5,18 @@ import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.Findings;
 import io.lockstep.codecs.Release;
+import io.lockstep.process.FirmFile;
 import io.lockstep.process.deployment.Deployment;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -60,40 +65,64 @@ public final class UpMain extends DeploymentCommand {
         if (user != null && !usesSystemd) {
             throw new IllegalArgumentException("--user applies only with --systemd");
         }
-        final Deployment deployment = deployment();
-        if (deployment.local().isEmpty()) {
-            throw new IllegalArgumentException(deployment.file() + " places processes on " + deployment.hosts()
-                    + ", and none of these is an address of this machine");
+        final List<Deployment> all = cells();
+        final List<Deployment> cells =
+                all.stream().filter(cell -> !cell.local().isEmpty()).toList();
+        if (cells.isEmpty()) {
+            throw new IllegalArgumentException(
+                    FirmFile.withoutCell(all.getFirst().file()) + " places processes on "
+                            + all.stream()
+                                    .flatMap(cell -> cell.hosts().stream())
+                                    .distinct()
+                                    .toList()
+                            + ", and none of these is an address of this machine");
         }
-        final Findings findings = Doctor.examine(deployment, false);
+        final Findings findings = Doctor.examine(cells, false);
         findings.print(Findings.Level.WARN, this::print);
         if (findings.hasFailure()) {
             throw new IllegalArgumentException("nothing was started, because a check failed");
         }
-        final Launcher launcher = new Launcher(deployment);
-        return usesSystemd ? install(launcher) : supervise(launcher);
+        final List<Launcher> launchers = cells.stream().map(Launcher::new).toList();
+        return usesSystemd ? install(launchers) : supervise(launchers);
     }
 
-    private int install(Launcher launcher) throws IOException {
-        new SystemdUnits(launcher, user == null ? "lockstep" : user)
-                .install(UNIT_DIRECTORY, Shell.withTimeout(SYSTEMD_TIMEOUT), this::print);
+    private int install(List<Launcher> launchers) throws IOException {
+        for (final Launcher launcher : launchers) {
+            new SystemdUnits(launcher, user == null ? "lockstep" : user)
+                    .install(UNIT_DIRECTORY, Shell.withTimeout(SYSTEMD_TIMEOUT), this::print);
+        }
         print("waiting for all machines. Ctrl-C ends the wait, and the services keep running");
         final long deadlineNs = System.nanoTime() + SYSTEMD_TIMEOUT.toNanos();
-        if (!new CellStartup(launcher, this::print).await(() -> System.nanoTime() - deadlineNs > 0)) {
-            print("the cell is not ready yet. Run this command again once all machines are started");
+        for (final Launcher launcher : launchers) {
+            if (!new CellStartup(launcher, this::print).await(() -> System.nanoTime() - deadlineNs > 0)) {
+                print("the cell is not ready yet. Run this command again once all machines are started");
+            }
         }
         return 0;
     }
 
-    private int supervise(Launcher launcher) throws IOException {
+    private int supervise(List<Launcher> launchers) throws IOException {
         final AtomicBoolean isStopping = new AtomicBoolean();
+        final List<Supervisor> supervisors = new ArrayList<>();
         try (ShutdownSignalBarrier _ = new ShutdownSignalBarrier(() -> isStopping.set(true));
-                Supervisor supervisor = new Supervisor(launcher, this::print)) {
-            Thread.ofPlatform().daemon().start(() -> new CellStartup(launcher, this::print).await(isStopping::get));
-            while (!isStopping.get() && supervisor.poll()) {
+                Closeable _ = () -> CloseHelper.closeAll(supervisors)) {
+            for (final Launcher launcher : launchers) {
+                supervisors.add(new Supervisor(launcher, this::print));
+                Thread.ofPlatform().daemon().start(() -> new CellStartup(launcher, this::print).await(isStopping::get));
+            }
+            while (!isStopping.get() && pollAll(supervisors)) {
                 LockSupport.parkNanos(POLL_NS);
             }
             return isStopping.get() ? 0 : 2;
         }
+    }
+
+    /** @return false if no process is left to run */
+    private static boolean pollAll(List<Supervisor> supervisors) {
+        boolean isAnyLeft = false;
+        for (final Supervisor supervisor : supervisors) {
+            isAnyLeft |= supervisor.poll();
+        }
+        return isAnyLeft;
     }
 }

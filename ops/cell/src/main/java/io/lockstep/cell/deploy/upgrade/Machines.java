@@ -88,7 +88,7 @@ final class Machines implements Platform {
         if (!process.isLocal() || !"root".equals(System.getProperty("user.name"))) {
             command.addAll(List.of("sudo", "-n"));
         }
-        command.addAll(List.of("systemctl", "restart", SystemdUnits.name(process)));
+        command.addAll(List.of("systemctl", "restart", SystemdUnits.name(deployment, process)));
         try {
             shell.require(command);
         } catch (IOException e) {

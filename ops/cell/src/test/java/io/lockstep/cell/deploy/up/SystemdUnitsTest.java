@@ -29,8 +29,9 @@ final class SystemdUnitsTest {
         final SystemdUnits units = new SystemdUnits(new Launcher(deployment), "lockstep");
         final List<String> command = new ArrayList<>(List.of(analyze.toString(), "verify", "--man=no"));
         for (final DeployedProcess process : deployment.local()) {
-            command.add(Files.writeString(directory.resolve(SystemdUnits.name(process)), units.text(process))
-                    .toString());
+            command.add(
+                    Files.writeString(directory.resolve(SystemdUnits.name(deployment, process)), units.text(process))
+                            .toString());
         }
         // An unknown or invalid directive is only a warning on standard error.
         command.addAll(0, List.of("sh", "-c", "\"$@\" 2>&1", "sh"));
