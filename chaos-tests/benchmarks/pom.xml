@@ -41,6 +41,17 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.ta4j</groupId><artifactId>ta4j-core</artifactId></dependency>
+    <!-- The peer of bench orders. Its threads, thread affinity and journal are not used. -->
+    <dependency>
+      <groupId>exchange.core2</groupId><artifactId>exchange-core</artifactId><version>0.5.3</version>
+      <exclusions>
+        <exclusion><groupId>net.openhft</groupId><artifactId>affinity</artifactId></exclusion>
+        <exclusion><groupId>net.openhft</groupId><artifactId>chronicle-threads</artifactId></exclusion>
+        <exclusion><groupId>net.openhft</groupId><artifactId>compiler</artifactId></exclusion>
+        <exclusion><groupId>org.lz4</groupId><artifactId>lz4-java</artifactId></exclusion>
+        <exclusion><groupId>org.jetbrains</groupId><artifactId>annotations</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>

@@ -3,6 +3,7 @@ package io.lockstep.benchmarks;
 import io.lockstep.benchmarks.backtest.BacktestCommand;
 import io.lockstep.benchmarks.cell.CellCommand;
 import io.lockstep.benchmarks.cell.FailoverCommand;
+import io.lockstep.benchmarks.cell.ScaleCommand;
 import io.lockstep.benchmarks.cluster.ClusterCommand;
 import io.lockstep.benchmarks.cluster.DurabilityCommand;
 import io.lockstep.benchmarks.cluster.SnapshotCommand;
@@ -10,6 +11,7 @@ import io.lockstep.benchmarks.connect.ConnectCommand;
 import io.lockstep.benchmarks.data.DataCommand;
 import io.lockstep.benchmarks.data.FeedCommand;
 import io.lockstep.benchmarks.engine.EngineCommand;
+import io.lockstep.benchmarks.engine.OrdersCommand;
 import io.lockstep.benchmarks.python.PythonCommand;
 import io.lockstep.benchmarks.replay.ReplayCommand;
 import io.lockstep.benchmarks.venue.GatewayCommand;
@@ -31,7 +33,9 @@ import picocli.CommandLine.Command;
         },
         subcommands = {
             EngineCommand.class,
+            OrdersCommand.class,
             CellCommand.class,
+            ScaleCommand.class,
             ClusterCommand.class,
             SnapshotCommand.class,
             ReplayCommand.class,

@@ -161,6 +161,25 @@ final class BenchSmokeTest {
                 .allSatisfy((name, figure) -> assertThat(figure).isPositive());
     }
 
+    /** The exit code is part of it: the audit of all four accounts was clean. */
+    @Test
+    @Timeout(value = 180, unit = TimeUnit.SECONDS)
+    void shouldMeasureScale() {
+        final Map<String, Double> figures = run("scale", "--quick", "--json");
+
+        assertThat(figures).containsKeys("scale.sustainedInputsPerSecond", "scale.at500.conflatedPerSecond");
+        assertThat(figures.get("scale.at500.logBytesPerInput")).isPositive();
+        assertThat(figures.get("scale.at500.node.residentMegabytes")).isPositive();
+    }
+
+    @Test
+    @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    void shouldCompareOrderThroughput() {
+        assertThat(run("orders", "--quick", "--json"))
+                .containsKeys("orders.lockstep", "orders.exchangeCore", "orders.ratio")
+                .allSatisfy((name, figure) -> assertThat(figure).isPositive());
+    }
+
     /** Every line of the output must be a figure. */
     private static Map<String, Double> run(String... arguments) {
         final StringWriter out = new StringWriter();

@@ -134,8 +134,7 @@ public final class Cell implements AutoCloseable {
         own = plan.own();
         final CellInstruments market =
                 CellInstruments.of(plan.market().source(), CellFiles.load(plan.strategy(), this.directory));
-        arguments = new CellArguments(
-                this.directory, addresses, VenueAccess.in(this.directory.resolve("keys"), market.exchange()), plan);
+        arguments = CellArguments.of(this.directory, addresses, plan, market);
         final CellInstruments instruments = own == null ? market : own.in(market);
         Files.writeString(cellFile(), instruments.cellConf());
         for (int id = 0; id < MEMBERS; id++) {

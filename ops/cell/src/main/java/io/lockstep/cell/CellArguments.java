@@ -1,11 +1,19 @@
 package io.lockstep.cell;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What each process of a cell is started with. */
-record CellArguments(Path directory, CellAddresses addresses, VenueAccess access, Cell.Plan plan) {
+record CellArguments(Path directory, CellAddresses addresses, VenueAccess access, Cell.Plan plan, int accounts) {
+    /** Creates the venue's key in the directory, if it has none. */
+    static CellArguments of(Path directory, CellAddresses addresses, Cell.Plan plan, CellInstruments market)
+            throws IOException {
+        final VenueAccess access = VenueAccess.in(directory.resolve("keys"), market.exchange());
+        return new CellArguments(directory, addresses, access, plan, market.accounts());
+    }
+
     private static List<String> set(List<String> settings) {
         final List<String> arguments = new ArrayList<>();
         settings.forEach(setting -> arguments.addAll(List.of("--set", setting)));
@@ -46,7 +54,10 @@ record CellArguments(Path directory, CellAddresses addresses, VenueAccess access
                 "--start",
                 "listener"));
         arguments.addAll(set(List.of(
-                "host=" + host("venue"), access.venueSetting(), httpHost("venue"), httpPort(CellPorts.VENUE_STATUS))));
+                "host=" + host("venue"),
+                access.venueSetting(accounts),
+                httpHost("venue"),
+                httpPort(CellPorts.VENUE_STATUS))));
         arguments.addAll(set(plan.venueSettings()));
         return arguments;
     }
@@ -77,7 +88,7 @@ record CellArguments(Path directory, CellAddresses addresses, VenueAccess access
                 directory.resolve(name).toString()));
         arguments.addAll(set(List.of(
                 "absence-margin=1s",
-                access.gatewaySetting(),
+                access.gatewaySetting(accounts),
                 members(),
                 principals(),
                 egressHost(name),

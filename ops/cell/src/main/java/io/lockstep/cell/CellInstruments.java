@@ -72,6 +72,11 @@ record CellInstruments(CellConfig cell, List<CellConfig.Instrument> instruments)
                 .toList();
     }
 
+    /** The number of accounts that its gateway serves: the two standard ones, and any further ones of its shards. */
+    int accounts() {
+        return cell.shards().stream().mapToInt(shard -> shard.accountId() + 1).reduce(2, Math::max);
+    }
+
     /** The shards whose instruments the source has. */
     List<Integer> shardIds() {
         return cell.shards().stream()

@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-/** An HMAC secret for the cell's accounts at one of the paper venue's additional front ends. */
+/** An HMAC secret for the cell's accounts at one of the paper venue's additional front ends: always accounts 0 and 1. */
 record SharedSecret(Path file, Exchange exchange) implements VenueAccess {
     private static final int BYTES = 32;
 
@@ -31,7 +31,7 @@ record SharedSecret(Path file, Exchange exchange) implements VenueAccess {
     }
 
     @Override
-    public String venueSetting() {
+    public String venueSetting(int accounts) {
         return "keys=[" + key(exchange.spot()) + "," + key(exchange.perpetual()) + "]";
     }
 
@@ -45,7 +45,7 @@ record SharedSecret(Path file, Exchange exchange) implements VenueAccess {
     }
 
     @Override
-    public String gatewaySetting() {
+    public String gatewaySetting(int accounts) {
         return "accounts=[" + account(0, exchange.spot()) + "," + account(1, exchange.perpetual()) + "]";
     }
 

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 /** The protocol and the credentials with which a local cell connects to its paper venue. */
 interface VenueAccess {
     /** The venue's side of the key. */
-    String venueSetting();
+    String venueSetting(int accounts);
 
-    /** The gateway's side of it, for its accounts 0 (spot) and 1 (perpetuals). */
-    String gatewaySetting();
+    /** The gateway's side of it, for spot accounts with even ids and perpetuals accounts with odd ids. */
+    String gatewaySetting(int accounts);
 
     /** What a feed is to call the venue. */
     String feedSource(URI venue);

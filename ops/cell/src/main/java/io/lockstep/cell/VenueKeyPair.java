@@ -11,6 +11,8 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** A key of the cell's account at its paper venue: each cell has its own, so that it signs as it would elsewhere. */
 record VenueKeyPair(Path privateFile, Path publicFile) implements VenueAccess {
@@ -45,14 +47,20 @@ record VenueKeyPair(Path privateFile, Path publicFile) implements VenueAccess {
     }
 
     @Override
-    public String venueSetting() {
-        return "keys=[{api-key=\"" + API_KEY + "\",public-key-file=\"" + publicFile + "\"}]";
+    public String venueSetting(int accounts) {
+        return IntStream.range(0, accounts)
+                .mapToObj(VenueKeyPair::apiKey)
+                .distinct()
+                .map(key -> "{api-key=\"" + key + "\",public-key-file=\"" + publicFile + "\"}")
+                .collect(Collectors.joining(",", "keys=[", "]"));
     }
 
     @Override
-    public String gatewaySetting() {
-        return "accounts=[" + account(0, VenueRegistry.DEFAULT.spot()) + ","
-                + account(1, VenueRegistry.DEFAULT.perpetual()) + "]";
+    public String gatewaySetting(int accounts) {
+        return IntStream.range(0, accounts)
+                .mapToObj(id ->
+                        account(id, id % 2 == 0 ? VenueRegistry.DEFAULT.spot() : VenueRegistry.DEFAULT.perpetual()))
+                .collect(Collectors.joining(",", "accounts=[", "]"));
     }
 
     @Override
@@ -60,7 +68,12 @@ record VenueKeyPair(Path privateFile, Path publicFile) implements VenueAccess {
         return venue.toString();
     }
 
+    /** A spot account and the perpetuals account after it share a key, as at the exchange. */
+    private static String apiKey(int accountId) {
+        return accountId < 2 ? API_KEY : API_KEY + "-" + accountId / 2;
+    }
+
     private String account(int id, Venue venue) {
-        return "{id=" + id + ",venue=" + venue + ",api-key=\"" + API_KEY + "\",key-file=\"" + privateFile + "\"}";
+        return "{id=" + id + ",venue=" + venue + ",api-key=\"" + apiKey(id) + "\",key-file=\"" + privateFile + "\"}";
     }
 }

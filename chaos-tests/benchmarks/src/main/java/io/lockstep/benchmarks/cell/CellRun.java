@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.cell;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.benchmarks.cell.OrderHops.Hop;
 import io.lockstep.benchmarks.measure.CpuUsage;
 import io.lockstep.benchmarks.measure.ResourceUsage;
@@ -9,8 +10,12 @@ import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.audit.TickToOrder;
 import io.lockstep.process.ProcessClock;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -19,6 +24,7 @@ import org.HdrHistogram.Histogram;
 /** The demo's cell from start to stop, and what was measured of it. */
 final class CellRun {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final int STATUS_TIMEOUT_MS = 30_000;
     private static final double NS_PER_SECOND = 1e9;
 
     /** How much the market says. */
@@ -40,6 +46,9 @@ final class CellRun {
      *
      * @param startSeconds until the first order was at the venue
      * @param processes what each has used, by what it is
+     * @param residentBytes memory at the end, by process
+     * @param logBytes growth of the log
+     * @param conflated market data updates that the feed merged into newer ones
      * @param threads what each has used, by process and name
      */
     record Outcome(
@@ -50,6 +59,9 @@ final class CellRun {
             Map<Hop, Histogram> hops,
             Map<String, CpuUsage> processes,
             Map<String, CpuUsage> threads,
+            Map<String, Long> residentBytes,
+            long logBytes,
+            long conflated,
             CellReport report) {
         /** Of one core, how much all processes used. */
         double cores() {
@@ -67,15 +79,22 @@ final class CellRun {
      * @param length seconds
      */
     static Outcome run(Pace pace, Path directory, int warmUp, int length) throws IOException {
+        final Cell.Plan plan = new Cell.Plan(new Cell.Market("synthetic", pace.speed, 1), null, 1);
+        return run(plan, pace == Pace.USUAL, directory, warmUp, length);
+    }
+
+    /** @param mustTrade whether the warm-up waits for the first order */
+    static Outcome run(Cell.Plan plan, boolean mustTrade, Path directory, int warmUp, int length) throws IOException {
         final long startNs = System.nanoTime();
-        final Cell cell = new Cell(directory, new Cell.Plan(new Cell.Market("synthetic", pace.speed, 1), null, 1));
+        final Cell cell = new Cell(directory, plan);
         final OrderHops hops = new OrderHops();
         final Consumer<String> progress = System.err::println;
-        try (TradingCell trading =
-                new TradingCell(cell, progress, pace == Pace.USUAL, hops, (observer, aeronDirectory) -> {})) {
+        try (TradingCell trading = new TradingCell(cell, progress, mustTrade, hops, (observer, aeronDirectory) -> {})) {
             final double startSeconds = (System.nanoTime() - startNs) / NS_PER_SECOND;
             pass(trading, warmUp);
             trading.ledger().measureAnew();
+            final long conflatedBefore = conflated(cell);
+            final long position = trading.observer().view().position();
             final long inputs = trading.observer().view().inputs();
             final ResourceUsage before = ResourceUsage.now();
             final long fromNs = ProcessClock.epochNs();
@@ -83,6 +102,8 @@ final class CellRun {
             final long untilNs = ProcessClock.epochNs();
             final ResourceUsage after = ResourceUsage.now();
             final long told = trading.observer().view().inputs() - inputs;
+            final long logBytes = trading.observer().view().position() - position;
+            final long conflated = conflated(cell) - conflatedBefore;
             final TickToOrder.Percentiles tickToOrder = trading.ledger().tickToOrder();
             final CellReport report = trading.finish();
             return new Outcome(
@@ -93,7 +114,20 @@ final class CellRun {
                     hops.read(cell, fromNs, untilNs),
                     after.processesSince(before),
                     after.threadsSince(before),
+                    after.residentBytes(),
+                    logBytes,
+                    conflated,
                     report);
+        }
+    }
+
+    private static long conflated(Cell cell) throws IOException {
+        final URI feed = Objects.requireNonNull(cell.statusPages().get("feed"));
+        final URLConnection status = feed.resolve("status").toURL().openConnection();
+        status.setConnectTimeout(STATUS_TIMEOUT_MS);
+        status.setReadTimeout(STATUS_TIMEOUT_MS);
+        try (InputStream body = status.getInputStream()) {
+            return new ObjectMapper().readTree(body).required("conflated").asLong();
         }
     }
 

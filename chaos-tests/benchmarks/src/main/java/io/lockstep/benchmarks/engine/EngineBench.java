@@ -12,6 +12,7 @@ import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -48,9 +49,14 @@ public class EngineBench {
                 venue,
                 new HashGuard(-1),
                 (position, timeNs, hash) -> {});
-        final EngineLog log = new EngineLog(host);
+        final EngineLog log = atNewestLevel(host);
         final EngineSetup desk = new EngineSetup(log);
         private int sinceRenewal;
+
+        private static EngineLog atNewestLevel(EngineHost host) {
+            host.onNewTerm(0, Levels.NEWEST);
+            return new EngineLog(host);
+        }
 
         void beforeInput() {
             log.advance(INPUT_EVERY_NS);

@@ -19,6 +19,7 @@ public final class ResourceUsage {
     private static final String OWN = "desk";
 
     private static final Pattern MAIN_CLASS = Pattern.compile("io\\.lockstep\\.[a-z.]*([A-Z][A-Za-z]*)Main");
+    private static final Pattern RESIDENT = Pattern.compile("(?m)^VmRSS:\\s*([0-9]+) kB");
     private static final Pattern SWITCHES = Pattern.compile("(?m)^voluntary_ctxt_switches:\\s*([0-9]+)");
 
     /** Numbers of threads differ from run to run. */
@@ -30,6 +31,8 @@ public final class ResourceUsage {
     private final Map<Path, Task> processes = new HashMap<>();
 
     private final Map<Path, Task> threads = new HashMap<>();
+
+    private final Map<String, Long> residentBytes = new TreeMap<>();
 
     private ResourceUsage() {}
 
@@ -59,6 +62,8 @@ public final class ResourceUsage {
         final Path place = Path.of("/proc", Long.toString(process.pid()));
         long wakeUps = 0;
         if (Files.isDirectory(place)) {
+            final Matcher resident = RESIDENT.matcher(Files.readString(place.resolve("status")));
+            residentBytes.merge(name, resident.find() ? Long.parseLong(resident.group(1)) * 1024 : 0, Long::sum);
             try (DirectoryStream<Path> each = Files.newDirectoryStream(place.resolve("task"))) {
                 for (final Path thread : each) {
                     wakeUps += addThread(name, thread);
@@ -83,6 +88,11 @@ public final class ResourceUsage {
         } catch (IOException e) {
             return 0;
         }
+    }
+
+    /** Resident memory by process name, including mapped files. Empty where there is no /proc. */
+    public Map<String, Long> residentBytes() {
+        return new TreeMap<>(residentBytes);
     }
 
     /** What processes have used since an earlier look, by what they are: three members are one "node". */
