@@ -2,6 +2,7 @@ package io.lockstep.archivetools.cli;
 
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
+import io.lockstep.archivetools.history.ReplayIndex;
 import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.range.LogPoint;
 import io.lockstep.archivetools.range.LogPointParser;
@@ -82,6 +83,7 @@ public final class StateCommand implements Callable<Integer> {
 
     private void print(LineOutput out) throws IOException {
         final History history = source.open();
+        history.useIndex(ReplayIndex.ofUser());
         final Playhead playhead = history.at(LogSource.position(at, history), new Watcher() {});
         final Part state = chosen(StateView.of(playhead));
         if (diff == null) {

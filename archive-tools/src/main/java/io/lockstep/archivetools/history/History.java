@@ -26,6 +26,7 @@ public final class History {
     private final Waypoints waypoints;
     private final Waypoints.Log log;
     private LongConsumer progress = position -> {};
+    private @Nullable ReplayIndex index;
 
     /** @param end up to where the log can be read */
     public History(Path archive, long end) throws IOException {
@@ -70,6 +71,11 @@ public final class History {
         progress = listener;
     }
 
+    /** Lets {@link #near} and {@link #at} read and extend an index. */
+    public void useIndex(ReplayIndex newIndex) {
+        index = newIndex;
+    }
+
     public Path archive() {
         return archive;
     }
@@ -110,6 +116,33 @@ public final class History {
             }
         }
         return begin(waypoint, watcher);
+    }
+
+    /** Like {@link #before}, but it may start later, at a state from the index. The watcher must not need the entries in between. */
+    public Playhead near(long position, Watcher watcher) throws IOException {
+        final Snapshot snapshot = snapshot(position);
+        final ReplayIndex states = index;
+        if (states == null || position - (snapshot == null ? 0 : snapshot.position()) <= states.spacing()) {
+            return before(position, watcher);
+        }
+        final Waypoint latest = extend(states, Math.min(position, end));
+        return latest == null ? before(position, watcher) : begin(latest, watcher);
+    }
+
+    /** Adds the states that the index lacks before a position, and returns the last one. */
+    private @Nullable Waypoint extend(ReplayIndex states, long position) throws IOException {
+        final Playhead start = before(position, new Watcher() {});
+        final long base = start.position();
+        Waypoint latest = states.latest(log, base, position);
+        final Playhead at = latest == null ? start : begin(latest, new Watcher() {});
+        for (long next = at.position() + states.spacing(); next < position; next += states.spacing()) {
+            if (!at.moveTo(next) || at.position() >= position || Waypoints.isTooLarge(at)) {
+                break;
+            }
+            latest = Waypoint.of(log, at);
+            states.write(base, latest);
+        }
+        return latest;
     }
 
     private static boolean isBehind(Snapshot snapshot, @Nullable Waypoint waypoint) {
@@ -164,7 +197,7 @@ public final class History {
 
     /** An engine that stands at a position, just behind an entry. */
     public Playhead at(long position, Watcher watcher) throws IOException {
-        final Playhead playhead = before(position, watcher);
+        final Playhead playhead = near(position, watcher);
         playhead.moveTo(position);
         return playhead;
     }

@@ -8,6 +8,7 @@ import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.OutputSink;
 import io.lockstep.statemachine.wire.SnapshotReader;
 import io.lockstep.statemachine.wire.SnapshotWriter;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -60,6 +61,22 @@ public final class Replay implements LogListener {
         private Saved(long[] sessions, byte[] state) {
             this.sessions = sessions;
             this.state = state;
+        }
+
+        byte[] encode() {
+            final ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + sessions.length * Long.BYTES + state.length);
+            out.putInt(sessions.length);
+            Arrays.stream(sessions).forEach(out::putLong);
+            return out.put(state).array();
+        }
+
+        /** Reads the rest of the buffer, which must be the result of {@link #encode}. */
+        static Saved decode(ByteBuffer in) {
+            final long[] sessions = new long[in.getInt()];
+            Arrays.setAll(sessions, _ -> in.getLong());
+            final byte[] state = new byte[in.remaining()];
+            in.get(state);
+            return new Saved(sessions, state);
         }
 
         /** In bytes. */

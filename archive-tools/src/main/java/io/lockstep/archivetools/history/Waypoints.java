@@ -22,7 +22,7 @@ final class Waypoints {
     private static final int BEGINNING = 256;
 
     /** With more open orders a state takes tens of megabytes, and a command's heap is small: then none is kept. */
-    private static final int MOST_ORDERS = 50_000;
+    private static final int MAX_ORDERS = 50_000;
 
     /** A log: not only its place, because another one may have come there. */
     record Log(Path archive, long first, ByteBuffer beginning) {
@@ -43,7 +43,18 @@ final class Waypoints {
      * @param leader as {@link Playhead#leader}
      */
     record Waypoint(
-            Log log, long position, long timeNs, long termId, int leader, long nextOrderId, Replay.Saved engine) {}
+            Log log, long position, long timeNs, long termId, int leader, long nextOrderId, Replay.Saved engine) {
+        static Waypoint of(Log log, Playhead at) {
+            return new Waypoint(
+                    log,
+                    at.position(),
+                    at.timeNs(),
+                    at.termId(),
+                    at.leader(),
+                    at.state().orders().nextOrderId(),
+                    at.save());
+        }
+    }
 
     private final long apart;
     private final long mostBytes;
@@ -75,23 +86,20 @@ final class Waypoints {
         return latest;
     }
 
+    static boolean isTooLarge(Playhead at) {
+        return at.state().orders().openCount() > MAX_ORDERS;
+    }
+
     /** Keeps where a replay stands, if none is near. */
     synchronized void pass(Log log, Playhead at) {
         final long position = at.position();
-        if (at.state().orders().openCount() > MOST_ORDERS) {
+        if (isTooLarge(at)) {
             return;
         }
         if (kept.stream().anyMatch(each -> Math.abs(each.position - position) < apart && each.log.equals(log))) {
             return;
         }
-        kept.add(new Waypoint(
-                log,
-                position,
-                at.timeNs(),
-                at.termId(),
-                at.leader(),
-                at.state().orders().nextOrderId(),
-                at.save()));
+        kept.add(Waypoint.of(log, at));
         while (kept.stream().mapToLong(each -> each.engine.length()).sum() > mostBytes) {
             kept.removeFirst();
         }

@@ -45,7 +45,7 @@ final class Moments implements Watcher, SignalTrace {
     /** The entry that ends at a position, or that the position is in; null where the log does not go so far. */
     static @Nullable Moment find(History history, long position) throws IOException {
         final List<Moment> found = new ArrayList<>();
-        history.before(position - 1, new Moments(position, found::add)).moveTo(position);
+        history.near(position - 1, new Moments(position, found::add)).moveTo(position);
         return found.isEmpty() ? null : found.getFirst();
     }
 
