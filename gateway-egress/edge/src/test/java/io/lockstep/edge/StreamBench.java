@@ -41,6 +41,7 @@ import java.util.regex.Pattern;
 public final class StreamBench {
     private static final int LONGEST = 1 << 24;
     private static final int MEASURED = 4;
+    private static final long WARM_UP_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long STEP_NS = 50_000_000;
     private static final Pattern AT = Pattern.compile("\"at\":\"([0-9]+)\\.[0-9]+\",\"before\"");
 
@@ -81,6 +82,11 @@ public final class StreamBench {
             }
         }
 
+        private void reset() {
+            latenciesNs.clear();
+            bytes = 0;
+        }
+
         private void measure(TextWebSocketFrame frame) {
             final long nowNs = System.nanoTime();
             final byte[] text = frame.rsv() == 0
@@ -117,11 +123,13 @@ public final class StreamBench {
             for (int i = 0; i < streams; i++) {
                 readers.add(connect(group, browser.stream(), headers, i < MEASURED));
             }
+            run(cell, periodNs, WARM_UP_NS);
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+            group.submit(() -> readers.forEach(Reader::reset)).await();
             final long busyNs = busyNs(edge);
             run(cell, periodNs, lengthNs);
             System.out.printf(
-                    "the thread that tells them is busy for %d%% of the time%n",
+                    "the event loop is busy for %d%% of the time%n",
                     (busyNs(edge) - busyNs) * 100 / lengthNs);
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
             print(readers, lengthNs);
