@@ -84,6 +84,7 @@ final class BenchSmokeTest {
         assertThat(figures.get("gateway.order.p50")).isPositive();
         assertThat(figures.get("gateway.handover.p50")).isPositive();
         assertThat(figures.get("gateway.bytesUntilSent")).isPositive();
+        assertThat(figures).containsKeys("gateway.idle.bytesPerPoll", "gateway.idle.bytesPerSecond");
     }
 
     /** The exit code is part of it: the audit was clean. */

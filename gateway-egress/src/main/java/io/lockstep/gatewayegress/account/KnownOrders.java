@@ -29,6 +29,7 @@ final class KnownOrders implements Sender.Outcome {
     private final ShrunkOrders shrunk;
     private final Set<AttemptId> onTheWay = new HashSet<>();
     private final Set<AttemptId> onBook = new HashSet<>();
+    private final Set<AttemptId> onBookView = Collections.unmodifiableSet(onBook);
 
     /**
      * Those that ended last, and those that nobody works: what is heard of one later, behind the word that it ended or by
@@ -88,7 +89,7 @@ final class KnownOrders implements Sender.Outcome {
 
     /** What lies on the book, as far as is known; a view. */
     Set<AttemptId> onBook() {
-        return Collections.unmodifiableSet(onBook);
+        return onBookView;
     }
 
     /** All that may be at the venue: on its book, on the way there, or in doubt. */

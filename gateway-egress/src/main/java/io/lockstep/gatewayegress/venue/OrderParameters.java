@@ -3,7 +3,7 @@ package io.lockstep.gatewayegress.venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /** Request parameters in the protocol of {@link VenueRegistry#DEFAULT}, with which a backtest calls the paper venue directly. */
 public interface OrderParameters {
@@ -12,8 +12,8 @@ public interface OrderParameters {
     }
 
     /** The parameters of a new order, without authentication. */
-    Map<String, String> place(int cell, PlaceRequest request, VenueShard shard);
+    SequencedMap<String, String> place(int cell, PlaceRequest request, VenueShard shard);
 
     /** The parameters that every request about a symbol has. */
-    Map<String, String> about(VenueShard shard, long timeNs);
+    SequencedMap<String, String> about(VenueShard shard, long timeNs);
 }

@@ -57,6 +57,7 @@ import org.agrona.IoUtil;
 final class GatewayBench implements AutoCloseable {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long START_WITHIN_NS = 60 * SECOND_NS;
+    private static final int IDLE_SECONDS = 2;
     private static final int WINDOW = 1 << 20;
     private static final int MAILBOX = 1 << 16;
     private static final long JOURNAL_BYTES = 1L << 28;
@@ -74,6 +75,7 @@ final class GatewayBench implements AutoCloseable {
     private final SendJournal journal = new SendJournal(directory, 1);
     private final GatewayStatistics statistics = new GatewayStatistics();
     private final AcceptingLog log = new AcceptingLog();
+    private final LogWriter.Ingress ingress = (buffer, offset, _) -> log.take(buffer, offset);
     private final LogWriter writer = new LogWriter(AcceptingLog.SOURCE, 1, WINDOW);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OutboxEntries entries = new OutboxEntries();
@@ -145,7 +147,7 @@ final class GatewayBench implements AutoCloseable {
     private void poll() {
         final long nowNs = ProcessClock.epochNs();
         mailbox.drain(256);
-        writer.poll(nowNs, (buffer, offset, length) -> log.take(buffer, offset));
+        writer.poll(nowNs, ingress);
         log.acknowledge(writer, nowNs);
         if (nowNs - renewedNs > SECOND_NS / 2) {
             renewedNs = nowNs;
@@ -173,6 +175,20 @@ final class GatewayBench implements AutoCloseable {
         tell(figures, "gateway.handover", handovers);
         figures.add("gateway.bytesUntilSent", onTheWay / sent, "bytes");
         figures.add("gateway.bytesInAll", inAll / sent, "bytes");
+        measureIdle(figures, Math.min(seconds, IDLE_SECONDS));
+    }
+
+    /** Without orders, the gateway still renews its lease, looks for kill files and reconciles with the venue. */
+    private void measureIdle(Figures figures, int seconds) {
+        final long untilNs = System.nanoTime() + seconds * SECOND_NS;
+        final long before = THREADS.getCurrentThreadAllocatedBytes();
+        long polls = 0;
+        for (; System.nanoTime() < untilNs; polls++) {
+            poll();
+        }
+        final double allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
+        figures.add("gateway.idle.bytesPerPoll", allocated / polls, "bytes");
+        figures.add("gateway.idle.bytesPerSecond", allocated / seconds, "bytes/s");
     }
 
     private static void tell(Figures figures, String name, Histogram histogram) {

@@ -4,14 +4,14 @@ import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.OrderParameters;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
 /** The parameters of Binance's order requests. */
 public final class BinanceOrderParameters implements OrderParameters {
     @Override
-    public Map<String, String> place(int cell, PlaceRequest request, VenueShard shard) {
-        final Map<String, String> params = about(shard, request.committedTimeNs());
+    public SequencedMap<String, String> place(int cell, PlaceRequest request, VenueShard shard) {
+        final SequencedMap<String, String> params = about(shard, request.committedTimeNs());
         params.put("newClientOrderId", request.id().clientOrderId(cell));
         params.put(
                 "recvWindow",
@@ -21,8 +21,8 @@ public final class BinanceOrderParameters implements OrderParameters {
     }
 
     @Override
-    public Map<String, String> about(VenueShard shard, long timeNs) {
-        final Map<String, String> params = new LinkedHashMap<>();
+    public SequencedMap<String, String> about(VenueShard shard, long timeNs) {
+        final SequencedMap<String, String> params = new LinkedHashMap<>();
         params.put("timestamp", Long.toString(TimeUnit.NANOSECONDS.toMillis(timeNs)));
         params.put("symbol", shard.symbol());
         return params;

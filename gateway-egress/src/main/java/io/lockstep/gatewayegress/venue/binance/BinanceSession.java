@@ -19,9 +19,9 @@ import io.lockstep.gatewayegress.venue.protocol.VenueWire.Channel;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -208,12 +208,10 @@ public final class BinanceSession extends ProtocolSession {
         return asCaller(PARAMETERS.about(shard, timeNs));
     }
 
-    private Map<String, String> asCaller(Map<String, String> words) {
-        final Map<String, String> params = new LinkedHashMap<>();
+    private Map<String, String> asCaller(SequencedMap<String, String> params) {
         if (!life.isLoggedOn()) {
-            params.put("apiKey", key.apiKey());
+            params.putFirst("apiKey", key.apiKey());
         }
-        params.putAll(words);
         return params;
     }
 

@@ -163,7 +163,9 @@ public final class SessionLife {
 
     /** Asks for a sign of life where there was none for so long. @return whether it was asked for in vain */
     private boolean isSilent(long nowNs, Channel channel, long silentNs) {
-        final long heard = heardNs.getOrDefault(channel, nowNs);
+        // Not getOrDefault: it would box nowNs at every poll.
+        final Long lastHeard = heardNs.get(channel);
+        final long heard = lastHeard == null ? nowNs : lastHeard;
         if (nowNs - heard >= 2 * silentNs) {
             return true;
         }
