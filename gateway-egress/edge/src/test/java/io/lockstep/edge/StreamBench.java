@@ -129,8 +129,7 @@ public final class StreamBench {
             final long busyNs = busyNs(edge);
             run(cell, periodNs, lengthNs);
             System.out.printf(
-                    "the event loop is busy for %d%% of the time%n",
-                    (busyNs(edge) - busyNs) * 100 / lengthNs);
+                    "the event loop is busy for %d%% of the time%n", (busyNs(edge) - busyNs) * 100 / lengthNs);
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
             print(readers, lengthNs);
         } finally {
