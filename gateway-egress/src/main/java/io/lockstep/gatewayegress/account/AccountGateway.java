@@ -375,6 +375,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         state = State.TRADING;
         takeover.stop();
         holdingsCheck.restart(nowNs);
+        sender.onReconciled(nowNs);
         while (!held.isEmpty()) {
             place(held.remove());
         }

@@ -71,6 +71,10 @@ final class Sender {
         isClosedTold = false;
     }
 
+    void onReconciled(long nowNs) {
+        gate.onReconciled(nowNs);
+    }
+
     void onBudget(AccountBudget budget, Predicate<AttemptId> isAtVenue) {
         gate.budget().onBudget(budget, isAtVenue);
     }

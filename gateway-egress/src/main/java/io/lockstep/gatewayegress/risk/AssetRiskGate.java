@@ -32,6 +32,7 @@ public final class AssetRiskGate {
     }
 
     private static final int REMEMBERED = 100_000;
+    private static final long BALANCES_REACH_ENGINE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int UNIT_EXPONENT = -8;
 
     /** A larger notional counts as this: it trips any limit. */
@@ -49,6 +50,7 @@ public final class AssetRiskGate {
     private final Map<Integer, Long> positionLots = new HashMap<>();
     private final AvailableFunds funds = new AvailableFunds();
     private final BudgetGate budget = new BudgetGate();
+    private long balancesKnownNs;
     private @Nullable String tripped;
 
     /**
@@ -104,8 +106,9 @@ public final class AssetRiskGate {
                     + " of notional in a minute");
         }
         if (!funds.has(asset(request, shard), neededUnits(request, shard))) {
-            return breach(
-                    request.id() + " needs more " + asset(request, shard) + " than the venue reports as available");
+            final String why =
+                    request.id() + " needs more " + asset(request, shard) + " than the venue reports as available";
+            return request.committedTimeNs() < balancesKnownNs ? new Refusal(NotSentCause.NOT_READY, why) : breach(why);
         }
         return null;
     }
@@ -163,8 +166,13 @@ public final class AssetRiskGate {
 
     /** What the venue says is available of an asset. */
     public void onBalance(VenueBalance balance) {
-        funds.onAvailable(balance.asset(), balance.availableUnits(), balance.venueTimeNs());
+        funds.onAvailable(balance.asset(), balance.availableUnits(), balance.walletUnits(), balance.venueTimeNs());
         budget.onBalance(balance);
+    }
+
+    /** The engine learns an account's first balances only now, so an earlier order without funds does not close the gate. */
+    public void onReconciled(long nowNs) {
+        balancesKnownNs = nowNs + BALANCES_REACH_ENGINE_NS;
     }
 
     /** What the venue says is the position of a shard. */

@@ -14,6 +14,11 @@ final class AvailableFunds {
     private static final class Asset {
         private final Map<AttemptId, Long> sent = new LinkedHashMap<>();
         private long availableUnits;
+        private long walletUnits;
+
+        /** An order that the last balance may count as locked has ended, and the next balance has not arrived yet. */
+        private boolean mayBeUnlocked;
+
         private long sentUnits;
         private long venueTimeNs;
     }
@@ -21,13 +26,15 @@ final class AvailableFunds {
     private final Map<String, Asset> assets = new HashMap<>();
 
     /** @param venueTimeNs when it last changed; 0 where the venue does not say */
-    void onAvailable(String name, long units, long venueTimeNs) {
+    void onAvailable(String name, long units, long walletUnits, long venueTimeNs) {
         final Asset asset = assets.computeIfAbsent(name, _ -> new Asset());
         if (venueTimeNs != 0 && venueTimeNs < asset.venueTimeNs) {
             return; // the stream, or a trade, was faster
         }
         asset.venueTimeNs = Math.max(asset.venueTimeNs, venueTimeNs);
         asset.availableUnits = units;
+        asset.walletUnits = walletUnits;
+        asset.mayBeUnlocked = false;
         asset.sent.clear();
         asset.sentUnits = 0;
     }
@@ -35,7 +42,12 @@ final class AvailableFunds {
     /** Whether there is enough; of an asset of which the venue has said nothing yet there is. */
     boolean has(String name, long units) {
         final Asset asset = assets.get(name);
-        return asset == null || units == 0 || units <= asset.availableUnits - asset.sentUnits;
+        if (asset == null || units == 0) {
+            return true;
+        }
+        final long usable =
+                asset.mayBeUnlocked ? Math.max(asset.availableUnits, asset.walletUnits) : asset.availableUnits;
+        return units <= usable - asset.sentUnits;
     }
 
     void onSent(AttemptId id, String name, long units) {
@@ -51,6 +63,7 @@ final class AvailableFunds {
         final Asset asset = assets.get(name);
         if (asset != null) {
             asset.availableUnits = Math.min(asset.availableUnits, Long.MAX_VALUE - units) + units;
+            asset.walletUnits = Math.min(asset.walletUnits, Long.MAX_VALUE - units) + units;
             asset.venueTimeNs = Math.max(asset.venueTimeNs, venueTimeNs);
         }
     }
@@ -59,7 +72,9 @@ final class AvailableFunds {
     void onEnded(AttemptId id) {
         for (final Asset asset : assets.values()) {
             final Long units = asset.sent.remove(id);
-            if (units != null) {
+            if (units == null) {
+                asset.mayBeUnlocked = true;
+            } else {
                 asset.sentUnits -= units;
             }
         }

@@ -7,7 +7,7 @@ export const channels = {};
 
 /** @param {Api<'CellOverview'>} each */
 function status({ summary, budget, lagMillis }) {
-  if (lagMillis > 5000) {
+  if ((lagMillis ?? 0) > 5000) {
     return html`<${State} state="HALTED" text="No data" />`;
   }
   const state = summary.trading === 'ACTIVE' && budget.isExpired ? 'REDUCING' : summary.trading;
