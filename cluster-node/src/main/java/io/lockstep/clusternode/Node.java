@@ -1,12 +1,15 @@
 package io.lockstep.clusternode;
 
 import io.aeron.Aeron;
+import io.aeron.Counter;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
+import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterClock;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
@@ -18,6 +21,7 @@ import io.lockstep.clusternode.aeron.AeronVersionCheck;
 import io.lockstep.clusternode.aeron.AfterPowerCut;
 import io.lockstep.clusternode.aeron.ArchivingDriver;
 import io.lockstep.clusternode.aeron.ElectionGuards;
+import io.lockstep.clusternode.aeron.LogEndNotice;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.config.PortCheck;
 import io.lockstep.clusternode.config.ThreadMode;
@@ -29,7 +33,6 @@ import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.PatientAeron;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.RuntimeDirectory;
-import io.lockstep.process.driver.PacketCheck;
 import io.lockstep.process.wake.Bell;
 import io.lockstep.statemachine.engine.Levels;
 import java.io.File;
@@ -72,6 +75,7 @@ public final class Node implements AutoCloseable {
     private static final long CLEAR_AWAY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final NodeConfig config;
+    private final NodeEnvironment environment;
     private final PrincipalsFile principals;
     private final MemberAccess access;
     private final PeerMonitor peers;
@@ -79,6 +83,7 @@ public final class Node implements AutoCloseable {
     private final RuntimeDirectory runtime;
     private final DataDirectory data;
     private final LogEndMarkers marks;
+    private final LogEndNotice logEnd;
     private final ArchivingDriver driver;
 
     /** Wakes the thread that drives the media driver. */
@@ -108,6 +113,7 @@ public final class Node implements AutoCloseable {
             NodeState state)
             throws IOException {
         this.config = config;
+        environment = surroundings;
 
         errors = error -> onError(error, surroundings, onTermination);
         final Deque<AutoCloseable> opened = new ArrayDeque<>();
@@ -127,12 +133,12 @@ public final class Node implements AutoCloseable {
             runtime = new RuntimeDirectory("node-" + config.id());
             opened.push(runtime);
             access = new MemberAccess(config, state, principals);
-            final PacketCheck check = guards.packetCheck();
+            logEnd = new LogEndNotice(guards.packetCheck());
             driver = ArchivingDriver.launch(
                     config.threads() == ThreadMode.MANY,
                     bell,
-                    check,
-                    surroundings.network(driverContext(), check),
+                    logEnd,
+                    surroundings.network(driverContext(), logEnd),
                     access.protect(archiveContext()));
             opened.push(driver);
             consensusModule = ConsensusModule.launch(driver.driveWith(
@@ -329,11 +335,26 @@ public final class Node implements AutoCloseable {
         return data;
     }
 
-    /** The consensus module goes first, so that the others elect at once and need not miss its heartbeat. */
+    private boolean leadsOthers() {
+        final ConsensusModule.Context consensus = consensusModule.context();
+        return config.members().count() > 1
+                && hasValue(consensus.clusterNodeRoleCounter(), Cluster.Role.LEADER.code())
+                && hasValue(consensus.electionStateCounter(), ElectionState.CLOSED.code());
+    }
+
+    private static boolean hasValue(Counter counter, int value) {
+        return !counter.isClosed() && counter.get() == value;
+    }
+
+    /** A leader ends its log stream first, so that the followers elect at once instead of waiting for the heartbeat timeout. */
     @Override
     public void close() {
+        final boolean handsOver = environment.handsOver() && leadsOthers();
         CloseHelper.quietClose(consensusModule);
         driver.driveOn();
+        if (handsOver) {
+            CloseHelper.quietClose(logEnd::await);
+        }
         CloseHelper.quietCloseAll(container, driver, () -> marks.onStop(data), runtime, peers, data, principals);
     }
 }

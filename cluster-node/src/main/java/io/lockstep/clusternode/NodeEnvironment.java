@@ -34,6 +34,11 @@ public interface NodeEnvironment {
         return false;
     }
 
+    /** Whether a leader that stops waits until its followers are notified. False in tests that simulate a crash. */
+    default boolean handsOver() {
+        return true;
+    }
+
     default ClusterClock clock() {
         return new NodeClock();
     }

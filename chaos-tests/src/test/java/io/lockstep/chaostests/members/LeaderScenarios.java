@@ -24,6 +24,7 @@ final class LeaderScenarios {
     static List<Scenario> all() {
         return List.of(
                 NamedScenario.of("three leaders killed in a row", LeaderScenarios::threeInARow),
+                NamedScenario.of("three leaders hand over in a row", LeaderScenarios::handOver),
                 NamedScenario.of("the successor killed as soon as it leads", LeaderScenarios::successorToo),
                 NamedScenario.of("a leader had more than its followers", LeaderScenarios::leaderHadMore),
                 NamedScenario.of("a follower had more than its leader", LeaderScenarios::followerHadMore),
@@ -52,6 +53,19 @@ final class LeaderScenarios {
             cluster.awaitOrders(SOME_ORDERS);
             killed.start();
         }
+    }
+
+    /** A handover is best effort: on a busy machine, one of them can fall back to the heartbeat timeout. */
+    private static void handOver(MemberCluster cluster) throws IOException {
+        for (int i = 0; i < MemberCluster.MEMBERS; i++) {
+            final MemberUnderTest stopped = cluster.awaitLeader();
+            stopped.stop();
+            cluster.awaitOrders(SOME_ORDERS);
+            stopped.start();
+        }
+        assertThat(cluster.errors().otherThan(List.of()))
+                .as("reasons for elections")
+                .anyMatch(reason -> reason.contains("eos=true"));
     }
 
     private static void successorToo(MemberCluster cluster) throws IOException {

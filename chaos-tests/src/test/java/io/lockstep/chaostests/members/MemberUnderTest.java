@@ -38,6 +38,7 @@ final class MemberUnderTest implements NodeEnvironment, AutoCloseable {
     private final FaultyNetwork network;
     private final Witness witness;
     private final Errors errors;
+    private boolean isCrashing;
     private final SettableClock clock = new SettableClock();
     private final WatchedEngine.EngineThread engineThread = new WatchedEngine.EngineThread();
     private @Nullable Member member;
@@ -139,10 +140,17 @@ final class MemberUnderTest implements NodeEnvironment, AutoCloseable {
         LockSupport.parkNanos(QUIET_NS);
         final Path left = directory().resolveSibling(directory().getFileName() + "-left");
         FrozenCopy.of(directory(), left);
+        isCrashing = true;
         stop();
+        isCrashing = false;
         IoUtil.delete(directory().toFile(), false);
         Files.move(left, directory());
         network.heal(id());
+    }
+
+    @Override
+    public boolean handsOver() {
+        return !isCrashing;
     }
 
     private Member running() {

@@ -180,14 +180,23 @@ public final class TradingCell implements AutoCloseable {
 
     /** @throws IOException where there is none for two minutes */
     public CellProcess killLeader() throws IOException {
+        return endLeader(CellProcess::kill, "killed");
+    }
+
+    /** Stops the leader gracefully, as an upgrade does. It counts as a kill in the report. */
+    public CellProcess stopLeader() throws IOException {
+        return endLeader(CellProcess::stop, "stopped");
+    }
+
+    private CellProcess endLeader(Consumer<CellProcess> end, String outcome) throws IOException {
         await("a leader", () -> leader() != null);
         final CellProcess leader = leader();
         if (leader == null) {
             throw new IOException("the cell has lost its leader");
         }
         leaderKillsNs.add(ProcessClock.epochNs());
-        leader.kill();
-        events.accept(leader.name() + ", the leader, killed");
+        end.accept(leader);
+        events.accept(leader.name() + ", the leader, " + outcome);
         return leader;
     }
 

@@ -32,10 +32,11 @@ final class FailoverBench {
      * What is to be done.
      *
      * @param directory new or empty
+     * @param isGraceful whether the leader gets SIGTERM instead of SIGKILL
      * @param speed of the synthetic market
      * @param settings of every member, PATH=VALUE
      */
-    record Plan(Path directory, int kills, String speed, long seed, List<String> settings) {}
+    record Plan(Path directory, int kills, boolean isGraceful, String speed, long seed, List<String> settings) {}
 
     /**
      * What one kill led to. Moments are in nanoseconds since the epoch, of several processes of one machine.
@@ -116,7 +117,7 @@ final class FailoverBench {
         final List<Long> before = List.copyOf(recentNs.subList(recentNs.size() - 1, recentNs.size()));
         recentNs.clear();
         recentNs.addAll(before);
-        final CellProcess killed = trading.killLeader();
+        final CellProcess killed = plan.isGraceful() ? trading.stopLeader() : trading.killLeader();
         final long killedNs = trading.leaderKillsNs().getLast();
         // It may be over between two looks; who leads then is another than the one that was killed.
         awaitQuickly("an election", () -> isAny(member -> member.isElecting() || member.isLeader()));

@@ -45,6 +45,11 @@ public final class FailoverCommand implements Callable<Integer> {
     private @Nullable Integer kills;
 
     @Option(
+            names = "--graceful",
+            description = "Stop the leader with SIGTERM instead of killing it, to measure a planned handover.")
+    private boolean isGraceful;
+
+    @Option(
             names = "--set",
             paramLabel = "PATH=VALUE",
             description = "A setting of every member, as election-timeout=250ms; may be repeated.")
@@ -86,8 +91,8 @@ public final class FailoverCommand implements Callable<Integer> {
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
         figures.say("load", "one-minute average before the run: " + Machine.load());
-        final Outcome outcome =
-                FailoverBench.run(new FailoverBench.Plan(directory, count, speed, seed, settings), System.err::println);
+        final Outcome outcome = FailoverBench.run(
+                new FailoverBench.Plan(directory, count, isGraceful, speed, seed, settings), System.err::println);
         figures.say("", "                          after: " + Machine.load());
         describe(figures, count);
         add(figures, outcome);
@@ -128,13 +133,13 @@ public final class FailoverCommand implements Callable<Integer> {
         figures.say(
                 "method",
                 String.format(
-                        "The leader is killed %d times (kill -9), each time after the previous one has caught up."
+                        "The leader is killed %d times (%s), each time after the previous one has caught up."
                                 + " Failover time: the gap between orders at the venue, by its clock. heartbeat: from the kill"
                                 + " to the start of the election. election: from there to the new leader's first log entry."
                                 + " feed: from that entry to the first market data in the log. order: from that entry to the"
                                 + " first order at the venue. orderWait: the mean wait for the next order without a failure."
                                 + " longestOther: the longest gap without a kill. Percentiles by nearest rank.",
-                        count));
+                        count, isGraceful ? "SIGTERM" : "kill -9"));
     }
 
     private static void add(Figures figures, Outcome outcome) {

@@ -28,6 +28,7 @@ public final class BenchCluster implements AutoCloseable {
     private final Path directory;
     private final List<String> addresses;
     private final List<ChildProcess> members = new ArrayList<>();
+    private final List<ChildProcess> stopped = new ArrayList<>();
     private final Thread hook = new Thread(this::stop, "stop");
 
     /**
@@ -93,10 +94,21 @@ public final class BenchCluster implements AutoCloseable {
         return new ClusterAddress(addresses, "127.0.0.1");
     }
 
+    /** {@link #requireAlive} ignores the member until it is restarted. */
+    void stopMember(int id) {
+        stopped.add(members.get(id));
+        members.get(id).stop();
+    }
+
+    void restartMember(int id) throws IOException {
+        members.get(id).start();
+        stopped.remove(members.get(id));
+    }
+
     /** @throws IOException where a member has ended, with where to look */
     public void requireAlive() throws IOException {
         for (ChildProcess member : members) {
-            if (!member.isAlive()) {
+            if (!member.isAlive() && !stopped.contains(member)) {
                 throw new IOException("a member exited: see " + member.log());
             }
         }

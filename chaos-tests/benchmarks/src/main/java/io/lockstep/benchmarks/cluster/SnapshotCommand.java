@@ -46,6 +46,13 @@ public final class SnapshotCommand implements Callable<Integer> {
     @Option(names = "--rounds", paramLabel = "N", description = "Snapshots (default: 9; 1 with --quick).")
     private @Nullable Integer rounds;
 
+    @Option(
+            names = "--missed",
+            paramLabel = "N",
+            description = "Also measure how long a follower takes to rejoin after it missed N snapshots; needs three"
+                    + " members (default: 0, not measured).")
+    private int missed;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -58,6 +65,10 @@ public final class SnapshotCommand implements Callable<Integer> {
         if (open < 0 || snapshots < 1 || (size != 1 && size != 3)) {
             throw new ParameterException(
                     spec.commandLine(), "--orders must be at least 0, --rounds at least 1, and --members 1 or 3");
+        }
+        if (missed < 0 || (missed > 0 && size != 3)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--missed must be 0, or positive with --members 3, but is " + missed);
         }
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
@@ -82,6 +93,10 @@ public final class SnapshotCommand implements Callable<Integer> {
             System.err.println("placing " + open + " orders …");
             pause.fill(open);
             measure(pause, snapshots, figures);
+            if (missed > 0) {
+                System.err.println("taking " + missed + " snapshots while a follower is stopped …");
+                figures.add("snapshot.rejoinSeconds", pause.rejoinSeconds(missed), "s");
+            }
         }
         IoUtil.delete(directory.toFile(), true); // where something failed it stays, with the members' logs
         figures.print();

@@ -10,6 +10,8 @@ import io.lockstep.statemachine.engine.session.Role;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** How long a feed waits for real members that write a snapshot of many open orders through their archives. */
@@ -20,6 +22,8 @@ final class SnapshotPause {
     private static final int BATCH = 100;
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long REJOIN_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int MOST_SECONDS = 60;
     private static final double NS_PER_MILLI = 1e6;
 
@@ -100,11 +104,59 @@ final class SnapshotPause {
         return millis;
     }
 
+    /**
+     * Stops a follower, takes snapshots without it, and restarts it.
+     *
+     * @return seconds from its restart until it follows the leader and has applied the log that it missed
+     */
+    double rejoinSeconds(int missedSnapshots) throws IOException {
+        final int away = statuses().stream()
+                .filter(status -> status.role() == MemberStatus.Role.FOLLOWER)
+                .findFirst()
+                .orElseThrow(() -> new IOException("the cluster has no follower to stop"))
+                .id();
+        cluster.stopMember(away);
+        for (int i = 0; i < missedSnapshots; i++) {
+            snapshots++;
+            log.requestSnapshot(snapshots);
+            await("snapshot " + snapshots, all -> all.stream().allMatch(status -> status.snapshots() == snapshots));
+        }
+        final long missedPosition =
+                statuses().stream().mapToLong(MemberStatus::position).max().orElseThrow();
+        final long startedNs = System.nanoTime();
+        cluster.restartMember(away);
+        await(
+                "member " + away + " to rejoin",
+                all -> all.stream()
+                        .anyMatch(status -> status.id() == away
+                                && status.role() == MemberStatus.Role.FOLLOWER
+                                && status.position() >= missedPosition));
+        return (double) (System.nanoTime() - startedNs) / SECOND_NS;
+    }
+
+    /** Keeps the sessions alive meanwhile. The leader acknowledges the last quote only once its snapshot is complete. */
+    private void await(String what, Predicate<Collection<MemberStatus>> condition) throws IOException {
+        final long deadlineNs = System.nanoTime() + REJOIN_TIMEOUT_NS;
+        boolean holds = false;
+        while (!holds) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new IOException("timed out after five minutes waiting for " + what);
+            }
+            LockSupport.parkNanos(POLL_NS);
+            holds = condition.test(statuses());
+            sendQuote();
+            keepFresh();
+        }
+    }
+
+    private Collection<MemberStatus> statuses() {
+        return StatusPages.ask(cluster.address()).values();
+    }
+
     /** @return whether a field of every member's status comes to that */
     private boolean awaitAll(ToLongFunction<MemberStatus> field, long value) throws IOException {
         for (int second = 0; second < MOST_SECONDS; second++) {
-            final Collection<MemberStatus> pages =
-                    StatusPages.ask(cluster.address()).values();
+            final Collection<MemberStatus> pages = statuses();
             if (pages.size() == cluster.address().members().size()
                     && pages.stream().allMatch(page -> field.applyAsLong(page) == value)) {
                 return true;
