@@ -11,6 +11,7 @@ import io.lockstep.statemachine.engine.budget.BudgetDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationSlot;
 import io.lockstep.statemachine.engine.calculation.CalculationStatus;
+import io.lockstep.statemachine.engine.session.Role;
 import org.agrona.DirectBuffer;
 
 /** Decodes the inputs of bots, calculation workers and the risk service. They have no origin, because their own numbers identify repetitions. */
@@ -38,6 +39,11 @@ final class ExternalDispatcher {
                 || templateId == BotClaimDecoder.TEMPLATE_ID
                 || templateId == CalculationAnsweredDecoder.TEMPLATE_ID
                 || templateId == BudgetMessages.TEMPLATE_ID;
+    }
+
+    /** The role that may send one of these messages once their behaviour level is in force. */
+    static Role sender(int templateId) {
+        return templateId == BudgetMessages.TEMPLATE_ID ? Role.RISK : InputTable.sender(templateId);
     }
 
     /** @param message begins with the header, and contains at least its fixed block */

@@ -167,7 +167,7 @@ public final class InputDispatcher {
     }
 
     private void dispatchExternal(long sessionId, int templateId, int length) {
-        final RejectReason reason = sessions.role(sessionId) == InputTable.sender(templateId)
+        final RejectReason reason = sessions.role(sessionId) == ExternalDispatcher.sender(templateId)
                 ? external.dispatch(sessionId, host.position(), header, message, length)
                 : RejectReason.NOT_AUTHORISED;
         inputs.carryOutProposals();
@@ -235,7 +235,7 @@ public final class InputDispatcher {
         if (templateId == InstrumentQueryDecoder.TEMPLATE_ID && role == Role.FEED) {
             return !levels.has(Behaviour.FEEDS_ASK_FOR_UNITS);
         }
-        if (isUnknownToAMember(templateId) || templateId == BudgetMessages.TEMPLATE_ID) { // here only below its level
+        if (isUnknownToAMember(templateId)) {
             return role != Role.OPERATOR;
         }
         return role != InputTable.sender(templateId);

@@ -140,7 +140,7 @@ final class InputTable {
         add(CalculationAnsweredDecoder.TEMPLATE_ID, MARKET, FEED);
         add(BotClaimDecoder.TEMPLATE_ID, HOST, OPERATOR);
         add(BotDecisionDecoder.TEMPLATE_ID, HOST, OPERATOR);
-        add(BudgetMessages.TEMPLATE_ID, HOST, Role.RISK);
+        add(BudgetMessages.TEMPLATE_ID, HOST, OPERATOR); // below its level; see ExternalDispatcher.sender
 
         add(LeaseRequestDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(LeaseRenewDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
