@@ -57,7 +57,7 @@ public final class OperatorDesk implements Desk, AutoCloseable {
         final String directory;
         if (aeronDirectory == null) {
             runtime = new RuntimeDirectory(String.format("operator-%x", writerId)); // one process may have several
-            driver = EmbeddedDriver.launchCalm(runtime);
+            driver = EmbeddedDriver.launch(runtime); // apply makes thousands of round trips, one after the other
             directory = driver.aeronDirectoryName();
         } else {
             runtime = null;
@@ -66,6 +66,7 @@ public final class OperatorDesk implements Desk, AutoCloseable {
         }
         writer = new LogWriter(config.sourceId(), writerId, WINDOW, this::onRejection);
         link = new ClusterLink(config.cluster(), principal, directory, new Listener());
+        link.allowLargeResponses();
         if (!await(writer::isStarted)) {
             close();
             throw new IOException(

@@ -129,13 +129,18 @@ public final class TradingCell implements AutoCloseable {
                     follower);
             watcher.onObserver(observer, driver.aeronDirectoryName());
             events.accept("applying the cell's configuration: shards, risk limits, strategies …");
-            desk = new OperatorDesk(
-                    new OperatorConfig(cell.address(), cell.principals(), "operator", OPERATOR_SOURCE, PATIENCE_NS),
-                    driver.aeronDirectoryName());
+            final OperatorConfig operator =
+                    new OperatorConfig(cell.address(), cell.principals(), "operator", OPERATOR_SOURCE, PATIENCE_NS);
             ledger = new LedgerTail(cell.ledger(), observer::cause);
-            if (!watcher.configures()) {
-                final HistorySource history = watcher.history(observer);
-                new CellApply(desk, config, PATIENCE_NS, history).apply();
+            final HistorySource history = watcher.configures() ? null : watcher.history(observer);
+            if (history != null) {
+                // With its own driver: the shared one sleeps for up to 16 ms in each of many round trips.
+                try (OperatorDesk setup = new OperatorDesk(operator)) {
+                    new CellApply(setup, config, PATIENCE_NS, history).apply();
+                }
+            }
+            desk = new OperatorDesk(operator, driver.aeronDirectoryName());
+            if (history != null) {
                 watcher.onConfigured(commands(), history);
             }
             final long untilNs = System.nanoTime() + FIRST_ORDER_NS;

@@ -8,8 +8,13 @@ import io.lockstep.archivetools.verify.Verification;
 import io.lockstep.clusternode.Member;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.NodeEnvironment;
+import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.CheckpointRequestEncoder;
+import io.lockstep.codecs.log.InstrumentDefinedEncoder;
+import io.lockstep.codecs.log.PositionSide;
+import io.lockstep.codecs.log.ShardDefinedEncoder;
+import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.input.CommandEncoder;
 import io.lockstep.commands.input.LogInput;
 import io.lockstep.edge.desk.ClusterDesk;
@@ -20,6 +25,7 @@ import io.lockstep.events.stream.StreamStart;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
 import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.gatewayegress.observer.Observer;
+import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
 import io.lockstep.process.FreeSpace;
@@ -41,10 +47,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,6 +70,7 @@ final class OneMemberTest {
     private static final int UNANSWERED = 20;
     private static final int MANY_FILES = 20;
     private static final int FEW_FILES = 5;
+    private static final int MANY_SHARDS = 1_000;
 
     /** The source that edges write as, and the name of a command. */
     private static final int EDGE = 100;
@@ -133,6 +142,30 @@ final class OneMemberTest {
         final String away = "127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray());
         try (OperatorDesk desk = desk(List.of(here, away), TimeUnit.SECONDS.toNanos(10))) {
             assertThatThrownBy(desk::takeSnapshot).hasMessageContaining("have not confirmed it: 1 (http://");
+        }
+    }
+
+    /** The engine sends the whole directory at once, and drops what exceeds the session's window. */
+    @Test
+    void shouldAddressTheShardsOfALargeCell() throws IOException {
+        try (RuntimeDirectory runtime = new RuntimeDirectory("large-cell");
+                MediaDriver driver = EmbeddedDriver.launch(runtime);
+                Client feed = new Client(driver, "feed", 2);
+                Client operator = new Client(driver, "operator", 220)) {
+            feed.sendMany((writer, id) ->
+                    PlainInstrument.encode(writer.begin(new InstrumentDefinedEncoder()), id, "C" + id, 1_000_000));
+            operator.sendMany((writer, id) -> writer.begin(new ShardDefinedEncoder())
+                    .shardId(id)
+                    .accountId(0)
+                    .instrumentId(id)
+                    .positionSide(PositionSide.NET));
+        }
+        try (OperatorDesk desk = desk(List.of(here), LIMIT_NS)) {
+            final String lastShard = Integer.toString(MANY_SHARDS - 1);
+
+            assertThat(new Commands(desk, LIMIT_NS)
+                            .execute(new DefineStrategy("1", "maker", "market-maker", lastShard, null)))
+                    .contains("SYMBOL" + lastShard);
         }
     }
 
@@ -368,6 +401,16 @@ final class OneMemberTest {
             assertThat(writer.commit(writer.begin(new CheckpointRequestEncoder())))
                     .isEqualTo(number);
             await(() -> writer.acknowledged() == number);
+        }
+
+        /** Sends one message for each of {@link #MANY_SHARDS} ids, and requires that all are accepted. */
+        private void sendMany(BiFunction<LogWriter, Integer, MessageEncoderFlyweight> message) {
+            for (int id = 0; id < MANY_SHARDS; id++) {
+                await(() -> writer.isStarted() && writer.hasRoom(1));
+                writer.commit(message.apply(writer, id));
+            }
+            await(() -> writer.acknowledged() == writer.lastSequence());
+            assertThat(writer.rejections()).isZero();
         }
 
         private void await(BooleanSupplier condition) {

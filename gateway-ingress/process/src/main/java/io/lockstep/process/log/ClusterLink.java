@@ -61,6 +61,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
     private @Nullable RuntimeException thrown;
     private long nextTryNs;
     private long keepAliveNs;
+    private String egressTermLength = "256k";
 
     /** @param aeronDirectory of a media driver that runs by itself */
     public ClusterLink(
@@ -98,6 +99,14 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
         this.driver = driver;
         this.aeronDirectory = aeronDirectory;
         aeron = openClient();
+    }
+
+    /**
+     * To be called before the first poll. The leader sends a response at once, and drops what exceeds half a term. This makes room
+     * for 2 MB: a directory of 13,000 shards and strategies instead of 800. It costs up to 12 MB of the leader's shared memory.
+     */
+    public void allowLargeResponses() {
+        egressTermLength = "4m";
     }
 
     private Aeron openClient() {
@@ -239,7 +248,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
                 .agentInvoker(driver)
                 .ingressChannel("aeron:udp?term-length=256k")
                 .ingressEndpoints(address.ingressEndpoints())
-                .egressChannel("aeron:udp?term-length=256k|endpoint=" + address.egressHost() + ":0")
+                .egressChannel("aeron:udp?term-length=" + egressTermLength + "|endpoint=" + address.egressHost() + ":0")
                 .messageTimeoutNs(MESSAGE_TIMEOUT_NS)
                 .newLeaderTimeoutNs(NEW_LEADER_TIMEOUT_NS)
                 .egressListener(new Egress())
