@@ -582,6 +582,37 @@ tests:
               summary: "Fewer than two members respond: the cell processes nothing"
               runbook_url: "ops/runbooks/alerts.md#lockstepquorumlost"
 
+  - name: CellWithoutBudget, only when no risk service sees a valid one
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_risk_budget_valid{instance="a",name="alts"}', values: 1x5 0x10}
+      - {series: 'lockstep_risk_budget_valid{instance="b",name="alts"}', values: 0x15}
+    alert_rule_test:
+      - {alertname: LockstepCellWithoutBudget, eval_time: 4m, exp_alerts: []}
+      - alertname: LockstepCellWithoutBudget
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical, name: alts}
+            exp_annotations:
+              summary: "The cell alts has no valid risk budget, and only reduces positions"
+              runbook_url: "ops/runbooks/alerts.md#lockstepcellwithoutbudget"
+
+  - name: FirmLimitExceeded, by a deposit on top of a fully used limit
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_risk_limit{instance="a",kind="ASSET",name="BTC"}', values: 5000x15}
+      - {series: 'lockstep_risk_used{instance="a",kind="ASSET",name="BTC"}', values: 5000x15}
+      - {series: 'lockstep_risk_unmanaged{instance="a",kind="ASSET",name="BTC"}', values: 0x5 100x10}
+    alert_rule_test:
+      - {alertname: LockstepFirmLimitExceeded, eval_time: 4m, exp_alerts: []}
+      - alertname: LockstepFirmLimitExceeded
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical, kind: ASSET, name: BTC}
+            exp_annotations:
+              summary: "The firm exceeds its ASSET limit BTC"
+              runbook_url: "ops/runbooks/alerts.md#lockstepfirmlimitexceeded"
+
   - name: Heartbeat
     interval: 1m
     alert_rule_test:

@@ -293,6 +293,24 @@ groups:
           summary: "Notifications by {{ $labels.channel }} are not being delivered"
           runbook_url: "ops/runbooks/alerts.md#lockstepnotificationsfailing"
 
+  - name: lockstep-firm
+    rules:
+      - alert: LockstepCellWithoutBudget
+        expr: max by (stage, name) (lockstep_risk_budget_valid) == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "The cell {{ $labels.name }} has no valid risk budget, and only reduces positions"
+          runbook_url: "ops/runbooks/alerts.md#lockstepcellwithoutbudget"
+
+      - alert: LockstepFirmLimitExceeded
+        expr: max by (stage, kind, name) (lockstep_risk_used + lockstep_risk_unmanaged - lockstep_risk_limit) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The firm exceeds its {{ $labels.kind }} limit {{ $labels.name }}"
+          runbook_url: "ops/runbooks/alerts.md#lockstepfirmlimitexceeded"
+
   - name: lockstep-monitoring
     rules:
       - alert: LockstepProcessDown

@@ -61,6 +61,7 @@ final class AlertRulesTest {
                 "docs/connect.md",
                 "docs/backup.md",
                 "docs/disaster-recovery.md",
+                "docs/firm-risk.md",
                 "docs/notifications.md",
                 "docs/supervisor.md");
 
