@@ -29,7 +29,7 @@ function Cells({ cells }) {
 /** @param {{cells: Api<'CellOverview'>[] | undefined}} props */
 function Budgets({ cells }) {
   const rows = cells?.flatMap(({ name, budget }) => budget.lines.map((line) => ({ ...line, cell: name })));
-  const sorted = rows?.sort((one, other) => `${one.kind} ${one.name}`.localeCompare(`${other.kind} ${other.name}`));
+  const sorted = rows?.toSorted((one, other) => `${one.kind} ${one.name}`.localeCompare(`${other.kind} ${other.name}`));
   return html`<${Panel} title="Firm-wide limits" value=${rows} isEmpty=${rows?.length === 0} why="No risk service has granted a budget." class="w12">
     <div class="scroll" tabindex="0"><table><thead><tr><th>Limit</th><th class="num">Firm</th><th>Cell</th><th class="num">Budget</th><th class="num">Used</th><th>Utilisation</th><th class="num">Unmanaged</th></tr></thead>
       <tbody>${sorted?.map((row) => html`<tr key="${row.kind} ${row.name} ${row.cell}">
