@@ -13,7 +13,7 @@ final class Allocation {
      * @param granted the highest budget that is, or may still come, in force
      */
     record Claim(boolean isReachable, boolean isInterested, long used, long granted) {
-        /** What the cell can have at most, until a lower budget is observed in its log. */
+        /** The upper bound of the cell's budget, until a lower one is observed in its log. */
         long reserved() {
             return Math.max(used, granted);
         }

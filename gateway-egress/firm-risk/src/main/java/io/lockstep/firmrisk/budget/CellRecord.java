@@ -42,7 +42,7 @@ final class CellRecord {
             unobserved.clear();
             renewedNs = nowNs;
         } else if (!isReachable(nowNs, reachableNs)) {
-            renewedNs = nowNs; // nobody could renew it while the cell was away
+            renewedNs = nowNs; // no renewal was possible during the outage
         }
         view = newView;
         advancedNs = nowNs;

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** What the service needs of a cell's state at one log position. It does not change, so it can pass between threads. */
+/** An immutable view of a cell's state at one log position, safe to pass between threads. */
 public final class CellView {
     private static final double ONE = 1e8;
 
@@ -42,7 +42,7 @@ public final class CellView {
     /** The shards' positions, which budgets cover. */
     final Map<Holding, Double> positions = new HashMap<>();
 
-    /** What the cell's ledger expects the venues to report. */
+    /** The venues' expected holdings, according to the cell's ledger. */
     final Map<Holding, Double> expected = new HashMap<>();
 
     public CellView(EngineState state, String currency, List<FirmLimit> limits) {

@@ -223,7 +223,7 @@ public record Deployment(
                 : name + "-" + process.name();
     }
 
-    /** What a process gets as {@code --config}. */
+    /** The value of a process's {@code --config} option. */
     public Path fileOf(DeployedProcess process) {
         return process.kind().isFirmWide() ? FirmFile.withoutCell(file) : file;
     }

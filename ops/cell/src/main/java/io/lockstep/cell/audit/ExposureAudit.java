@@ -117,7 +117,7 @@ public final class ExposureAudit {
         return peaks.getOrDefault(asset, BigDecimal.ZERO);
     }
 
-    /** Of all assets together. */
+    /** The total over all assets. */
     public BigDecimal totalPeak() {
         return totalPeak;
     }

@@ -1,6 +1,6 @@
 package io.lockstep.statemachine.engine.budget;
 
-/** What a line of a budget limits. */
+/** The kind of limit that a budget line sets. */
 public enum BudgetKind {
     /** Gross exposure in one base asset. */
     ASSET,

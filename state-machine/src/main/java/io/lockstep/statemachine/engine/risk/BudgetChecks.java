@@ -27,7 +27,7 @@ final class BudgetChecks {
         return clock.nowNs() < budget.expiresNs(shard.account().accountId());
     }
 
-    /** What every attempt needs: a budget that has not expired, with some room for losses. */
+    /** Every attempt requires an unexpired budget whose loss limit is not reached. */
     RejectReason checkAttempt(CheckedOrder order) {
         if (!budget.isRequired() || order.reduces()) {
             return RejectReason.NONE;
