@@ -92,7 +92,8 @@ final class DiscoveryTest {
             processes.put(command, process);
             process.start();
         }
-        Cli.run(new StatusMain(), "--config", config, "--wait", "150s").expect(0);
+        Cli.run(new StatusMain(), "--config", config, "--wait", "150s", "--processes-only")
+                .expect(0);
         Cli.run(new CommandMain(), "--config", config, "--set", "timeout=60s", "apply")
                 .expect(0);
     }
