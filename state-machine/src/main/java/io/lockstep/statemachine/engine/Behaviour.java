@@ -155,6 +155,10 @@ public enum Behaviour {
             7,
             "Portfolio strategies trade up to 200 shards, keep their own positions, and warm up from history in the log. A new version replaces a running one.",
             "Older builds run only strategies with one or two legs."),
+    ROTATING_DIGEST(
+            7,
+            "A periodic checkpoint digests 16 books and 16 shards, in rotation. A requested checkpoint digests all of them.",
+            "The cost of a checkpoint grew with the number of instruments."),
     CLOSING_DISPLACES_EXITS(
             7,
             "If only its own bracket targets keep a strategy's market order from closing a position, the engine cancels or shrinks those exits and then sends the order.",

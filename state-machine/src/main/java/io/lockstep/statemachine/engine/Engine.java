@@ -64,7 +64,7 @@ public final class Engine implements Inputs {
     private final Assets assets = new Assets(limits);
     private final Ledger ledger = new Ledger(limits);
     private final Books books = new Books(limits, levels, assets);
-    private final Valuation valuation = new Valuation(clock, books, assets, ledger, levels);
+    private final Valuation valuation = new Valuation(clock, books, ledger, levels);
     private final Slots<Account> accounts = new Slots<>();
     private final Slots<Shard> shards = new Slots<>();
     private final RiskScopes scopes = new RiskScopes();

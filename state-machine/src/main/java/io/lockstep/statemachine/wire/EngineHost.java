@@ -135,9 +135,13 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
     private void endInput() {
         inputCount++;
         if (checkpointRequested || inputCount % INPUTS_PER_CHECKPOINT == 0) {
+            final boolean isWhole = checkpointRequested || !state.levels().has(Behaviour.ROTATING_DIGEST);
             checkpointRequested = false;
             checkpointIndex++;
-            out.checkpoint(checkpointIndex, position, marketDigest.of(state));
+            out.checkpoint(
+                    checkpointIndex,
+                    position,
+                    isWhole ? marketDigest.of(state) : marketDigest.ofWindow(state, checkpointIndex));
             guard.onCheckpoint(position, state.clock().nowNs(), chain.hash());
             checkpointListener.onCheckpoint(position, state.clock().nowNs(), chain.hash());
         }

@@ -8,25 +8,46 @@ import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.market.OrderFilters;
 
 /**
- * A digest of what the engine knows and no event tells: the markets. Orders, positions and leases need none, because
- * each of their changes is an event and so in the chain. It is taken at every checkpoint, so it reads the best levels
- * only; a snapshot's checksum covers the rest.
+ * A digest of the state that no event reveals, mainly order books. Orders, positions and leases need none, because each of their
+ * changes is an event in the hash chain. It is taken at every checkpoint, so it reads only the best levels; a snapshot's checksum
+ * covers the rest.
  */
 final class MarketDigest {
+    private static final int WINDOW = 16;
     private static final int LEVELS = 4;
 
     private final StateHash digest = new StateHash();
 
     long of(EngineState state) {
+        return of(state, 0, 0, Math.max(state.books().end(), state.shards().end()));
+    }
+
+    /** Covers {@link #WINDOW} ids of books and of shards, so its cost does not depend on how many there are. */
+    long ofWindow(EngineState state, long checkpointIndex) {
+        return of(
+                state,
+                windowStart(state.books().end(), checkpointIndex),
+                windowStart(state.shards().end(), checkpointIndex),
+                WINDOW);
+    }
+
+    /** Consecutive checkpoints take turns on the ids below {@code end}. */
+    private static int windowStart(int end, long checkpointIndex) {
+        return (int) (checkpointIndex % Math.max(1, Math.ceilDiv(end, WINDOW))) * WINDOW;
+    }
+
+    private long of(EngineState state, int firstBook, int firstShard, int count) {
         digest.reset();
         digest.add(state.clock().nowNs());
-        for (int id = 0; id < state.books().end(); id++) {
+        for (int id = firstBook; id < Math.min(firstBook + count, state.books().end()); id++) {
             final Book book = state.books().find(id);
             if (book != null) {
                 addBook(book);
             }
         }
-        for (int id = 0; id < state.shards().end(); id++) {
+        for (int id = firstShard;
+                id < Math.min(firstShard + count, state.shards().end());
+                id++) {
             final Shard shard = state.shards().find(id);
             if (shard != null) {
                 digest.add(shard.position().costUnits());

@@ -4,7 +4,7 @@ import io.lockstep.codecs.Decimals;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.ledger.LedgerKind;
+import io.lockstep.statemachine.engine.ledger.LedgerAccount;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.util.HashMap;
 import java.util.List;
@@ -29,9 +29,10 @@ public final class ThirdAssetFees {
     public Map<String, Long> takeNew(EngineState state, Shard shard) {
         final Map<String, Long> fees = new TreeMap<>();
         final int settleAssetId = shard.instrument().settleAssetId();
-        for (int assetId = 0; assetId < state.assets().end(); assetId++) {
-            final long total = state.ledger().balanceUnits(LedgerKind.FEES, shard.shardId(), assetId);
-            if (assetId == settleAssetId || state.ledger().find(LedgerKind.FEES, shard.shardId(), assetId) == null) {
+        for (LedgerAccount paid = state.ledger().firstFees(shard.shardId()); paid != null; paid = paid.nextFees()) {
+            final int assetId = paid.assetId();
+            final long total = paid.balanceUnits();
+            if (assetId == settleAssetId) {
                 continue;
             }
             final long units =

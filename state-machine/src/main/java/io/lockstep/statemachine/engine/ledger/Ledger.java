@@ -12,6 +12,7 @@ public final class Ledger {
     private final Slots<LedgerAccount> accounts = new Slots<>();
     private final Long2ObjectHashMap<LedgerAccount> byKey = new Long2ObjectHashMap<>();
     private final Slots<RecentBookings> recentByAccount = new Slots<>();
+    private final Slots<LedgerAccount> firstFeesByShard = new Slots<>();
 
     public Ledger(Limits limits) {
         this.limits = limits;
@@ -26,7 +27,30 @@ public final class Ledger {
         final LedgerAccount account = new LedgerAccount(accounts.end(), kind, ownerId, assetId);
         accounts.add(account);
         byKey.put(key(kind, ownerId, assetId), account);
+        if (kind == LedgerKind.FEES) {
+            linkFees(account);
+        }
         return account;
+    }
+
+    private void linkFees(LedgerAccount account) {
+        LedgerAccount previous = null;
+        LedgerAccount next = firstFees(account.ownerId());
+        while (next != null && next.assetId() < account.assetId()) {
+            previous = next;
+            next = next.nextFees;
+        }
+        account.nextFees = next;
+        if (previous == null) {
+            firstFeesByShard.put(account.ownerId(), account);
+        } else {
+            previous.nextFees = account;
+        }
+    }
+
+    /** The first of a shard's fee accounts, in the order of their assets; {@link LedgerAccount#nextFees} gives the others. */
+    public @Nullable LedgerAccount firstFees(int shardId) {
+        return firstFeesByShard.find(shardId);
     }
 
     /** @return null for one that was never opened */

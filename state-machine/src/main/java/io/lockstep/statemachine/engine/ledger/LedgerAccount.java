@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.ledger;
 
 import io.lockstep.statemachine.engine.Money;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One account of the ledger: the sum of what was posted to it. The exact balance is {@code wraps() * 2^64 + lowUnits()}. Only
@@ -16,11 +17,20 @@ public final class LedgerAccount {
     private long wraps;
     private boolean opened;
 
+    /** Of a shard's fee account: its next one, by asset. */
+    @Nullable
+    LedgerAccount nextFees;
+
     LedgerAccount(int index, LedgerKind kind, int ownerId, int assetId) {
         this.index = index;
         this.kind = kind;
         this.ownerId = ownerId;
         this.assetId = assetId;
+    }
+
+    /** See {@link Ledger#firstFees}. */
+    public @Nullable LedgerAccount nextFees() {
+        return nextFees;
     }
 
     /** Its place in the {@link Ledger}. */

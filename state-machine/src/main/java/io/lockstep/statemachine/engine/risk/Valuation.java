@@ -6,7 +6,7 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Ledger;
-import io.lockstep.statemachine.engine.ledger.LedgerKind;
+import io.lockstep.statemachine.engine.ledger.LedgerAccount;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Books;
 import io.lockstep.statemachine.engine.market.Instrument;
@@ -24,16 +24,14 @@ public final class Valuation {
 
     private final EngineClock clock;
     private final Books books;
-    private final Assets assets;
     private final Ledger ledger;
     private final Levels levels;
     private int reportingAssetId = Assets.NONE;
 
-    public Valuation(EngineClock clock, Books books, Assets assets, Ledger ledger, Levels levels) {
+    public Valuation(EngineClock clock, Books books, Ledger ledger, Levels levels) {
         this.levels = levels;
         this.clock = clock;
         this.books = books;
-        this.assets = assets;
         this.ledger = ledger;
     }
 
@@ -140,9 +138,8 @@ public final class Valuation {
                 Money.add(shard.position().realisedUnits(), shard.position().fundingUnits());
         settled = sum(settled, unrealised(shard, atAnyAge));
         long profit = inReporting(instrument.settleAssetId(), settled, atAnyAge);
-        for (int assetId = 0; assetId < assets.end(); assetId++) {
-            final long fees = ledger.balanceUnits(LedgerKind.FEES, shard.shardId(), assetId);
-            profit = sum(profit, -valueOfFee(shard, assetId, fees, atAnyAge));
+        for (LedgerAccount fees = ledger.firstFees(shard.shardId()); fees != null; fees = fees.nextFees()) {
+            profit = sum(profit, -valueOfFee(shard, fees.assetId(), fees.balanceUnits(), atAnyAge));
         }
         return profit;
     }
