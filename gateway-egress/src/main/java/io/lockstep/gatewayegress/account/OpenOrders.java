@@ -84,10 +84,13 @@ final class OpenOrders {
             return;
         }
         dueNs = nowNs + EARLIEST_NS;
+        int turn = 0;
         for (final VenueShard shard : List.copyOf(shards)) {
             final Look look = look(shard);
             if (look.nextNs == 0) {
-                look.nextNs = nowNs + everyNs; // a takeover has just looked at it
+                // A takeover has just queried it. Shards take turns, so that signing their queries does not stall
+                // orders.
+                look.nextNs = nowNs + everyNs - everyNs / shards.size() * turn++;
             } else if (nowNs >= look.nextNs) {
                 look.nextNs = nowNs + everyNs;
                 ask(nowNs, shard, look);

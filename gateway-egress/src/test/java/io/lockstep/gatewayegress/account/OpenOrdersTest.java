@@ -78,6 +78,18 @@ final class OpenOrdersTest extends AccountFixture {
         assertThat(queries()).isZero();
     }
 
+    @Test
+    void shouldQueryShardsInTurns() {
+        gateway.onLease(7, List.of(shard(3, "BTC"), shard(4, "ETH")), List.of());
+        run(2);
+        gets.clear();
+        run(EVERY_S / 2);
+        assertThat(gets).containsOnlyOnce("openOrders");
+        gets.clear();
+        run(EVERY_S / 2);
+        assertThat(gets).containsOnlyOnce("openOrders");
+    }
+
     private void fill() {
         trades.put(
                 2L,
