@@ -7,15 +7,18 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** A short run of {@link EngineBench#bestQuote}, in a JVM of its own as in {@code bench engine}. */
+/** Short runs of single JMH benchmarks, each in a JVM of its own as in {@code bench engine}. */
 public final class EngineBaseline {
     private EngineBaseline() {}
 
     public static double quotesPerSecond(boolean isQuick) throws RunnerException {
-        final int iterations = isQuick ? 1 : 3;
-        final TimeValue time = TimeValue.seconds(1);
+        return score(EngineBench.class, "bestQuote", isQuick ? 1 : 3, TimeValue.seconds(1));
+    }
+
+    /** Operations a second, after as many warm-up iterations as measured ones. */
+    static double score(Class<?> benchmark, String method, int iterations, TimeValue time) throws RunnerException {
         return new Runner(new OptionsBuilder()
-                        .include(EngineBench.class.getName() + "\\.bestQuote$")
+                        .include(benchmark.getName() + "\\." + method + "$")
                         .param("instruments", EngineCommand.FEW_INSTRUMENTS)
                         .forks(1)
                         .jvmArgs(ChildProcess.jvmArguments(EngineCommand.MEMBER_HEAP)

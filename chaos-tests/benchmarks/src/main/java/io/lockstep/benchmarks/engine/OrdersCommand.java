@@ -3,14 +3,10 @@ package io.lockstep.benchmarks.engine;
 import io.lockstep.benchmarks.measure.BenchOptions;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;
-import io.lockstep.cell.ChildProcess;
 import io.lockstep.codecs.Release;
 import java.util.concurrent.Callable;
-import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
-import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
-import org.openjdk.jmh.runner.options.VerboseMode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -47,20 +43,6 @@ public final class OrdersCommand implements Callable<Integer> {
     private double livesPerSecond(Class<?> benchmark) throws RunnerException {
         final int iterations = options.quick() ? 1 : 4;
         final TimeValue time = TimeValue.milliseconds(options.quick() ? 300 : 1_000);
-        return new Runner(new OptionsBuilder()
-                        .include(benchmark.getName() + ".orderLife")
-                        .forks(1)
-                        .jvmArgs(ChildProcess.jvmArguments(EngineCommand.MEMBER_HEAP)
-                                .toArray(String[]::new))
-                        .shouldFailOnError(true)
-                        .verbosity(VerboseMode.SILENT)
-                        .warmupIterations(iterations)
-                        .warmupTime(time)
-                        .measurementIterations(iterations)
-                        .measurementTime(time)
-                        .build())
-                .runSingle()
-                .getPrimaryResult()
-                .getScore();
+        return EngineBaseline.score(benchmark, "orderLife", iterations, time);
     }
 }
