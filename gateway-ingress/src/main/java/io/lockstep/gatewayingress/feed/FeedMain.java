@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.feed;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.process.FirmFile;
 import io.lockstep.process.SettingsFile;
 import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
@@ -79,7 +80,13 @@ public final class FeedMain implements Callable<Integer> {
             cell = cell == null ? SettingsFile.ifDeployment(file) : cell;
             final List<InstrumentKey> keys = instruments();
             return () -> WorkLoop.run(
-                    "feed", () -> new FeedProcess(config, keys, cell == null ? () -> keys : this::instruments));
+                    "feed",
+                    () -> new FeedProcess(
+                            config,
+                            keys,
+                            cell == null
+                                    ? () -> keys
+                                    : new ChangedFile<>(FirmFile.withoutCell(cell), this::instruments)));
         });
     }
 

@@ -12,7 +12,8 @@ import io.lockstep.codecs.log.OrderFiltersSetEncoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.process.log.LogWriter;
-import java.util.Collection;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,10 @@ public final class MarketDataWriter implements MarketData {
     private final LogWriter writer;
     private final MarketOrigin origin;
     private final Int2ObjectHashMap<PendingMarket> pending = new Int2ObjectHashMap<>();
+
+    /** The instruments that wait for room, in order of arrival, so that a busy one cannot starve the others. */
+    private final Deque<PendingMarket> queue = new ArrayDeque<>();
+
     private final DepthLevels levels = new DepthLevels();
     private final BestQuoteEncoder bestQuote = new BestQuoteEncoder();
     private final TradeEncoder trade = new TradeEncoder();
@@ -221,9 +226,11 @@ public final class MarketDataWriter implements MarketData {
     /** Writes what had to wait, as far as there is room. @return number of messages written */
     public int poll() {
         int written = finishDepth();
-        for (PendingMarket waiting : waitingMarkets()) {
-            while (waiting.isAny() && hasRoom(1)) {
-                written += writeNext(waiting);
+        while (!queue.isEmpty() && hasRoom(1)) {
+            if (queue.getFirst().isAny()) {
+                written += writeNext(queue.getFirst());
+            } else {
+                queue.removeFirst();
             }
         }
         return written;
@@ -270,10 +277,6 @@ public final class MarketDataWriter implements MarketData {
         return conflated;
     }
 
-    private Collection<PendingMarket> waitingMarkets() {
-        return pending.values();
-    }
-
     private boolean hasRoom(int messages) {
         return unfinished == null && writer.hasRoom(messages + RESERVED_MESSAGES);
     }
@@ -284,10 +287,11 @@ public final class MarketDataWriter implements MarketData {
         if (waiting != null && waiting.isAny()) {
             return waiting;
         }
-        if (hasRoom(messages)) {
+        if (queue.isEmpty() && hasRoom(messages)) {
             return null;
         }
-        return pending.computeIfAbsent(instrumentId, PendingMarket::new);
+        queue.addLast(pending.computeIfAbsent(instrumentId, PendingMarket::new));
+        return queue.getLast();
     }
 
     private void writeQuote(

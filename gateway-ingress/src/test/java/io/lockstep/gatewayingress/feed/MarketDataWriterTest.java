@@ -130,6 +130,27 @@ final class MarketDataWriterTest {
     }
 
     @Test
+    void shouldNotLetABusyInstrumentStarveTheOthers() {
+        final int instruments = 200;
+        long sequence = 0;
+        for (int round = 0; round < 5_000; round++) {
+            for (int i = 0; i < (round == 0 ? 10_000 : 100); i++) {
+                market.bestQuote(++sequence, 0, sequence, 99, 1, 101, 1);
+            }
+            for (int id = 1; id < instruments && round == 0; id++) {
+                market.bestQuote(1, id, 1, 99, 1, 101, 1);
+            }
+            run(1);
+        }
+        assertThat(log.applied().stream()
+                        .map(message -> new BestQuoteDecoder()
+                                .wrapAndApplyHeader(new UnsafeBuffer(message), 0, header)
+                                .instrumentId())
+                        .distinct())
+                .hasSize(instruments);
+    }
+
+    @Test
     void shouldTellTheNewestMarkAfterALogThatWasSlow() {
         log.accept(false);
         for (int i = 1; i <= 10_000; i++) {
