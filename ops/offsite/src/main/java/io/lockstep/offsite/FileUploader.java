@@ -17,6 +17,7 @@ final class FileUploader {
     private static final int SMALL_CHUNK = 1 << 20;
 
     private static final int LARGE_CHUNK = 64 << 20;
+    private static final int BLOCK = 64 << 10;
     private static final long SETTLED_AFTER_MS = 2_000;
 
     private final Chunks chunks;
@@ -56,10 +57,9 @@ final class FileUploader {
         final Map<Long, String> parts = new TreeMap<>();
         try (FileChannel channel = FileChannel.open(file)) {
             final long length = channel.size();
-            final long end = Math.min(length, limit);
+            final long end = contentEnd(channel, Math.min(length, limit));
             for (long offset = (end - 1) / chunkLength * chunkLength; offset >= 0; offset -= chunkLength) {
-                final byte[] content = Channels.newInputStream(channel.position(offset))
-                        .readNBytes((int) Math.min(chunkLength, end - offset));
+                final byte[] content = read(channel, offset, Math.min(chunkLength, end - offset));
                 if (!isZero(content)) {
                     final String sha256 = Chunks.sha256(content);
                     if (!stored.contains(sha256)) {
@@ -71,6 +71,23 @@ final class FileUploader {
             }
             return new Manifest.Entry(length, modifiedMs, parts);
         }
+    }
+
+    /** A snapshot fills little of its segment. Hashing and compressing the zeros after it would delay the log's upload by seconds. */
+    private static long contentEnd(FileChannel channel, long limit) throws IOException {
+        long end = limit;
+        while (end > 0) {
+            final long blockStart = (end - 1) / BLOCK * BLOCK;
+            if (!isZero(read(channel, blockStart, end - blockStart))) {
+                break;
+            }
+            end = blockStart;
+        }
+        return end;
+    }
+
+    private static byte[] read(FileChannel channel, long offset, long length) throws IOException {
+        return Channels.newInputStream(channel.position(offset)).readNBytes((int) length);
     }
 
     private static boolean isZero(byte[] content) {

@@ -115,6 +115,7 @@ public final class OffsiteMain implements Callable<Integer> {
             if (System.nanoTime() - dueNs < 0) {
                 return 0;
             }
+            dueNs = System.nanoTime() + config.interval().toNanos();
             try {
                 upload();
             } catch (IOException | RuntimeException e) { // the backup may have moved a file meanwhile
@@ -122,7 +123,6 @@ public final class OffsiteMain implements Callable<Integer> {
                 LOG.warn("the upload failed, and will be retried: {}", error);
                 status = new Status(config.url(), status.position(), status.capturedAt(), error);
             }
-            dueNs = System.nanoTime() + config.interval().toNanos();
             return 1;
         }
 
