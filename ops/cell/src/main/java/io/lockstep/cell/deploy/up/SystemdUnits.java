@@ -28,6 +28,8 @@ public final class SystemdUnits {
             After=network-online.target time-sync.target%s
             Wants=network-online.target time-sync.target
             StartLimitIntervalSec=0
+            # This file outlives the installation, and would otherwise be restarted forever after its removal.
+            ConditionFileIsExecutable=%s
 
             [Service]
             User=%s
@@ -74,6 +76,7 @@ public final class SystemdUnits {
                 name(launcher.deployment(), process),
                 process.name(),
                 earlier,
+                launcher.of(process).getFirst().replace("%", "%%"),
                 user,
                 launcher.workingDirectory().toString().replace("%", "%%"),
                 launcher.of(process).stream()
