@@ -3,6 +3,8 @@ cell: {identity: "00000000c0ffee01"}
 zookeeper: zookeeper-0:2181,zookeeper-1:2181
 storage: {className: fast, provisioner: example.com/csi}
 edge: {tlsSecret: tls, nodePort: 30130}
+strategiesConfigMap: strategies
+risk: {enabled: true}
 connect:
   kafka: broker:9092
   redis: redis://cache

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by the checks that run a package in network namespaces, which have no route to any other host. They set `archive` and `prefix`.
+# Sourced by the checks that run a package or an image without a route to any other host. For namespaces, they set `archive` and `prefix`.
 # shellcheck disable=SC2154
 
 work=$(mktemp -d)
@@ -77,8 +77,23 @@ require_no_duplicate_order() {
     [ -z "$repeated" ] || fail "the venue received these orders twice: $repeated"
 }
 
+# run_steps FUNCTION…
+run_steps() {
+    local step
+    for step; do
+        echo "== $SECONDS s: ${step//_/ }"
+        "$step"
+    done
+}
+
+# A check that creates more than children and namespaces redefines this.
+release_resources() {
+    :
+}
+
 clean_up() {
     local code=$? name
+    release_resources
     stop
     for name in "${namespaces[@]}"; do
         ip netns pids "$name" | xargs -r kill -KILL || true # left by an `up` that the check has killed

@@ -17,6 +17,9 @@ cell:
 # Appended to the deployment file, in HOCON: sections such as cell, node and gateway of ops/config. Put no secret here.
 settings: ""
 
+# A ConfigMap with your strategy jars. Each pod that runs the engine copies them to its volume when it starts. Empty: none.
+strategiesConfigMap: ""
+
 image:
   repository: lockstep
   tag: "" # empty: the chart's appVersion
@@ -117,6 +120,16 @@ edge:
   resources: {requests: {cpu: 100m, memory: 512Mi}, limits: {memory: 1Gi}}
   volume: 1Gi
   principals: [reader, operator, operator-2]
+  egressPorts: [443]
+
+# The risk service, which enforces the section `risk` of `settings`. Once it has run, the cell takes new risk only while it does.
+risk:
+  enabled: false
+  replicas: 2 # one is a standby
+  javaOptions: -Xmx512m
+  resources: {requests: {cpu: 100m, memory: 512Mi}, limits: {memory: 1Gi}}
+  volume: 1Gi
+  principals: [risk-1]
   egressPorts: [443]
 
 # Runs if an address is set, or if it is enabled for the notifications in `settings`.

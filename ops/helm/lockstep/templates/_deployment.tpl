@@ -23,6 +23,7 @@ deployment {
   feeds = {{ toJson $addresses.feed }}
   paper-venue = {{ dig "venue" "0" "" $addresses | quote }}
   edge = {{ dig "edge" "0" "" $addresses | quote }}
+  risk = {{ $addresses.risk | default dict | toJson }}
   connectors = {{ values ($addresses.connect | default dict) | sortAlpha | toJson }}
   backup = {{ dig "backup" "0" "" $addresses | quote }}
   {{- if $values.offsite.url }}
@@ -30,24 +31,25 @@ deployment {
   {{- end }}
   zookeeper = {{ $values.zookeeper | quote }}
 }
-{{- range list "node" "gateway" "feed" "venue" "connect" "offsite" "runner" "calc" }}
+{{- range list "node" "gateway" "feed" "venue" "risk" "connect" "offsite" "runner" "calc" }}
 {{ . }}.http-host = "0.0.0.0"
 {{- end }}
 venue.host = "0.0.0.0"
-{{- range list "gateway" "feed" "edge" "connect" "runner" "calc" "operator" }}
+{{- range list "gateway" "feed" "edge" "risk" "connect" "runner" "calc" "operator" }}
 {{ . }}.egress-host = ${POD_IP}
 {{- end }}
 
 # The pods of a StatefulSet mount the same secrets, so they share a principal.
 gateway.principal = {{ first $values.gateway.principals | quote }}
 feed.principal = {{ first $values.feed.principals | quote }}
+risk.principal = {{ first $values.risk.principals | quote }}
 operator.principal = {{ first $values.console.principals | quote }}
 {{- if gt (int $values.gateway.replicas) 1 }}
 gateway.on-shutdown = KEEP
 {{- end }}
 
 {{- with $values.secrets.vault.address }}
-{{- range $process := list "node" "gateway" "feed" "edge" "connect" "offsite" "runner" "calc" "operator" }}
+{{- range $process := list "node" "gateway" "feed" "edge" "risk" "connect" "offsite" "runner" "calc" "operator" }}
 {{ $process }}.vault {
   address = {{ $values.secrets.vault.address | quote }}
   auth = kubernetes
@@ -95,4 +97,7 @@ offsite { access-key = "file:/etc/lockstep/keys/access-key", secret-key = "file:
 {{- end }}
 
 {{ $values.settings }}
+
+# The risk service reads the gateways' settings from this file, and must see the same venue as they do.
+gateway.venue-environment = {{ $values.venueEnvironment }}
 {{- end -}}

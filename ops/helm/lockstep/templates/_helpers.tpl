@@ -4,6 +4,7 @@ The cell's components that are enabled, by name: their values, with these keys a
   port              the port in the deployment file
   status            the port of /health and /metrics
   args              the arguments of the launcher
+  runsEngine        whether it replays the log, and so needs the strategy jars
 */}}
 {{- define "lockstep.components" -}}
 {{- $values := .Values -}}
@@ -11,15 +12,16 @@ The cell's components that are enabled, by name: their values, with these keys a
 {{- $connect := $values.connect -}}
 {{- $offsite := $values.offsite -}}
 {{- $table := `
-member:  {replicas: 3, port: 20000, status: 20006, args: [node, --id, $(POD_INDEX), --replace-if-empty]}
+member:  {replicas: 3, port: 20000, status: 20006, runsEngine: true, args: [node, --id, $(POD_INDEX), --replace-if-empty]}
 gateway: {port: 20110, status: 20110, args: [gateway, --id, $(POD_INDEX)]}
 feed:    {first: 1, port: 20101, status: 20101, args: [feed, --id, $(POD_INDEX)]}
 venue:   {port: 20100, status: 20102, args: [venue-simulator]}
-edge:    {port: 20130, args: [edge]}
-connect: {port: 20140, status: 20140, args: [connect]}
+edge:    {port: 20130, runsEngine: true, args: [edge]}
+risk:    {first: 1, port: 20180, status: 20180, runsEngine: true, args: [risk, --id, $(POD_INDEX)]}
+connect: {port: 20140, status: 20140, runsEngine: true, args: [connect]}
 backup:  {port: 20030, status: 20036, args: [backup, --follow, --to, backup]}
-runner:  {port: 20160, status: 20160, args: [bot, runner, --name, runner-$(POD_INDEX)]}
-calc:    {port: 20150, status: 20150, args: [calc]}
+runner:  {port: 20160, status: 20160, runsEngine: true, args: [bot, runner, --name, runner-$(POD_INDEX)]}
+calc:    {port: 20150, status: 20150, runsEngine: true, args: [calc]}
 console: {}
 ` | fromYaml -}}
 {{- /* On the command line, so that `settings` cannot override them. */ -}}
@@ -49,6 +51,7 @@ console: {}
 {{- $enabled := dict
       "venue" (eq $values.venueEnvironment "PAPER")
       "edge" $values.edge.enabled
+      "risk" $values.risk.enabled
       "connect" (or $connect.enabled $connect.kafka $connect.postgres $connect.redis $connect.traces.endpoint)
       "backup" (or $values.backup.enabled $offsite.url)
       "runner" $values.runner.pythonImage

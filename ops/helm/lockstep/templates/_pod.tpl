@@ -84,6 +84,9 @@ volumeMounts:
 {{- if $component.pythonImage }}
 - {name: installation, emptyDir: {}}
 {{- end }}
+{{- if and $component.runsEngine $root.Values.strategiesConfigMap }}
+- {name: strategies, configMap: {name: {{ $root.Values.strategiesConfigMap }}}}
+{{- end }}
 {{- if not $component.volume }}
 - {name: data, emptyDir: {}}
 {{- end }}
@@ -128,6 +131,23 @@ volumeMounts:
         ((SECONDS < 120)) || { echo "$name does not resolve to $POD_IP: check clusterDomain and the cluster's DNS"; exit 1; }
         sleep 0.5
       done
+{{- end }}
+{{- if and $component.runsEngine $root.Values.strategiesConfigMap }}
+# Jars are copied neither between members nor to the bucket, and a process that lacks one stops before `kubectl cp` can reach it.
+- name: strategies
+  {{- include "lockstep.container" (list $root (omit $component "pythonImage")) | nindent 2 }}
+  command: [bash, -ec]
+  args:
+    - |
+      mkdir -p /data/strategies
+      for jar in /strategies/*.jar; do
+        [ -e "$jar" ] && [ ! -e "/data$jar" ] || continue
+        # The newest file is a strategy's current version, and that must remain the uploaded one.
+        cp "$jar" /data/jar.part
+        touch -d @0 /data/jar.part
+        mv /data/jar.part "/data$jar"
+      done
+  volumeMounts: [{name: data, mountPath: /data}, {name: strategies, mountPath: /strategies, readOnly: true}]
 {{- end }}
 {{- if $root.Values.offsite.restore }}
 - name: restore

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import io.lockstep.codecs.Release;
+import io.lockstep.firmrisk.RiskConfig;
 import io.lockstep.process.ConfigFiles;
 import io.lockstep.services.Programs;
 import java.io.IOException;
@@ -60,6 +61,18 @@ final class HelmChartTest {
                 .contains("--set=venue-url=http://lockstep-venue-0.");
         assertThatThrownBy(() -> helm("template", "dev", "--set=settings=gateway.hosts.okx.testnet.orders = live"))
                 .hasMessageContaining("only stage prod may change the testnet endpoints");
+    }
+
+    @Test
+    void shouldGiveTheRiskServiceTheVenueOfTheGateways() throws IOException {
+        final String risk = "--set=risk.enabled=true,settings=gateway.venue-environment = LIVE";
+        final Path paper = deploymentFile("dev", risk);
+
+        assertThat(RiskConfig.load(paper, List.of("id=2")).httpPort()).isEqualTo(20_180);
+        assertThat(ConfigFiles.load("risk", paper, List.of("id=2")).getString("principal"))
+                .isEqualTo("risk-1");
+        final Path testnet = deploymentFile("dev", risk + ",venueEnvironment=TESTNET");
+        assertThatThrownBy(() -> RiskConfig.load(testnet, List.of("id=2"))).hasMessageContaining("TESTNET");
     }
 
     @Test
@@ -124,6 +137,7 @@ final class HelmChartTest {
         "venueEnvironment=LIVE, tradeRealMoney",
         "member.replicas=5, /member",
         "gateway.volume=null, volume",
+        "risk.replicas=4, /risk",
         "zone=3, zone",
         "zookeeper=no-port, /zookeeper",
         "offsite.restore=true, requires offsite.url",
