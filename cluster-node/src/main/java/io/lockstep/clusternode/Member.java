@@ -2,7 +2,6 @@ package io.lockstep.clusternode;
 
 import io.aeron.AeronCounters;
 import io.lockstep.clusternode.access.CodeStore;
-import io.lockstep.clusternode.aeron.LogSync;
 import io.lockstep.clusternode.maintenance.Maintenance;
 import io.lockstep.clusternode.maintenance.ReaderPositions;
 import io.lockstep.clusternode.maintenance.Retention;
@@ -43,7 +42,6 @@ public final class Member implements AutoCloseable {
     private final Node node;
     private final NodeCounters counters;
     private final EngineWatchdog health;
-    private final LogSync logSync;
     private final Maintenance upkeep;
     private final LogGapDetector leftBehind;
     private final StatusServer statusServer;
@@ -65,12 +63,7 @@ public final class Member implements AutoCloseable {
                 stopped::countDown,
                 surroundings,
                 state);
-        counters = new NodeCounters(node.aeronDirectory());
-        logSync = new LogSync(
-                node.data().archive(),
-                node.data().forcedLog(),
-                counters.reader(),
-                config.durability() == NodeConfig.Durability.FORCED ? 0 : config.syncIntervalNs());
+        counters = node.counters();
         reporter.start(node.aeronDirectory(), node.login());
         node.peers().start(counters::takesPart, stopped::countDown);
         health = new EngineWatchdog(state, counters, config.stallTimeoutNs(), stopped::countDown);
@@ -84,11 +77,12 @@ public final class Member implements AutoCloseable {
                 reporter,
                 free,
                 new Retention(config, node.data(), node::connectToArchive));
+        node.peers().reportSnapshot(this::snapshotPosition);
         leftBehind = new LogGapDetector(config, node.data(), counters::takesPart, stopped::countDown);
         statusServer = new StatusServer(
                 config.httpHost(),
                 config.members().get(config.id()).httpPort(),
-                MemberMetrics.registry(state, counters, upkeep, logSync),
+                MemberMetrics.registry(state, counters, upkeep, node.logSync()),
                 this::status,
                 health::isHealthy);
         statusServer.watch(free);
@@ -159,6 +153,6 @@ public final class Member implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(statusServer, leftBehind, health, upkeep, reporter, node, logSync, counters);
+        CloseHelper.quietCloseAll(statusServer, leftBehind, health, upkeep, reporter, node);
     }
 }

@@ -1,13 +1,11 @@
 package io.lockstep.clusternode;
 
 import io.aeron.Aeron;
-import io.aeron.Counter;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterClock;
@@ -20,12 +18,16 @@ import io.lockstep.clusternode.access.PrincipalsFile;
 import io.lockstep.clusternode.aeron.AeronVersionCheck;
 import io.lockstep.clusternode.aeron.AfterPowerCut;
 import io.lockstep.clusternode.aeron.ArchivingDriver;
+import io.lockstep.clusternode.aeron.DeadLeaderDetector;
 import io.lockstep.clusternode.aeron.ElectionGuards;
 import io.lockstep.clusternode.aeron.LogEndNotice;
+import io.lockstep.clusternode.aeron.LogSync;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.config.PortCheck;
 import io.lockstep.clusternode.config.ThreadMode;
+import io.lockstep.clusternode.monitoring.NodeCounters;
 import io.lockstep.clusternode.peers.PeerMonitor;
+import io.lockstep.clusternode.service.SupersededSnapshots;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.clusternode.storage.LogLengths;
@@ -83,6 +85,7 @@ public final class Node implements AutoCloseable {
     private final RuntimeDirectory runtime;
     private final DataDirectory data;
     private final LogEndMarkers marks;
+    private final ElectionGuards guards;
     private final LogEndNotice logEnd;
     private final ArchivingDriver driver;
 
@@ -94,6 +97,9 @@ public final class Node implements AutoCloseable {
 
     private final ConsensusModule consensusModule;
     private final ClusteredServiceContainer container;
+    private final DeadLeaderDetector deadLeader;
+    private final NodeCounters counters;
+    private final LogSync logSync;
 
     /**
      * Starts a member on the machine as it is.
@@ -122,7 +128,7 @@ public final class Node implements AutoCloseable {
             opened.push(principals);
             data = new DataDirectory(config.dataDir());
             opened.push(data);
-            final ElectionGuards guards = prepare();
+            guards = prepare();
 
             peers = new PeerMonitor(config, state, principals, data);
             opened.push(peers);
@@ -142,9 +148,19 @@ public final class Node implements AutoCloseable {
                     access.protect(archiveContext()));
             opened.push(driver);
             consensusModule = ConsensusModule.launch(driver.driveWith(
-                    access.protect(consensusContext(surroundings.clock(), onTermination)), engineBell));
+                    access.protect(consensusContext(surroundings.clock(), onTermination))
+                            .random(guards.nominationOrder(config)),
+                    engineBell));
             guards.watch(consensusModule.context());
-            container = ClusteredServiceContainer.launch(serviceContext(service.apply(principals), onTermination));
+            container =
+                    ClusteredServiceContainer.launch(serviceContext(service.apply(principals), state, onTermination));
+            counters = new NodeCounters(aeronDirectory());
+            logSync = new LogSync(
+                    data.archive(),
+                    data.forcedLog(),
+                    counters.reader(),
+                    config.durability() == NodeConfig.Durability.FORCED ? 0 : config.syncIntervalNs());
+            deadLeader = guards.startDetector(config);
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietCloseAll(opened);
             throw e;
@@ -155,7 +171,12 @@ public final class Node implements AutoCloseable {
      * A part calls no hook where it ends while it starts, or by an error, which ends its thread: a member whose snapshot is spoiled, or
      * that has no memory left, would be there and do nothing.
      */
-    private static void onError(Throwable error, NodeEnvironment surroundings, Runnable onTermination) {
+    private void onError(Throwable error, NodeEnvironment surroundings, Runnable onTermination) {
+        if (error instanceof SupersededSnapshots.SkippedException) {
+            bell.ring(); // the consensus module waits for the engine's response
+            LOG.info("{}", error.getMessage());
+            return;
+        }
         surroundings.onError(ElectionGuards.explain(error));
         if (error instanceof AgentTerminationException || error instanceof Error) {
             onTermination.run();
@@ -183,6 +204,7 @@ public final class Node implements AutoCloseable {
     private MediaDriver.Context driverContext() {
         return PatientAeron.driver()
                 .aeronDirectoryName(aeronDirectory())
+                .nanoClock(logEnd::nanoTime)
                 .sharedIdleStrategy(config.idle().strategy())
                 .mtuLength(config.mtu())
                 .ipcMtuLength(config.mtu())
@@ -258,13 +280,16 @@ public final class Node implements AutoCloseable {
                 .errorHandler(errors);
     }
 
-    private ClusteredServiceContainer.Context serviceContext(ClusteredService service, Runnable onTermination) {
+    private ClusteredServiceContainer.Context serviceContext(
+            ClusteredService service, NodeState state, Runnable onTermination) {
+        final CredentialsSupplier credentials =
+                new SupersededSnapshots(access.localCredentials(), state::entryPosition, this::snapshotToCatchUpTo);
         return new ClusteredServiceContainer.Context()
                 .aeronDirectoryName(aeronDirectory())
                 .epochClock(ProcessClock::epochMs)
                 .clusterDir(data.cluster())
                 .markFileDir(runtime.file("cluster-mark"))
-                .archiveContext(ownArchive().idleStrategy(engineIdle()))
+                .archiveContext(ownArchive().credentialsSupplier(credentials).idleStrategy(engineIdle()))
                 .aeron(engineClient())
                 .ownsAeronClient(true)
                 .clusteredService(service)
@@ -273,6 +298,11 @@ public final class Node implements AutoCloseable {
                 .idleStrategySupplier(this::engineIdle)
                 .terminationHook(onTermination)
                 .errorHandler(errors);
+    }
+
+    /** A member that has joined takes every snapshot, whatever its peers report. */
+    private long snapshotToCatchUpTo() {
+        return guards.isJoined() ? 0 : peers.latestSnapshot();
     }
 
     /** Driven by the engine's thread: for a snapshot it asks the driver several times, and nobody may sleep over an answer. */
@@ -331,30 +361,29 @@ public final class Node implements AutoCloseable {
         return peers;
     }
 
+    NodeCounters counters() {
+        return counters;
+    }
+
+    LogSync logSync() {
+        return logSync;
+    }
+
     DataDirectory data() {
         return data;
-    }
-
-    private boolean leadsOthers() {
-        final ConsensusModule.Context consensus = consensusModule.context();
-        return config.members().count() > 1
-                && hasValue(consensus.clusterNodeRoleCounter(), Cluster.Role.LEADER.code())
-                && hasValue(consensus.electionStateCounter(), ElectionState.CLOSED.code());
-    }
-
-    private static boolean hasValue(Counter counter, int value) {
-        return !counter.isClosed() && counter.get() == value;
     }
 
     /** A leader ends its log stream first, so that the followers elect at once instead of waiting for the heartbeat timeout. */
     @Override
     public void close() {
-        final boolean handsOver = environment.handsOver() && leadsOthers();
-        CloseHelper.quietClose(consensusModule);
+        final boolean handsOver =
+                environment.handsOver() && config.members().count() > 1 && guards.isJoinedAs(Cluster.Role.LEADER);
+        CloseHelper.quietCloseAll(deadLeader, consensusModule);
         driver.driveOn();
         if (handsOver) {
-            CloseHelper.quietClose(logEnd::await);
+            CloseHelper.quietClose(() -> logEnd.send(bell));
         }
-        CloseHelper.quietCloseAll(container, driver, () -> marks.onStop(data), runtime, peers, data, principals);
+        CloseHelper.quietCloseAll(
+                container, driver, () -> marks.onStop(data), runtime, peers, data, principals, logSync, counters);
     }
 }

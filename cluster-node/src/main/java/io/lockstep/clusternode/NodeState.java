@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** State that the engine's thread publishes to the member's other threads. Only the engine's thread writes it. */
@@ -29,6 +30,7 @@ public final class NodeState {
     private volatile @Nullable DiskSpace diskHeard;
     private final TradingMetrics tradingMetrics = new TradingMetrics();
     private final LogLossGuard logLoss = new LogLossGuard();
+    private volatile LongSupplier entryPosition = () -> Long.MAX_VALUE;
     private volatile boolean caughtUp;
     private volatile long cellIdentity = CellIdentity.NONE;
     private volatile boolean awaitsFirstTerm;
@@ -124,6 +126,16 @@ public final class NodeState {
 
     public LogLossGuard logLoss() {
         return logLoss;
+    }
+
+    /** Called when the engine has loaded its snapshot, before the first log entry. */
+    public void started(LongSupplier logPosition) {
+        entryPosition = logPosition;
+    }
+
+    /** Position of the log entry in progress, for the engine's thread only; {@link Long#MAX_VALUE} until the engine has started. */
+    long entryPosition() {
+        return entryPosition.getAsLong();
     }
 
     public void snapshotTaken() {

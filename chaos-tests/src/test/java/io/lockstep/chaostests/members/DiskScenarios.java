@@ -30,6 +30,7 @@ final class DiskScenarios {
                 NamedScenario.of("all start from a snapshot that is terms old", DiskScenarios::startFromOldSnapshot),
                 NamedScenario.of("the timer goes on behind a snapshot", DiskScenarios::timerGoesOn),
                 NamedScenario.of("a follower is down while a snapshot is taken", DiskScenarios::missedSnapshot),
+                NamedScenario.of("a follower skips superseded snapshots", DiskScenarios::skippedSnapshots),
                 NamedScenario.of("snapshot upon snapshot", DiskScenarios::manySnapshots),
                 NamedScenario.of("a follower loses its disk", DiskScenarios::lostDisk),
                 NamedScenario.of("a follower's lost disk is replaced by a copy", DiskScenarios::replacedByCopy),
@@ -42,19 +43,22 @@ final class DiskScenarios {
 
     static void snapshot(MemberCluster cluster) {
         final long before = cluster.client().snapshots();
-        final long recorded = mostRecorded(cluster);
+        final long recorded = latestRecorded(cluster);
         cluster.client().requestSnapshot();
         cluster.await("a snapshot", () -> cluster.client().snapshots() > before);
         cluster.await(
                 "everybody's snapshot",
                 () -> cluster.members().stream()
-                        .allMatch(member -> !member.isUp() || member.recordedSnapshots() > recorded));
+                        .allMatch(member -> !member.isUp() || latestRecorded(member) > recorded));
     }
 
-    /** One that was down may have fewer, until it has caught up with the snapshots in the log. */
-    private static long mostRecorded(MemberCluster cluster) {
+    private static long latestRecorded(MemberUnderTest member) {
+        return member.recordedSnapshots().stream().max(Long::compare).orElse(0L);
+    }
+
+    private static long latestRecorded(MemberCluster cluster) {
         return cluster.members().stream()
-                .mapToLong(MemberUnderTest::recordedSnapshots)
+                .mapToLong(DiskScenarios::latestRecorded)
                 .max()
                 .orElse(0);
     }
@@ -102,6 +106,24 @@ final class DiskScenarios {
         follower.start();
         cluster.awaitOrders(SOME_ORDERS);
         restartAll(cluster);
+    }
+
+    private static void skippedSnapshots(MemberCluster cluster) throws IOException {
+        final MemberUnderTest follower = killFollower(cluster);
+        for (int i = 0; i < 3; i++) {
+            snapshot(cluster);
+        }
+        final long latest = latestRecorded(cluster);
+        cluster.await(
+                "the others to report their snapshot",
+                () -> cluster.followersOf(follower).stream().allMatch(member -> member.snapshotPosition() == latest));
+        follower.start();
+        cluster.await("the latest snapshot", () -> latestRecorded(follower) == latest);
+        assertThat(follower.recordedSnapshots()).containsExactly(latest);
+        assertThat(SegmentFiles.recordings(archive(follower), Snapshots.STREAM)).hasSize(1);
+        follower.stop();
+        follower.start();
+        cluster.awaitOrders(SOME_ORDERS);
     }
 
     private static void manySnapshots(MemberCluster cluster) {

@@ -33,7 +33,7 @@ final class InterruptedPurgeTest {
                     cluster.followersOf(cluster.awaitLeader()).getFirst();
             final Path archive = member.directory().resolve("archive");
             cluster.client().load(true);
-            cluster.await("a snapshot", () -> member.recordedSnapshots() > 0);
+            cluster.await("a snapshot", () -> !member.recordedSnapshots().isEmpty());
             final List<Path> files = linkElsewhere(archive);
             cluster.await("its files, and the log before it, to go", () -> areGone(files));
 

@@ -216,12 +216,13 @@ final class MemberUnderTest implements NodeEnvironment, AutoCloseable {
         return running().counter(AeronCounters.ARCHIVE_RECORDING_POSITION_TYPE_ID);
     }
 
-    /** Snapshots of the engine that it would start from: those it has written down as whole. */
-    long recordedSnapshots() {
+    /** Log positions of its complete snapshots. */
+    List<Long> recordedSnapshots() {
         try (RecordingLog log = new RecordingLog(directory().resolve("cluster").toFile(), false)) {
             return log.entries().stream()
                     .filter(entry -> entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.serviceId == 0)
-                    .count();
+                    .map(entry -> entry.logPosition)
+                    .toList();
         }
     }
 

@@ -28,6 +28,7 @@ final class ConsensusMessages implements PacketCheck {
     private final OutdatedLeader outdated;
     private final ElectionClaims claims;
     private final UninformedLeader uninformed = new UninformedLeader();
+    private final LeaderStream stream = new LeaderStream();
     private final Listener arrivals = this::onArrival;
     private final Listener departures = this::onDeparture;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -39,6 +40,10 @@ final class ConsensusMessages implements PacketCheck {
         claims = new ElectionClaims(phase);
     }
 
+    LeaderStream stream() {
+        return stream;
+    }
+
     @FunctionalInterface
     private interface Listener {
         void on(UnsafeBuffer packet, int offset, MessageHeaderDecoder header);
@@ -46,6 +51,7 @@ final class ConsensusMessages implements PacketCheck {
 
     @Override
     public void check(UnsafeBuffer packet, int length) {
+        stream.onPacket(packet, length);
         each(packet, length, arrivals);
     }
 
@@ -95,6 +101,7 @@ final class ConsensusMessages implements PacketCheck {
                 }
             }
             case CommitPositionDecoder.TEMPLATE_ID -> {
+                stream.onCommit(packet, offset, message);
                 outdated.onCommit(packet, offset, message);
                 votes.onCommit(packet, offset, message);
             }

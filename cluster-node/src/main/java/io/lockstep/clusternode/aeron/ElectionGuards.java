@@ -1,15 +1,22 @@
 package io.lockstep.clusternode.aeron;
 
+import io.aeron.Counter;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.Cluster;
+import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.process.driver.PacketCheck;
 import java.io.File;
 import java.io.IOException;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /** The guards that close gaps in Aeron's leader election. {@code ops/docs/aeron.md} describes each sequence. */
 public final class ElectionGuards {
     private final ElectionPhase phase = new ElectionPhase();
     private final OldTails oldTails;
     private final ConsensusMessages messages;
+    private volatile @Nullable Counter role;
 
     /** @param clusterDir the member's directory for Raft state */
     public ElectionGuards(File clusterDir) throws IOException {
@@ -26,6 +33,35 @@ public final class ElectionGuards {
     public void watch(ConsensusModule.Context consensus) {
         oldTails.watch(consensus.leadershipTermIdCounter());
         phase.watch(consensus.electionStateCounter());
+        role = consensus.clusterNodeRoleCounter();
+    }
+
+    /** False while the member starts, elects or catches up. */
+    public boolean isJoined() {
+        return phase.get() == ElectionState.CLOSED;
+    }
+
+    public boolean isJoinedAs(Cluster.Role wanted) {
+        final Counter counter = role;
+        return isJoined() && counter != null && !counter.isClosed() && counter.get() == wanted.code();
+    }
+
+    /** The source of Aeron's nomination delays. */
+    public Random nominationOrder(NodeConfig config) {
+        return new NominationOrder(
+                messages.stream(),
+                config.id(),
+                config.members().count(),
+                config.electionStatusIntervalNs(),
+                config.electionTimeoutNs());
+    }
+
+    /** The caller closes the detector. */
+    public DeadLeaderDetector startDetector(NodeConfig config) {
+        final DeadLeaderDetector detector = new DeadLeaderDetector(
+                config.members(), config.id(), messages.stream(), () -> isJoinedAs(Cluster.Role.FOLLOWER));
+        detector.start();
+        return detector;
     }
 
     /** Replaces an error that a guard provoked with its cause. Other errors are returned unchanged. */

@@ -1,23 +1,30 @@
 package io.lockstep.clusternode.aeron;
 
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.driver.Configuration;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.lockstep.process.driver.PacketCheck;
+import io.lockstep.process.wake.Bell;
 import java.nio.ByteOrder;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Detects when the media driver announces the end of the leader's log stream, which makes the followers elect at once. */
+/** Makes the media driver announce the end of the leader's log stream, which makes the followers elect at once. */
 public final class LogEndNotice implements PacketCheck {
     private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
 
-    /** The notice is part of a heartbeat, which the driver sends after 100 ms without data. */
-    private static final long TIMEOUT_MS = 250;
+    /** The notice is part of a heartbeat, which the driver sends after this long without data. */
+    private static final long HEARTBEAT_NS = Configuration.PUBLICATION_HEARTBEAT_TIMEOUT_NS;
+
+    private static final long STEP_MS = 5;
+    private static final int STEPS = 50;
 
     private final PacketCheck next;
     private final Semaphore sent = new Semaphore(0);
+    private final AtomicLong skippedNs = new AtomicLong();
 
     public LogEndNotice(PacketCheck next) {
         this.next = next;
@@ -40,9 +47,25 @@ public final class LogEndNotice implements PacketCheck {
         }
     }
 
-    /** Waits for the next notice. Without one, the followers fall back to the heartbeat timeout. */
-    public boolean await() throws InterruptedException {
+    /** The media driver's clock. */
+    public long nanoTime() {
+        return System.nanoTime() + skippedNs.get();
+    }
+
+    /**
+     * Advances the driver's clock from heartbeat to heartbeat until a notice is sent, so only a member that is stopping may call it.
+     * Without a notice, the followers detect the closed port or wait for the heartbeat timeout.
+     *
+     * @param driver wakes the media driver's thread
+     */
+    public void send(Bell driver) throws InterruptedException {
         sent.drainPermits();
-        return sent.tryAcquire(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        for (int step = 0; step < STEPS; step++) {
+            skippedNs.addAndGet(HEARTBEAT_NS);
+            driver.ring();
+            if (sent.tryAcquire(STEP_MS, TimeUnit.MILLISECONDS)) {
+                return;
+            }
+        }
     }
 }

@@ -88,7 +88,10 @@ public final class LogSync extends Collector implements AutoCloseable {
 
     private Map<Long, Long> recordedPositions() {
         final Map<Long, Long> positions = new HashMap<>();
-        for (int counterId = 0; counterId <= counters.maxCounterId(); counterId++) {
+        for (int counterId = 0;
+                counterId <= counters.maxCounterId()
+                        && counters.getCounterState(counterId) != CountersReader.RECORD_UNUSED;
+                counterId++) {
             final long recordingId = RecordingPos.getRecordingId(counters, counterId);
             if (recordingId != RecordingPos.NULL_RECORDING_ID) {
                 positions.put(recordingId, counters.getCounterValue(counterId));

@@ -22,11 +22,19 @@ public record MemberAddresses(List<Address> addresses) {
         }
 
         public String consensus() {
-            return host + ":" + (basePort + 3);
+            return host + ":" + consensusPort();
+        }
+
+        public int consensusPort() {
+            return basePort + 3;
         }
 
         String log() {
-            return host + ":" + (basePort + 4);
+            return host + ":" + logPort();
+        }
+
+        public int logPort() {
+            return basePort + 4;
         }
 
         String catchup() {

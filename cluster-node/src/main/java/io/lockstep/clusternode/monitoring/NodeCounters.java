@@ -49,7 +49,9 @@ public final class NodeCounters implements AutoCloseable {
 
     /** The number that a counter of a type has in this run; {@link #NOT_FOUND} where there is none. */
     public int id(int typeId) {
-        for (int id = 0; id <= counters.maxCounterId(); id++) {
+        for (int id = 0;
+                id <= counters.maxCounterId() && counters.getCounterState(id) != CountersReader.RECORD_UNUSED;
+                id++) {
             if (counters.getCounterState(id) == CountersReader.RECORD_ALLOCATED
                     && counters.getCounterTypeId(id) == typeId) {
                 return id;

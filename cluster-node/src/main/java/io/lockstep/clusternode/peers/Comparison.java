@@ -55,6 +55,15 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
         return !own.hasLog() && peer.hasLog() && peer.hasSeen(own.id());
     }
 
+    /** Log position of the latest snapshot that a peer of this cell has completed; 0 if there is none. */
+    long latestSnapshot() {
+        return peers.values().stream()
+                .filter(peer -> !own.isOfAnotherCellThan(peer))
+                .mapToLong(Profile::snapshotPosition)
+                .max()
+                .orElse(0);
+    }
+
     /** The addresses of the peers that did not respond. */
     List<String> silent() {
         return IntStream.range(0, own.members().size())

@@ -27,6 +27,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +56,8 @@ public final class PeerMonitor implements AutoCloseable {
 
     private volatile boolean hasLog;
     private volatile long membersSeen;
+    private volatile long latestSnapshot;
+    private volatile LongSupplier ownSnapshot = () -> 0;
     private volatile List<String> differences = List.of();
     private long joiningWarningNs = System.nanoTime() + FIRST_JOINING_WARNING_NS;
 
@@ -172,7 +175,8 @@ public final class PeerMonitor implements AutoCloseable {
                         .toList(),
                 principals.current().all().stream()
                         .map(Principals.Principal::fingerprint)
-                        .toList());
+                        .toList(),
+                ownSnapshot.getAsLong());
     }
 
     private Comparison compare() throws IOException {
@@ -184,7 +188,19 @@ public final class PeerMonitor implements AutoCloseable {
             }
         }
         hasLog = hasLog || isLogPresent(); // after the requests: a peer may have seen a log that began meanwhile
-        return new Comparison(profile(), principals.current(), peers);
+        final Comparison comparison = new Comparison(profile(), principals.current(), peers);
+        latestSnapshot = comparison.latestSnapshot();
+        return comparison;
+    }
+
+    /** Log position of the latest snapshot among the peers at the last comparison; 0 if there is none. */
+    public long latestSnapshot() {
+        return latestSnapshot;
+    }
+
+    /** Sets the source of the snapshot position that this member reports to its peers. */
+    public void reportSnapshot(LongSupplier position) {
+        ownSnapshot = position;
     }
 
     /** @param stop called after the reason was logged */

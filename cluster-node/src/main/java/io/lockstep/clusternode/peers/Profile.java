@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasLog whether its data directory holds a log
  * @param membersSeen bit N is set if member N has had this cell's log
  * @param secrets a fingerprint of each line of its principals file
+ * @param snapshotPosition log position of its latest complete snapshot; 0 if it has none, or does not report it
  */
 public record Profile(
         int id,
@@ -19,7 +20,8 @@ public record Profile(
         long membersSeen,
         String durability,
         List<String> members,
-        List<String> secrets) {
+        List<String> secrets,
+        long snapshotPosition) {
     private static final String HEADER = "lockstep-profile";
     private static final int LINES = 8;
 
@@ -43,7 +45,8 @@ public record Profile(
                         Long.toString(membersSeen),
                         durability,
                         String.join(" ", members),
-                        String.join(" ", secrets))
+                        String.join(" ", secrets),
+                        Long.toString(snapshotPosition))
                 .getBytes(StandardCharsets.UTF_8);
     }
 
@@ -61,7 +64,8 @@ public record Profile(
                     Long.parseLong(lines[4]),
                     lines[5],
                     List.of(lines[6].split(" ", -1)),
-                    List.of(lines[7].split(" ", -1)));
+                    List.of(lines[7].split(" ", -1)),
+                    lines.length > LINES ? Long.parseLong(lines[LINES]) : 0);
         } catch (IllegalArgumentException e) {
             return null;
         }

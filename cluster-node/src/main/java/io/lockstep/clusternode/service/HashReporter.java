@@ -38,6 +38,9 @@ public final class HashReporter implements EngineHost.CheckpointListener, AutoCl
     /** With a session there is little to do but to wait for the next checkpoint, which wakes it. */
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Checkpoints closer together than this wake no thread: their reports leave together after the next rest. */
+    private static final long FREQUENT_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
     /** While it replays, a member comes by checkpoints that the others have long forgotten. */
     private static final long TOO_OLD_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -54,6 +57,7 @@ public final class HashReporter implements EngineHost.CheckpointListener, AutoCl
     private volatile DiskSpace disk = DiskSpace.ENOUGH;
     private volatile @Nullable Thread thread;
     private volatile boolean running = true;
+    private long previousCheckpointNs;
 
     public HashReporter(NodeConfig config, NodeState state) {
         this.state = state;
@@ -77,7 +81,10 @@ public final class HashReporter implements EngineHost.CheckpointListener, AutoCl
     public void onCheckpoint(long position, long timeNs, long hash) {
         if (ProcessClock.epochNs() - timeNs < TOO_OLD_NS) {
             checkpoints.offer(new Checkpoint(position, hash));
-            LockSupport.unpark(thread);
+            if (timeNs - previousCheckpointNs >= FREQUENT_NS) {
+                LockSupport.unpark(thread);
+            }
+            previousCheckpointNs = timeNs;
         }
     }
 

@@ -38,7 +38,8 @@ final class ComparisonTest {
                 members,
                 principals().all().stream()
                         .map(Principals.Principal::fingerprint)
-                        .toList());
+                        .toList(),
+                1_000L * id);
     }
 
     private Profile running(int id, long cell) throws IOException {
@@ -79,6 +80,13 @@ final class ComparisonTest {
         assertThat(comparison.refusal(false)).isEmpty();
         assertThat(comparison.differences())
                 .contains("member 1's principals file lacks this member's secrets for [operator]");
+    }
+
+    @Test
+    void shouldTakeTheLatestSnapshotOnlyFromItsOwnCell() throws IOException {
+        final Map<Integer, Profile> peers = Map.of(1, running(1, CELL), 2, running(2, 8));
+        assertThat(new Comparison(running(0, CELL), principals(), peers).latestSnapshot())
+                .isEqualTo(1_000);
     }
 
     @Test

@@ -28,7 +28,8 @@ final class ProfileFuzzTest {
                     random.nextLong(),
                     "forced",
                     List.of("[::1]:20000", "b:1"),
-                    List.of("0a1b2c3d"));
+                    List.of("0a1b2c3d"),
+                    random.nextLong());
             final byte[] datagram = profile.encode();
             assertThat(Profile.decode(datagram)).isEqualTo(profile);
             datagram[random.nextInt(datagram.length)] = (byte) random.nextInt();

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 
-/** A member that is ours in all but the service: same driver, archive and consensus module, same settings. */
+/** A member that is ours in all but the service: same driver, archive, consensus module, log fsync and settings. */
 final class EchoMain {
     private EchoMain() {}
 
