@@ -24,14 +24,24 @@ public record ClientOrderId(int cell, int shardId, long orderId, int attempt) {
     }
 
     public String text() {
-        return PREFIX
-                + Integer.toString(cell, RADIX)
-                + '-'
-                + Integer.toString(shardId, RADIX)
-                + '-'
-                + Long.toString(orderId, RADIX)
-                + '-'
-                + Integer.toString(attempt, RADIX);
+        final StringBuilder text = new StringBuilder();
+        appendTo(text);
+        return text.toString();
+    }
+
+    /** Appends {@link #text}, without allocation. */
+    public void appendTo(StringBuilder to) {
+        appendDigits(to.append(PREFIX), cell);
+        appendDigits(to.append('-'), shardId);
+        appendDigits(to.append('-'), orderId);
+        appendDigits(to.append('-'), attempt);
+    }
+
+    private static void appendDigits(StringBuilder to, long number) {
+        if (number >= RADIX) {
+            appendDigits(to, number / RADIX);
+        }
+        to.append(Character.forDigit((int) (number % RADIX), RADIX));
     }
 
     /** Whether an order with this name may be ours. */

@@ -38,6 +38,26 @@ public final class Decimals {
         return text(value, exponent, 0);
     }
 
+    /** Appends {@link #plain}, without allocation. */
+    public static void appendPlain(StringBuilder to, long value, int exponent) {
+        long digits = value;
+        int scale = exponent;
+        while (scale < 0 && digits % 10 == 0) {
+            digits /= 10;
+            scale++;
+        }
+        final int first = to.length() + (value < 0 ? 1 : 0);
+        to.append(digits);
+        if (scale < 0) {
+            while (to.length() - first <= -scale) {
+                to.insert(first, '0');
+            }
+            to.insert(to.length() + scale, '.');
+        } else if (value != 0) {
+            to.repeat('0', scale);
+        }
+    }
+
     /**
      * The whole number n with {@code n * 10^exponent} equal to the text.
      *

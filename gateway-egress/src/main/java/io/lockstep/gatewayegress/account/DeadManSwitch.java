@@ -4,7 +4,6 @@ import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueSession;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,6 +46,9 @@ final class DeadManSwitch {
     private long dueNs;
     private final Map<String, Countdown> bySymbol = new TreeMap<>();
 
+    /** A copy of its values, which a callback cannot change during a poll. */
+    private List<Countdown> countdowns = List.of();
+
     /** @param countdownNs 0 is none */
     DeadManSwitch(VenueSession session, Map<Integer, VenueShard> shards, long countdownNs) {
         this.shards = shards;
@@ -58,6 +60,7 @@ final class DeadManSwitch {
     /** A new lease, or none: what was set before is not known here. */
     void reset() {
         bySymbol.clear();
+        countdowns = List.of();
     }
 
     /** Orders of the shard are at the venue, or on their way there. */
@@ -70,6 +73,7 @@ final class DeadManSwitch {
         if (countdown == null) {
             countdown = new Countdown(shard);
             bySymbol.put(shard.symbol(), countdown);
+            countdowns = List.copyOf(bySymbol.values());
         }
         countdown.neededNs = nowNs;
         if (!countdown.isSet) {
@@ -82,9 +86,13 @@ final class DeadManSwitch {
         if (countdownNs == 0 || nowNs < dueNs || !session.isReady()) {
             return;
         }
-        onBook.forEach(id -> need(nowNs, id.shardId()));
+        if (!onBook.isEmpty()) {
+            onBook.forEach(id -> need(nowNs, id.shardId()));
+        }
         dueNs = nowNs + LOOK_NS;
-        for (final Countdown each : List.copyOf(bySymbol.values())) {
+        final List<Countdown> current = countdowns;
+        for (int i = 0; i < current.size(); i++) {
+            final Countdown each = current.get(i);
             if (!each.isAsking && nowNs >= each.notBeforeNs) {
                 poll(nowNs, each);
             }
@@ -103,7 +111,7 @@ final class DeadManSwitch {
 
     /** The lease is given back in good order: what is open may stay. */
     void release(long nowNs) {
-        for (final Countdown each : new ArrayList<>(bySymbol.values())) {
+        for (final Countdown each : countdowns) {
             if (each.isSet && session.isReady()) {
                 tell(nowNs, each, 0);
             }

@@ -70,6 +70,8 @@ public final class OutboxReader {
 
     private static final long NONE = 0;
 
+    private final PlaceOrderDecoder place = new PlaceOrderDecoder();
+    private final LeaseRenewedDecoder renewed = new LeaseRenewedDecoder();
     private final int accountId;
     private final int gatewayId;
     private final VenueEnvironment environment;
@@ -186,8 +188,7 @@ public final class OutboxReader {
     /** @return whether the message was for this account */
     public boolean onMessage(long nowNs, MessageHeaderDecoder header, DirectBuffer buffer, int offset) {
         return switch (header.templateId()) {
-            case PlaceOrderDecoder.TEMPLATE_ID ->
-                onPlace(nowNs, new PlaceOrderDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case PlaceOrderDecoder.TEMPLATE_ID -> onPlace(nowNs, place.wrapAndApplyHeader(buffer, offset, header));
             case CancelAttemptDecoder.TEMPLATE_ID ->
                 onCancel(nowNs, new CancelAttemptDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ResolveOrderDecoder.TEMPLATE_ID ->
@@ -203,7 +204,7 @@ public final class OutboxReader {
             case LeaseOrderDecoder.TEMPLATE_ID ->
                 onOrder(nowNs, new LeaseOrderDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LeaseRenewedDecoder.TEMPLATE_ID ->
-                onRenewed(nowNs, new LeaseRenewedDecoder().wrapAndApplyHeader(buffer, offset, header));
+                onRenewed(nowNs, renewed.wrapAndApplyHeader(buffer, offset, header));
             case LeaseRefusedDecoder.TEMPLATE_ID ->
                 onRefused(new LeaseRefusedDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> false;

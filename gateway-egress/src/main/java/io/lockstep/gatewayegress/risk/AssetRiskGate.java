@@ -10,12 +10,12 @@ import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +35,6 @@ public final class AssetRiskGate {
     private static final long BALANCES_REACH_ENGINE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int UNIT_EXPONENT = -8;
 
-    /** A larger notional counts as this: it trips any limit. */
-    private static final long MOST_UNITS = Long.MAX_VALUE / 128;
-
     private final KillFiles killFiles;
     private final GateLimits limits;
     private final @Nullable GatewayDisk disk;
@@ -45,8 +42,8 @@ public final class AssetRiskGate {
     private final SlidingSum ordersInSecond = new SlidingSum(TimeUnit.SECONDS.toNanos(1));
     private final SlidingSum ordersInMinute = new SlidingSum(TimeUnit.MINUTES.toNanos(1));
     private final SlidingSum unitsInMinute = new SlidingSum(TimeUnit.MINUTES.toNanos(1));
-    private final Map<Integer, Long> lastTicks = new HashMap<>();
-    private final Map<Integer, Long> contractUnits = new HashMap<>();
+    private final Long2LongHashMap lastTicks = new Long2LongHashMap(0);
+    private final Long2LongHashMap contractUnits = new Long2LongHashMap(Long.MIN_VALUE);
     private final Map<Integer, Long> positionLots = new HashMap<>();
     private final AvailableFunds funds = new AvailableFunds();
     private final BudgetGate budget = new BudgetGate();
@@ -152,7 +149,7 @@ public final class AssetRiskGate {
     }
 
     private static long quantityUnits(VenueShard shard, long lots) {
-        return units(BigDecimal.valueOf(lots).scaleByPowerOfTen(shard.quantityExponent() - UNIT_EXPONENT));
+        return Amounts.product(lots, 1, 1, shard.quantityExponent() - UNIT_EXPONENT);
     }
 
     /** Some venues tell positions only when they are asked: the engine says of most orders that they can only reduce one. */
@@ -237,24 +234,15 @@ public final class AssetRiskGate {
     }
 
     private long notionalUnits(PlaceRequest request, VenueShard shard) {
-        final long ticks =
-                request.priceTicks() > 0 ? request.priceTicks() : lastTicks.getOrDefault(shard.shardId(), 0L);
+        final long ticks = request.priceTicks() > 0 ? request.priceTicks() : lastTicks.get(shard.shardId());
         return notionalUnits(shard, ticks, request.quantityLots());
     }
 
     /** In the quote asset, of which inverse contracts are. */
     private long notionalUnits(VenueShard shard, long ticks, long lots) {
-        final BigDecimal quantity = BigDecimal.valueOf(lots)
-                .multiply(BigDecimal.valueOf(oneUnits(shard)))
-                .scaleByPowerOfTen(shard.quantityExponent());
-        if (!shard.isSpot() && !isLinear(shard)) {
-            return units(quantity);
-        }
-        return units(quantity.multiply(BigDecimal.valueOf(ticks)).scaleByPowerOfTen(shard.priceExponent()));
-    }
-
-    private static long units(BigDecimal amount) {
-        return amount.min(BigDecimal.valueOf(MOST_UNITS)).longValue();
+        return !shard.isSpot() && !isLinear(shard)
+                ? Amounts.product(lots, 1, oneUnits(shard), shard.quantityExponent())
+                : Amounts.product(lots, ticks, oneUnits(shard), shard.quantityExponent() + shard.priceExponent());
     }
 
     /** Closes the gate for good. */

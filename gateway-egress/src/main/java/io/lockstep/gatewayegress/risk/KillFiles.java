@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +32,9 @@ public final class KillFiles {
 
     /** No file in a directory has this name. */
     private static final String BY_HAND = "";
+
+    /** Omitting the options would allocate an array at every check. */
+    private static final LinkOption[] FOLLOW_LINKS = {};
 
     private final Path killFile;
     private final Path ofCommands;
@@ -79,19 +83,21 @@ public final class KillFiles {
         }
         lookForKillFile(nowNs);
         killedByCommand = list();
-        killedByCommand.forEach(name -> lastSeenNs.put(name, nowNs));
+        if (!killedByCommand.isEmpty()) {
+            killedByCommand.forEach(name -> lastSeenNs.put(name, nowNs));
+        }
         return isKilledByHand || !killedByCommand.isEmpty();
     }
 
     private void lookForKillFile(long nowNs) {
-        isKilledByHand = isLookedFor && Files.exists(killFile);
+        isKilledByHand = isLookedFor && Files.exists(killFile, FOLLOW_LINKS);
         if (isKilledByHand) {
             lastSeenNs.put(BY_HAND, nowNs);
         }
     }
 
     private Set<String> list() {
-        if (!Files.exists(ofCommands)) {
+        if (!Files.exists(ofCommands, FOLLOW_LINKS)) {
             return Set.of();
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(ofCommands)) {

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /** Request parameters in the protocol of {@link VenueRegistry#DEFAULT}, with which a backtest calls the paper venue directly. */
@@ -11,9 +12,21 @@ public interface OrderParameters {
         return VenueRegistry.DEFAULT.load(OrderParameters.class);
     }
 
-    /** The parameters of a new order, without authentication. */
-    SequencedMap<String, String> place(int cell, PlaceRequest request, VenueShard shard);
+    /** Writes the parameters of a new order, without authentication. */
+    void place(int cell, PlaceRequest request, VenueShard shard, ParameterSink params);
 
-    /** The parameters that every request about a symbol has. */
-    SequencedMap<String, String> about(VenueShard shard, long timeNs);
+    /** Writes the parameters that every request about a symbol has. */
+    void about(VenueShard shard, long timeNs, ParameterSink params);
+
+    default SequencedMap<String, String> place(int cell, PlaceRequest request, VenueShard shard) {
+        final SequencedMap<String, String> params = new LinkedHashMap<>();
+        place(cell, request, shard, params::put);
+        return params;
+    }
+
+    default SequencedMap<String, String> about(VenueShard shard, long timeNs) {
+        final SequencedMap<String, String> params = new LinkedHashMap<>();
+        about(shard, timeNs, params::put);
+        return params;
+    }
 }

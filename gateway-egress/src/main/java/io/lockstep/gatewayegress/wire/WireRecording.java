@@ -4,12 +4,12 @@ import io.lockstep.codecs.wire.MessageHeaderEncoder;
 import io.lockstep.codecs.wire.WireChannel;
 import io.lockstep.codecs.wire.WireKind;
 import io.lockstep.codecs.wire.WireRecordEncoder;
+import io.lockstep.gatewayegress.venue.protocol.Utf8Buffer;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import io.lockstep.process.DiskMark;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.RuntimeDirectory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -32,7 +32,9 @@ public final class WireRecording implements AutoCloseable {
     private static final long HARDLY_ANY_ROOM = 64L << 20;
     private static final long LOOK_EVERY_S = 1;
     private static final int LOOKS_BETWEEN_TIDYING = 10;
+    private static final RestAnswer NO_RESPONSE = RestAnswer.of(0, "");
 
+    private final Utf8Buffer textBytes = new Utf8Buffer();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final WireRecordEncoder encoder = new WireRecordEncoder();
@@ -104,13 +106,30 @@ public final class WireRecording implements AutoCloseable {
 
     /** The journal of an account's session. */
     public WireJournal of(int accountId) {
-        return (timeNs, kind, channel, requestId, answer) -> write(timeNs, accountId, kind, channel, requestId, answer);
+        return new WireJournal() {
+            @Override
+            public void write(long timeNs, WireKind kind, WireChannel channel, long requestId, RestAnswer answer) {
+                record(timeNs, accountId, kind, channel, requestId, answer, answer.body());
+            }
+
+            @Override
+            public void write(long timeNs, WireKind kind, WireChannel channel, CharSequence text) {
+                record(timeNs, accountId, kind, channel, 0, NO_RESPONSE, text);
+            }
+        };
     }
 
-    private void write(
-            long timeNs, int accountId, WireKind kind, WireChannel channel, long requestId, RestAnswer answer) {
-        final byte[] text = answer.body().getBytes(StandardCharsets.UTF_8);
-        if (text.length > WireArchive.LONGEST_RECORD) {
+    /** @param answer gives only the status and headers */
+    private void record(
+            long timeNs,
+            int accountId,
+            WireKind kind,
+            WireChannel channel,
+            long requestId,
+            RestAnswer answer,
+            CharSequence text) {
+        final int length = text.length() > WireArchive.LONGEST_RECORD ? text.length() : textBytes.encode(text);
+        if (length > WireArchive.LONGEST_RECORD) {
             drop();
             return;
         }
@@ -123,7 +142,7 @@ public final class WireRecording implements AutoCloseable {
                 .accountId(accountId)
                 .kind(kind)
                 .channel(channel)
-                .putText(text, 0, text.length);
+                .putText(textBytes.array(), 0, length);
         if (offer(MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength())) {
             written++;
         } else {

@@ -68,7 +68,8 @@ abstract class AccountFixture {
         }
 
         @Override
-        public void send(Channel channel, String text) {
+        public void send(Channel channel, CharSequence request) {
+            final String text = request.toString();
             if (text.contains("userDataStream.start")) {
                 events.add(() -> session.onText(
                         nowNs,

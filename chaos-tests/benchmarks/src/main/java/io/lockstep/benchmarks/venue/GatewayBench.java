@@ -57,10 +57,16 @@ import org.agrona.IoUtil;
 final class GatewayBench implements AutoCloseable {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long START_WITHIN_NS = 60 * SECOND_NS;
+    private static final long RESPONSE_TIMEOUT_NS = 2 * SECOND_NS;
+    private static final int RECOVERY_SECONDS = 20;
     private static final int IDLE_SECONDS = 2;
     private static final int WINDOW = 1 << 20;
     private static final int MAILBOX = 1 << 16;
     private static final long JOURNAL_BYTES = 1L << 28;
+
+    /** As long as Binance's keys. */
+    private static final String API_KEY = "bench-api-key-00".repeat(4);
+
     private static final GateLimits NO_LIMITS =
             new GateLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE, 125);
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -81,6 +87,7 @@ final class GatewayBench implements AutoCloseable {
     private final OutboxEntries entries = new OutboxEntries();
     private final Histogram orders = new SynchronizedHistogram(SECOND_NS * 60, 3);
     private final Histogram handovers = new SynchronizedHistogram(SECOND_NS * 60, 3);
+    private final Histogram calls = new Histogram(SECOND_NS * 60, 3);
     private final ChildProcess venue;
     private final AccountGateway gateway;
     private final OutboxReader outbox;
@@ -95,7 +102,7 @@ final class GatewayBench implements AutoCloseable {
                 "-Xmx512m",
                 List.of("--port", Integer.toString(port), "--data-dir", directory + "/venue", "--set", "http-port=0"));
         venue.start();
-        final VenueKey key = new VenueKey("bench", RequestSigner.hmac("bench".getBytes(StandardCharsets.US_ASCII)));
+        final VenueKey key = new VenueKey(API_KEY, RequestSigner.hmac("bench".getBytes(StandardCharsets.US_ASCII)));
         final VenueHosts hosts = VenueHosts.at(URI.create("http://127.0.0.1:" + port));
         gateway = new AccountGateway(
                 0,
@@ -106,7 +113,7 @@ final class GatewayBench implements AutoCloseable {
                 writer,
                 statistics,
                 listener -> new BinanceSession(
-                        new SessionSettings(Venue.BINANCE_USDM, 1, 2 * SECOND_NS, SECOND_NS, false, false),
+                        new SessionSettings(Venue.BINANCE_USDM, 1, RESPONSE_TIMEOUT_NS, SECOND_NS, false, false),
                         key,
                         session -> new NettyVenueWire(group, hosts, Route.direct(), mailbox, session),
                         recording.of(0),
@@ -157,22 +164,40 @@ final class GatewayBench implements AutoCloseable {
         gateway.poll(nowNs);
     }
 
-    void run(Figures figures, int rate, int warmUpSeconds, int seconds) {
-        series(rate, warmUpSeconds);
+    /** @param isStrict whether an overloaded venue fails the run */
+    void run(Figures figures, int rate, int warmUpSeconds, int seconds, boolean isStrict) {
+        // A venue that has not compiled its code yet would be overloaded by the full rate.
+        for (int second = 1; second < warmUpSeconds / 2; second++) {
+            series(Math.max(1, (int) (2L * rate * second / warmUpSeconds)), 1);
+        }
+        series(rate, warmUpSeconds - Math.max(0, warmUpSeconds / 2 - 1));
+        awaitResponses();
+        final long settledDoubts = statistics.doubts() - gateway.inDoubt();
+        final long acceptedBefore = log.accepted();
         orders.reset();
         handovers.reset();
+        calls.reset();
         final long sentBefore = statistics.ordersSent();
         final long allocatedBefore = THREADS.getCurrentThreadAllocatedBytes();
         final long onTheWay = series(rate, seconds);
+        awaitResponses();
         final double sent = statistics.ordersSent() - sentBefore;
         final double inAll = THREADS.getCurrentThreadAllocatedBytes() - allocatedBefore;
         if (sent < (double) rate * seconds || log.accepted() < sent) {
             throw new IllegalStateException("of " + rate * seconds + " orders " + sent + " were sent, and "
                     + log.accepted() + " ever accepted");
         }
+        final long doubts = statistics.doubts() - settledDoubts;
+        if (isStrict && (doubts > 0 || log.accepted() - acceptedBefore < sent)) {
+            throw new IllegalStateException(String.format(
+                    "the paper venue was overloaded, so the figures would be invalid: %d of %.0f orders were in doubt"
+                            + " (%s). Use an idle machine, or a --rate below %d",
+                    doubts, sent, awaitRecovery(), rate));
+        }
         figures.add("gateway.ordersPerSecond", sent / seconds, "orders/s");
         tell(figures, "gateway.order", orders);
         tell(figures, "gateway.handover", handovers);
+        tell(figures, "gateway.ownThread", calls);
         figures.add("gateway.bytesUntilSent", onTheWay / sent, "bytes");
         figures.add("gateway.bytesInAll", inAll / sent, "bytes");
         measureIdle(figures, Math.min(seconds, IDLE_SECONDS));
@@ -218,18 +243,35 @@ final class GatewayBench implements AutoCloseable {
                 final long before = THREADS.getCurrentThreadAllocatedBytes();
                 final long startNs = System.nanoTime();
                 tell(entries.buffer());
+                final long callNs = System.nanoTime() - startNs;
                 allocated += THREADS.getCurrentThreadAllocatedBytes() - before;
                 group.execute(() -> orders.recordValue(System.nanoTime() - startNs));
+                calls.recordValue(callNs);
             } else {
                 final long startNs = System.nanoTime();
                 group.execute(() -> handovers.recordValue(System.nanoTime() - startNs));
             }
         }
-        final long untilNs = System.nanoTime() + SECOND_NS;
-        while (System.nanoTime() < untilNs) {
-            poll(); // the last answers
-        }
         return allocated;
+    }
+
+    /** Describes whether the gateway settles its orders in doubt. */
+    private String awaitRecovery() {
+        final long startNs = System.nanoTime();
+        while (gateway.inDoubt() > 0 && System.nanoTime() - startNs < RECOVERY_SECONDS * SECOND_NS) {
+            poll();
+        }
+        return gateway.inDoubt() == 0
+                ? String.format("all settled %.1f s after the run", (System.nanoTime() - startNs) / 1e9)
+                : gateway.inDoubt() + " not settled " + RECOVERY_SECONDS + " s after the run";
+    }
+
+    /** After the response timeout, every order is answered or in doubt. */
+    private void awaitResponses() {
+        final long untilNs = System.nanoTime() + RESPONSE_TIMEOUT_NS + SECOND_NS / 10;
+        while (System.nanoTime() < untilNs) {
+            poll();
+        }
     }
 
     @Override

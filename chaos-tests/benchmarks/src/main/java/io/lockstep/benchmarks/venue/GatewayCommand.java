@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
         version = Release.NAME,
         description = {
             "How long an order takes from the outbox to the socket, against a paper venue in another process.",
-            "The baseline is an empty task submitted to the same thread."
+            "The baseline is an empty task submitted to the same thread.",
+            "Fails if the venue is overloaded and leaves orders in doubt, except with --quick."
         })
 public final class GatewayCommand implements Callable<Integer> {
     @Mixin
@@ -46,7 +47,7 @@ public final class GatewayCommand implements Callable<Integer> {
         final int length = options.orDefault(seconds, 30, 2);
         figures.say("settings", String.format("%,d orders a second for %d s, signed with HMAC, USD-M", rate, length));
         try (GatewayBench bench = GatewayBench.start()) {
-            bench.run(figures, rate, options.orDefault(null, 10, 1), length);
+            bench.run(figures, rate, options.orDefault(null, 20, 1), length, !options.quick());
         }
         figures.print();
         return 0;

@@ -59,7 +59,8 @@ public final class ModelledWire implements VenueWire {
     }
 
     @Override
-    public void send(Channel channel, String text) {
+    public void send(Channel channel, CharSequence request) {
+        final String text = request.toString();
         final VenueConnection connection = channels.get(channel);
         final String method = value(text, "method");
         if (method.equals("order.place")) {

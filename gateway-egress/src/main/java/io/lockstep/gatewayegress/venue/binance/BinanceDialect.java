@@ -8,6 +8,7 @@ import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.ParameterSink;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
@@ -19,7 +20,6 @@ import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Counted;
 import io.lockstep.gatewayegress.venue.protocol.TimeQuestions;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -127,7 +127,7 @@ enum BinanceDialect {
                 || message.contains("Duplicate order");
     }
 
-    void describe(PlaceRequest request, VenueShard shard, Map<String, String> params) {
+    void describe(PlaceRequest request, VenueShard shard, ParameterSink params) {
         final boolean isMarket = request.type() == OrderType.MARKET;
         if (this == SPOT) {
             params.put("newOrderRespType", "RESULT"); // else a post-only order's answer has no status
@@ -138,12 +138,12 @@ enum BinanceDialect {
         } else if (this == USDM && request.reduceOnly()) {
             params.put("reduceOnly", "true"); // in hedging mode the side of the position says it
         }
-        params.put("quantity", Decimals.plain(request.quantityLots(), shard.quantityExponent()));
+        params.putDecimal("quantity", request.quantityLots(), shard.quantityExponent());
         if (isMarket) {
             params.put("type", "MARKET");
             return;
         }
-        params.put("price", Decimals.plain(request.priceTicks(), shard.priceExponent()));
+        params.putDecimal("price", request.priceTicks(), shard.priceExponent());
         if (this == SPOT && request.postOnly()) {
             params.put("type", "LIMIT_MAKER");
             return;

@@ -21,6 +21,8 @@ final class BinanceRequests {
     private final BinanceDialect dialect;
     private final FieldWatch fields;
     private final PendingRequests pending;
+    private final PendingRequests.Reader<VenueOrder> orderReader = (status, documents) ->
+            read(status, documents, "error.", json -> BinanceDialect.order(json.getFirst(), "result."));
 
     BinanceRequests(BinanceDialect dialect, FieldWatch fields, PendingRequests pending) {
         this.dialect = dialect;
@@ -30,11 +32,7 @@ final class BinanceRequests {
 
     /** A request over web socket, about an order. @return its number */
     long add(long nowNs, Consumer<VenueAnswer<VenueOrder>> then) {
-        return pending.add(
-                nowNs,
-                then,
-                (status, documents) ->
-                        read(status, documents, "error.", json -> BinanceDialect.order(json.getFirst(), "result.")));
+        return pending.add(nowNs, then, orderReader);
     }
 
     <T> long addRest(long nowNs, Consumer<VenueAnswer<T>> then, Reader<T> reader) {

@@ -9,9 +9,9 @@ import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.protocol.Anomalies;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import io.lockstep.gatewayegress.venue.protocol.JsonRequest;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Use;
-import io.lockstep.gatewayegress.venue.protocol.RequestText;
 import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
@@ -20,8 +20,6 @@ import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -46,6 +44,7 @@ public final class BinanceSession extends ProtocolSession {
     private final LimitQuestions limitQuestions;
     private final AccountEvents events;
     private final BinanceQueries queries;
+    private final JsonRequest reusedRequest = new JsonRequest();
 
     public BinanceSession(
             SessionSettings settings, VenueKey key, VenueWire.Opener wires, WireJournal journal, Listener listener) {
@@ -171,7 +170,9 @@ public final class BinanceSession extends ProtocolSession {
             then.accept(refusal);
             return;
         }
-        send(nowNs, "order.place", asCaller(PARAMETERS.place(cell, request, shard)), answer -> {
+        final JsonRequest params = newRequest();
+        PARAMETERS.place(cell, request, shard, params);
+        send(nowNs, "order.place", params, answer -> {
             budget.answeredOrder();
             then.accept(answer);
         });
@@ -180,7 +181,7 @@ public final class BinanceSession extends ProtocolSession {
     @Override
     public void cancel(long nowNs, AttemptId id, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
         ask(nowNs, Use.CANCEL, 1, then, atNs -> {
-            final Map<String, String> params = params(shard, clock.venueNs(atNs));
+            final JsonRequest params = params(shard, clock.venueNs(atNs));
             params.put("origClientOrderId", id.clientOrderId(cell));
             send(atNs, "order.cancel", params, then);
         });
@@ -198,29 +199,32 @@ public final class BinanceSession extends ProtocolSession {
 
     private void query(long nowNs, VenueShard shard, String by, String value, Consumer<VenueAnswer<VenueOrder>> then) {
         ask(nowNs, Use.QUERY, dialect.queryWeight(), then, atNs -> {
-            final Map<String, String> params = params(shard, clock.venueNs(atNs));
+            final JsonRequest params = params(shard, clock.venueNs(atNs));
             params.put(by, value);
             send(atNs, "order.status", params, orUnknown(then));
         });
     }
 
-    private Map<String, String> params(VenueShard shard, long timeNs) {
-        return asCaller(PARAMETERS.about(shard, timeNs));
-    }
-
-    private Map<String, String> asCaller(SequencedMap<String, String> params) {
-        if (!life.isLoggedOn()) {
-            params.putFirst("apiKey", key.apiKey());
-        }
+    private JsonRequest params(VenueShard shard, long timeNs) {
+        final JsonRequest params = newRequest();
+        PARAMETERS.about(shard, timeNs, params);
         return params;
     }
 
-    private void send(long nowNs, String method, Map<String, String> params, Consumer<VenueAnswer<VenueOrder>> then) {
-        if (key.signer().isSigning() && !life.isLoggedOn()) {
-            params.put("signature", key.signer().sign(RequestText.sorted(params)));
+    /** The result must be sent before the next call. */
+    private JsonRequest newRequest() {
+        reusedRequest.clear();
+        if (!life.isLoggedOn()) {
+            reusedRequest.put("apiKey", key.apiKey());
         }
-        final long id = requests.add(nowNs, then);
-        wire.send(Channel.ORDERS, RequestText.json(Long.toString(id), method, params));
+        return reusedRequest;
+    }
+
+    private void send(long nowNs, String method, JsonRequest params, Consumer<VenueAnswer<VenueOrder>> then) {
+        if (key.signer().isSigning() && !life.isLoggedOn()) {
+            params.sign(key.signer());
+        }
+        wire.send(Channel.ORDERS, params.json(requests.add(nowNs, then), method));
     }
 
     @Override

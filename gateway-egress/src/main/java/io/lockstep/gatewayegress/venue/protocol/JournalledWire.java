@@ -29,9 +29,9 @@ public final class JournalledWire implements VenueWire {
     }
 
     @Override
-    public void send(Channel channel, String text) {
+    public void send(Channel channel, CharSequence text) {
         wire.send(channel, text);
-        write(WireKind.SENT, channel, text);
+        journal.write(nowNs, WireKind.SENT, WireJournal.channel(channel), secrets.hideInBuffer(text));
     }
 
     @Override

@@ -75,7 +75,7 @@ public final class NettyVenueWire implements VenueWire {
     }
 
     @Override
-    public void send(Channel channel, String text) {
+    public void send(Channel channel, CharSequence text) {
         final @Nullable WebSocketLink link = links.get(channel);
         if (link != null) {
             link.send(text);

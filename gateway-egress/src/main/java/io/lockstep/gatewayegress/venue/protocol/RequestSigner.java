@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;
@@ -26,11 +25,12 @@ public final class RequestSigner {
 
     /** Bytes to signature. */
     private interface Method {
-        byte[] sign(byte[] payload) throws GeneralSecurityException;
+        byte[] sign(byte[] payload, int length) throws GeneralSecurityException;
     }
 
     private final Scheme scheme;
     private final Method method;
+    private final Utf8Buffer payloadBytes = new Utf8Buffer();
 
     private RequestSigner(Scheme scheme, Method method) {
         this.scheme = scheme;
@@ -38,7 +38,7 @@ public final class RequestSigner {
     }
 
     public static RequestSigner unsigned() {
-        return new RequestSigner(Scheme.NONE, payload -> new byte[0]);
+        return new RequestSigner(Scheme.NONE, (_, _) -> new byte[0]);
     }
 
     /** @throws GeneralSecurityException where it is no secret at all */
@@ -48,7 +48,10 @@ public final class RequestSigner {
         }
         final Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-        return new RequestSigner(Scheme.HMAC_SHA256, mac::doFinal);
+        return new RequestSigner(Scheme.HMAC_SHA256, (payload, length) -> {
+            mac.update(payload, 0, length);
+            return mac.doFinal();
+        });
     }
 
     /** @throws GeneralSecurityException for a key that is neither Ed25519 nor RSA, or cannot sign: it is tried once */
@@ -57,8 +60,8 @@ public final class RequestSigner {
         final Signature signature = Signature.getInstance(isRsa ? "SHA256withRSA" : "Ed25519");
         signature.initSign(key);
         signature.sign();
-        return new RequestSigner(isRsa ? Scheme.RSA : Scheme.ED25519, payload -> {
-            signature.update(payload);
+        return new RequestSigner(isRsa ? Scheme.RSA : Scheme.ED25519, (payload, length) -> {
+            signature.update(payload, 0, length);
             return signature.sign();
         });
     }
@@ -77,10 +80,22 @@ public final class RequestSigner {
      * @param payload as {@link RequestText} makes it
      */
     public String sign(String payload) {
+        final StringBuilder text = new StringBuilder();
+        sign(payload, text);
+        return text.toString();
+    }
+
+    /** Appends the result of {@link #sign(String)}. */
+    void sign(CharSequence payload, StringBuilder to) {
         final byte[] signature = signature(payload);
-        return scheme == Scheme.HMAC_SHA256
-                ? HexFormat.of().formatHex(signature)
-                : Base64.getEncoder().encodeToString(signature);
+        if (scheme == Scheme.HMAC_SHA256) {
+            for (final byte each : signature) {
+                to.append(HexFormat.of().toHighHexDigit(each))
+                        .append(HexFormat.of().toLowHexDigit(each));
+            }
+        } else {
+            to.append(Base64.getEncoder().encodeToString(signature));
+        }
     }
 
     /** The same in base64, whatever the scheme. */
@@ -88,9 +103,10 @@ public final class RequestSigner {
         return Base64.getEncoder().encodeToString(signature(payload));
     }
 
-    private byte[] signature(String payload) {
+    private byte[] signature(CharSequence payload) {
         try {
-            return method.sign(payload.getBytes(StandardCharsets.UTF_8));
+            final int length = payloadBytes.encode(payload);
+            return method.sign(payloadBytes.array(), length);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("signing failed with a key that was valid when it was loaded", e);
         }

@@ -15,7 +15,8 @@ public interface VenueWire extends AutoCloseable {
     /** Opens a web socket; any earlier one of this channel is closed. */
     void open(Channel channel, String path);
 
-    void send(Channel channel, String text);
+    /** @param text may change after the call, so an implementation that keeps it must copy it */
+    void send(Channel channel, CharSequence text);
 
     void close(Channel channel);
 

@@ -16,9 +16,9 @@ public interface WireJournal {
      */
     void write(long timeNs, WireKind kind, WireChannel channel, long requestId, VenueWire.RestAnswer answer);
 
-    /** Writes one thing that is only text. */
-    default void write(long timeNs, WireKind kind, WireChannel channel, String text) {
-        write(timeNs, kind, channel, 0, VenueWire.RestAnswer.of(0, text));
+    /** Writes one thing that is only text. The text may change after the call. */
+    default void write(long timeNs, WireKind kind, WireChannel channel, CharSequence text) {
+        write(timeNs, kind, channel, 0, VenueWire.RestAnswer.of(0, text.toString()));
     }
 
     static WireChannel channel(VenueWire.Channel channel) {

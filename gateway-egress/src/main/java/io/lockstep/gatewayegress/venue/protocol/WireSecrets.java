@@ -19,6 +19,7 @@ public final class WireSecrets {
     private final List<String> apiKeys = new ArrayList<>();
 
     private final Matcher inJson = IN_JSON.matcher("");
+    private final StringBuilder withoutKeys = new StringBuilder();
     private final StringBuilder redacted = new StringBuilder();
 
     public WireSecrets(String apiKey) {
@@ -32,31 +33,43 @@ public final class WireSecrets {
     }
 
     public String hide(String text) {
-        String hidden = text;
-        for (int i = 0; i < apiKeys.size(); i++) {
-            hidden = hidden.replace(apiKeys.get(i), HIDDEN);
+        boolean mayHaveSecret = text.contains("sign") || text.contains("apiKey") || text.contains("listenKey");
+        for (int i = 0; i < apiKeys.size() && !mayHaveSecret; i++) {
+            mayHaveSecret = text.contains(apiKeys.get(i));
         }
-        if (hidden.contains("sign") || hidden.contains("apiKey") || hidden.contains("listenKey")) {
-            hidden = hideInJson(hidden);
-            if (hidden.indexOf('=') >= 0) {
-                hidden = IN_QUERY.matcher(hidden).replaceAll("$1=" + HIDDEN);
-            }
-        }
-        return hidden;
+        return mayHaveSecret ? hideInBuffer(text).toString() : text;
     }
 
-    /** Every signed order passes through here, so the matcher and the buffer are reused. */
-    private String hideInJson(String text) {
+    /** Like {@link #hide}, but without allocation for an order. The result is valid until the next call. */
+    CharSequence hideInBuffer(CharSequence text) {
+        withoutKeys.setLength(0);
+        withoutKeys.append(text);
+        for (int i = 0; i < apiKeys.size(); i++) {
+            final String key = apiKeys.get(i);
+            for (int at = withoutKeys.indexOf(key); at >= 0; at = withoutKeys.indexOf(key, at + HIDDEN.length())) {
+                withoutKeys.replace(at, at + key.length(), HIDDEN);
+            }
+        }
+        if (withoutKeys.indexOf("sign") < 0
+                && withoutKeys.indexOf("apiKey") < 0
+                && withoutKeys.indexOf("listenKey") < 0) {
+            return withoutKeys;
+        }
+        hideInJson();
+        return redacted.indexOf("=") < 0 ? redacted : IN_QUERY.matcher(redacted).replaceAll("$1=" + HIDDEN);
+    }
+
+    private void hideInJson() {
         redacted.setLength(0);
-        inJson.reset(text);
+        inJson.reset(withoutKeys);
         int copied = 0;
         while (inJson.find()) {
-            redacted.append(text, copied, inJson.end(2))
+            redacted.append(withoutKeys, copied, inJson.end(2))
                     .append('"')
                     .append(HIDDEN)
                     .append('"');
             copied = inJson.end();
         }
-        return copied == 0 ? text : redacted.append(text, copied, text.length()).toString();
+        redacted.append(withoutKeys, copied, withoutKeys.length());
     }
 }

@@ -170,7 +170,8 @@ final class ScriptedVenue implements VenueWire, VenueSession.Listener {
     }
 
     @Override
-    public void send(Channel channel, String text) {
+    public void send(Channel channel, CharSequence request) {
+        final String text = request.toString();
         story.add("send " + channel + " " + text);
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.process.net;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -98,8 +99,9 @@ public final class WebSocketLink implements AutoCloseable {
     }
 
     /** Sends a text; where the connection is gone it is lost, and {@link Listener#onClosed} tells so. */
-    public void send(String text) {
-        channel.writeAndFlush(new TextWebSocketFrame(text), channel.voidPromise());
+    public void send(CharSequence text) {
+        channel.writeAndFlush(
+                new TextWebSocketFrame(ByteBufUtil.writeUtf8(ByteBufAllocator.DEFAULT, text)), channel.voidPromise());
     }
 
     /** Asks the venue for a sign of life. */
