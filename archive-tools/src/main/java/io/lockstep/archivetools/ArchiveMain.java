@@ -3,6 +3,7 @@ package io.lockstep.archivetools;
 import io.lockstep.archivetools.cli.BisectCommand;
 import io.lockstep.archivetools.cli.CapsuleCommand;
 import io.lockstep.archivetools.cli.ExportCommand;
+import io.lockstep.archivetools.cli.IndexCommand;
 import io.lockstep.archivetools.cli.LogCommand;
 import io.lockstep.archivetools.cli.ReplayCommand;
 import io.lockstep.archivetools.cli.StateCommand;
@@ -15,6 +16,7 @@ import io.lockstep.codecs.Release;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -25,7 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "lockstep archive",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "Reads the archives of members and gateways. Every command is read-only.",
+        description = "Reads the archives of members and gateways. No command changes them.",
         subcommands = {
             WhyCommand.class,
             WhyNotCommand.class,
@@ -37,6 +39,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             StateCommand.class,
             LogCommand.class,
             WireCommand.class,
+            IndexCommand.class,
             VerifyCommand.class
         },
         synopsisSubcommandLabel = "COMMAND")
@@ -44,11 +47,26 @@ public final class ArchiveMain {
     private ArchiveMain() {}
 
     public static void main(String[] args) {
-        System.exit(commandLine().execute(args));
+        System.exit(commandLineFor(args.length == 0 ? "" : args[0]).execute(args));
+    }
+
+    /** Loads only the named subcommand, because building the models of all takes a large part of a query's time. */
+    static CommandLine commandLineFor(String subcommand) {
+        final Command root = ArchiveMain.class.getAnnotation(Command.class);
+        for (final Class<?> each : root.subcommands()) {
+            if (each.getAnnotation(Command.class).name().equals(subcommand)) {
+                return configured(new CommandLine(CommandSpec.create().name(root.name())).addSubcommand(each));
+            }
+        }
+        return commandLine();
     }
 
     public static CommandLine commandLine() {
-        return handled(new CommandLine(new ArchiveMain()).setCaseInsensitiveEnumValuesAllowed(true));
+        return configured(new CommandLine(new ArchiveMain()));
+    }
+
+    private static CommandLine configured(CommandLine commandLine) {
+        return handled(commandLine.setCaseInsensitiveEnumValuesAllowed(true));
     }
 
     /**

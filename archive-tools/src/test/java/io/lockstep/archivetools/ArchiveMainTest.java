@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -16,6 +17,25 @@ final class ArchiveMainTest {
         @Override
         public Integer call() {
             throw new OutOfMemoryError("Java heap space");
+        }
+    }
+
+    private static String run(CommandLine command, String... arguments) {
+        final StringWriter text = new StringWriter();
+        final int exitCode = command.setOut(new PrintWriter(text))
+                .setErr(new PrintWriter(text))
+                .execute(arguments);
+        return exitCode + " " + text;
+    }
+
+    @Test
+    void shouldBehaveTheSameWithOnlyOneSubcommandLoaded() {
+        assertThat(ArchiveMain.commandLineFor("why").getSubcommands()).containsOnlyKeys("why");
+        for (final String name : ArchiveMain.commandLine().getSubcommands().keySet()) {
+            for (final String option : List.of("--help", "--version", "--unknown", "--data-dir=missing")) {
+                assertThat(run(ArchiveMain.commandLineFor(name), name, option))
+                        .isEqualTo(run(ArchiveMain.commandLine(), name, option));
+            }
         }
     }
 

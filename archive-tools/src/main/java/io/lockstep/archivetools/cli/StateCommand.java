@@ -2,7 +2,6 @@ package io.lockstep.archivetools.cli;
 
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
-import io.lockstep.archivetools.history.ReplayIndex;
 import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.range.LogPoint;
 import io.lockstep.archivetools.range.LogPointParser;
@@ -12,6 +11,7 @@ import io.lockstep.archivetools.state.StateText;
 import io.lockstep.archivetools.state.StateView;
 import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.archivetools.text.LineOutput;
+import io.lockstep.archivetools.why.Why;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ public final class StateCommand implements Callable<Integer> {
 
     private void print(LineOutput out) throws IOException {
         final History history = source.open();
-        history.useIndex(ReplayIndex.ofUser());
+        history.useIndex(Why.userIndex());
         final Playhead playhead = history.at(LogSource.position(at, history), new Watcher() {});
         final Part state = chosen(StateView.of(playhead));
         if (diff == null) {

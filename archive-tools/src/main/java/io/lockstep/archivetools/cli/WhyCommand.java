@@ -1,6 +1,5 @@
 package io.lockstep.archivetools.cli;
 
-import io.lockstep.archivetools.history.ReplayIndex;
 import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.why.Holding;
@@ -91,7 +90,7 @@ public final class WhyCommand implements Callable<Integer> {
 
     private void print(LineOutput out) throws IOException {
         final Why why = Why.open(source.dataDir(), source.member(), gateways);
-        Progress.of(why.history()).useIndex(ReplayIndex.ofUser());
+        Progress.of(why.history()).useIndex(Why.userIndex());
         if (what.isEmpty()) {
             (isAll ? why.orders(id -> true) : why.last(SHOWN)).forEach(story -> print(story, out));
             return;

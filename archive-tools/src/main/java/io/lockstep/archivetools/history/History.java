@@ -1,5 +1,6 @@
 package io.lockstep.archivetools.history;
 
+import io.lockstep.archivetools.history.ReplayIndex.Span;
 import io.lockstep.archivetools.history.Waypoints.Waypoint;
 import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.LogReader;
@@ -11,7 +12,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * changed, and the member may be running.
  */
 public final class History {
+    /** The number of bytes that are replayed between two checks whether an order's history is complete. */
+    private static final long STRIDE = 1 << 20;
+
     private final Path archive;
     private final long end;
     private final KeptStrategies strategies;
@@ -26,7 +35,7 @@ public final class History {
     private final Waypoints waypoints;
     private final Waypoints.Log log;
     private LongConsumer progress = position -> {};
-    private @Nullable ReplayIndex index;
+    private @Nullable IndexedLog index;
 
     /** @param end up to where the log can be read */
     public History(Path archive, long end) throws IOException {
@@ -71,9 +80,10 @@ public final class History {
         progress = listener;
     }
 
-    /** Lets {@link #near} and {@link #at} read and extend an index. */
-    public void useIndex(ReplayIndex newIndex) {
-        index = newIndex;
+    /** Lets queries read and extend an index. */
+    public IndexedLog useIndex(ReplayIndex newIndex) throws IOException {
+        index = new IndexedLog(this, log, newIndex);
+        return index;
     }
 
     public Path archive() {
@@ -92,6 +102,21 @@ public final class History {
                 .filter(snapshot -> snapshot.position() <= position)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** The position of the latest snapshot up to a position, or 0. */
+    long snapshotPosition(long position) {
+        final Snapshot latest = snapshot(position);
+        return latest == null ? 0 : latest.position();
+    }
+
+    /** The position of the first snapshot after a position, or {@link Long#MAX_VALUE}. */
+    long nextSnapshotPosition(long position) {
+        return snapshots.stream()
+                .mapToLong(Snapshot::position)
+                .filter(each -> each > position)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** The position of the snapshot before the one from which a replay to this position would begin; 0 if there is none. */
@@ -120,29 +145,25 @@ public final class History {
 
     /** Like {@link #before}, but it may start later, at a state from the index. The watcher must not need the entries in between. */
     public Playhead near(long position, Watcher watcher) throws IOException {
-        final Snapshot snapshot = snapshot(position);
-        final ReplayIndex states = index;
-        if (states == null || position - (snapshot == null ? 0 : snapshot.position()) <= states.spacing()) {
-            return before(position, watcher);
-        }
-        final Waypoint latest = extend(states, Math.min(position, end));
-        return latest == null ? before(position, watcher) : begin(latest, watcher);
+        final Waypoint state =
+                index == null ? null : index.extend(snapshotPosition(position), Math.min(position, end), _ -> true);
+        return state == null ? before(position, watcher) : begin(state, watcher);
     }
 
-    /** Adds the states that the index lacks before a position, and returns the last one. */
-    private @Nullable Waypoint extend(ReplayIndex states, long position) throws IOException {
-        final Playhead start = before(position, new Watcher() {});
-        final long base = start.position();
-        Waypoint latest = states.latest(log, base, position);
-        final Playhead at = latest == null ? start : begin(latest, new Watcher() {});
-        for (long next = at.position() + states.spacing(); next < position; next += states.spacing()) {
-            if (!at.moveTo(next) || at.position() >= position || Waypoints.isTooLarge(at)) {
-                break;
-            }
-            latest = Waypoint.of(log, at);
-            states.write(base, latest);
-        }
-        return latest;
+    /** Like {@link #near}, but without adding to the index. */
+    public Playhead nearIfIndexed(long position, Watcher watcher) throws IOException {
+        final Waypoint state = index == null ? null : index.latest(snapshotPosition(position), position, _ -> true);
+        return state == null ? before(position, watcher) : begin(state, watcher);
+    }
+
+    /** An engine at exactly this snapshot, or at position 0. Returns null if that cannot be read. */
+    @Nullable
+    Playhead atSnapshot(long position, Watcher watcher) throws IOException {
+        final Snapshot snapshot = snapshot(position);
+        final Replay replay = replay(watcher);
+        final boolean isLoaded =
+                snapshot == null ? SegmentFiles.find(archive).getFirst().begin() == 0 : snapshot.load(replay);
+        return isLoaded ? playhead(position, replay, watcher) : null;
     }
 
     private static boolean isBehind(Snapshot snapshot, @Nullable Waypoint waypoint) {
@@ -154,7 +175,7 @@ public final class History {
                 LogReader.behind(position, archive, true), replay, watcher, progress, at -> waypoints.pass(log, at));
     }
 
-    private Playhead begin(@Nullable Waypoint waypoint, Watcher watcher) throws IOException {
+    Playhead begin(@Nullable Waypoint waypoint, Watcher watcher) throws IOException {
         if (waypoint == null) {
             return begin(watcher);
         }
@@ -175,9 +196,21 @@ public final class History {
         return playhead(0, replay(watcher), watcher);
     }
 
-    /** The same for an order: at the latest that is known from before it was proposed. */
-    public Playhead beforeOrder(long orderId, Watcher watcher) throws IOException {
-        final Waypoint waypoint = waypoints.latest(log, each -> each.nextOrderId() <= orderId);
+    /**
+     * An engine at the latest known state from before an order was proposed.
+     *
+     * @param beforeNs a state between snapshots is used only if it is older than this
+     */
+    public Playhead beforeOrder(long orderId, long beforeNs, Watcher watcher) throws IOException {
+        final Predicate<Waypoint> isEarlier = each -> each.nextOrderId() <= orderId && each.timeNs() < beforeNs;
+        final Playhead start = beforeOrder(orderId, waypoints.latest(log, isEarlier), watcher);
+        final long limit = Math.min(end, nextSnapshotPosition(start.position()));
+        final Waypoint state =
+                index == null ? null : index.extend(snapshotPosition(start.position()), limit, isEarlier);
+        return state == null || state.position() <= start.position() ? start : begin(state, watcher);
+    }
+
+    private Playhead beforeOrder(long orderId, @Nullable Waypoint waypoint, Watcher watcher) throws IOException {
         final List<Snapshot> nearer = snapshots.stream()
                 .filter(snapshot -> isBehind(snapshot, waypoint))
                 .toList();
@@ -193,6 +226,43 @@ public final class History {
             }
         }
         return later < nearer.size() ? before(nearer.get(later).position(), watcher) : begin(waypoint, watcher);
+    }
+
+    /**
+     * Replays towards the end of the log, and skips the indexed spans after an order that do not mention it. After a gap, the watcher's
+     * {@link Watcher#onBegin} is called again.
+     *
+     * @param start was created with this watcher
+     * @param isComplete takes the log's time, and ends the replay
+     */
+    public void followOrder(long orderId, Playhead start, Watcher watcher, LongPredicate isComplete)
+            throws IOException {
+        final NavigableSet<Long> spanStarts = index == null ? new TreeSet<>() : index.starts();
+        Playhead at = start;
+        while (at.position() < end && !isComplete.test(at.timeNs())) {
+            Waypoint skipped = null;
+            // The entries before an order can contain the signals that explain it.
+            final boolean maySkip = at.state().orders().nextOrderId() > orderId && spanStarts.contains(at.position());
+            for (Span span = maySkip ? span(at.position()) : null;
+                    span != null && !span.mentions(orderId);
+                    span = span(span.end().position())) {
+                skipped = span.end();
+                if (isComplete.test(skipped.timeNs())) {
+                    return;
+                }
+            }
+            at = skipped == null ? at : begin(skipped, watcher);
+            final long from = at.position();
+            final long nextSpan = Objects.requireNonNullElse(spanStarts.higher(from), end);
+            at.moveTo(Math.min(Math.min(end, nextSpan), from + STRIDE));
+            if (at.position() == from) {
+                return;
+            }
+        }
+    }
+
+    private @Nullable Span span(long from) {
+        return index == null ? null : index.read(from);
     }
 
     /** An engine that stands at a position, just behind an entry. */

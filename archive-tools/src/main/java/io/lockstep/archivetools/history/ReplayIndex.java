@@ -11,109 +11,178 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.UUID;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk cache of engine states between snapshots, one file for each state. A file is used only if it is intact and was written by the
- * same build for the same log. Files that cannot be read or written are skipped.
+ * A disk cache with one file for each span of a log. A file is used only if it is intact and was written by the same build for the same
+ * log.
  */
 public final class ReplayIndex {
     /** The system property that overrides the directory. */
     public static final String DIRECTORY_PROPERTY = "lockstep.index";
 
-    private static final long SPACING = 32L << 20;
+    private static final long SPACING = 8L << 20;
     private static final long MAX_BYTES = 256L << 20;
+
+    /** A span is this many times as long as the state before it, so that the index stays small for a large cell. */
+    private static final int LOG_BYTES_PER_STATE_BYTE = 32;
+
+    private static final int MAX_STRETCH = 4;
+
+    /** Eviction lists the whole directory, so it runs only after this fraction of the size limit was written. */
+    private static final int EVICTIONS_PER_TURNOVER = 64;
+
     private static final String SUFFIX = ".replay-index";
-    private static final int HEADER_LENGTH = 5 * Long.BYTES + Integer.BYTES;
+    private static final Pattern POSITION = Pattern.compile("[0-9]{1,18}");
+    private static final int HEADER_LENGTH = 5 * Long.BYTES + 2 * Integer.BYTES;
 
     /** The log's bytes before a state contain nanosecond timestamps, so they identify the history that led to it. */
     private static final int SAMPLE_LENGTH = 4_096;
 
+    /**
+     * A part of the log.
+     *
+     * @param end the engine's state after it
+     * @param orderIds of all orders that it mentions, sorted
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Span(long from, Waypoint end, long[] orderIds) {
+        boolean mentions(long orderId) {
+            return Arrays.binarySearch(orderIds, orderId) >= 0;
+        }
+    }
+
     private final Path directory;
     private final long spacing;
     private final long maxBytes;
+    private final Function<LongConsumer, Watcher> mentions;
 
-    /** @param spacing bytes of log between two states */
-    ReplayIndex(Path directory, long spacing, long maxBytes) {
+    /** Read once, because an upgrade may replace the jars while this process runs. */
+    private final String build = describeBuild();
+
+    private long bytesUntilEviction;
+
+    /**
+     * @param spacing bytes of log in the shortest span
+     * @param mentions creates a watcher that reports the id of every order that an entry concerns
+     */
+    public ReplayIndex(Path directory, long spacing, long maxBytes, Function<LongConsumer, Watcher> mentions) {
         this.directory = directory;
         this.spacing = spacing;
         this.maxBytes = maxBytes;
+        this.mentions = mentions;
     }
 
     /** The index in the user's cache directory, where verification, backups and retention never see it. */
-    public static ReplayIndex ofUser() {
+    public static ReplayIndex ofUser(Function<LongConsumer, Watcher> mentions) {
         final String xdg = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
         final Path cache = xdg.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(xdg);
         final String standard = cache.resolve("lockstep").resolve("index").toString();
-        return new ReplayIndex(Path.of(System.getProperty(DIRECTORY_PROPERTY, standard)), SPACING, MAX_BYTES);
+        return new ReplayIndex(Path.of(System.getProperty(DIRECTORY_PROPERTY, standard)), SPACING, MAX_BYTES, mentions);
     }
 
-    long spacing() {
-        return spacing;
+    public Path directory() {
+        return directory;
     }
 
-    /** The latest valid state before a position, of those that were replayed from the position {@code base}. */
-    @Nullable
-    Waypoint latest(Waypoints.Log log, long base, long before) {
-        final String prefix = prefix(log, base);
-        final List<Long> positions = files().map(File::getName)
+    /** @param start the state at which the span begins; null at a snapshot */
+    long spanLength(@Nullable Waypoint start) {
+        final long stateBytes = start == null ? 0 : start.engine().length();
+        return Math.clamp(LOG_BYTES_PER_STATE_BYTE * stateBytes, spacing, MAX_STRETCH * spacing);
+    }
+
+    Watcher mentionWatcher(LongConsumer orderIds) {
+        return mentions.apply(orderIds);
+    }
+
+    /**
+     * A log as the index identifies it.
+     *
+     * @param prefix of its files' names
+     */
+    record Key(Waypoints.Log log, String prefix, List<Segment> segments) {}
+
+    /** Includes the jars, because {@code archive bisect} compares the states that two builds compute. */
+    Key key(Waypoints.Log log) throws IOException {
+        final String text = log.archive().normalize() + ":" + log.beginning().hashCode() + ":" + build;
+        final CRC32C checksum = new CRC32C();
+        checksum.update(text.getBytes(StandardCharsets.UTF_8));
+        final long hash = checksum.getValue() << Integer.SIZE | Integer.toUnsignedLong(text.hashCode());
+        return new Key(log, Long.toHexString(hash) + "-", SegmentFiles.find(log.archive()));
+    }
+
+    /** The positions at which stored spans begin. The files are not validated yet. */
+    NavigableSet<Long> starts(Key key) {
+        final String prefix = key.prefix();
+        return files().map(File::getName)
                 .filter(name -> name.startsWith(prefix))
                 .map(name -> name.substring(prefix.length(), name.length() - SUFFIX.length()))
-                .filter(digits -> digits.matches("[0-9]{1,18}"))
+                .filter(POSITION.asMatchPredicate())
                 .map(Long::valueOf)
-                .filter(position -> position > base && position < before)
-                .sorted(Comparator.reverseOrder())
-                .toList();
-        for (final long position : positions) {
-            final Waypoint found = read(log, prefix + position + SUFFIX, position);
-            if (found != null) {
-                return found;
-            }
-        }
-        return null;
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private @Nullable Waypoint read(Waypoints.Log log, String name, long position) {
+    /** Returns null if no valid span begins at the position. */
+    @Nullable
+    Span read(Key key, long from) {
+        final String name = key.prefix() + from + SUFFIX;
         try {
             final Path file = directory.resolve(name);
             if (Files.size(file) < HEADER_LENGTH || Files.size(file) > maxBytes) {
                 return null;
             }
             final ByteBuffer in = ByteBuffer.wrap(Files.readAllBytes(file));
-            if (in.getLong() != checksum(log, name, position, in.array()) || in.getLong() != position) {
+            final long checksum = in.getLong();
+            final long position = in.getLong();
+            if (position <= from || checksum != checksum(key, name, position, in.array())) {
                 return null;
             }
-            return new Waypoint(
-                    log, position, in.getLong(), in.getLong(), in.getInt(), in.getLong(), Replay.Saved.decode(in));
+            final long timeNs = in.getLong();
+            final long termId = in.getLong();
+            final int leader = in.getInt();
+            final long nextOrderId = in.getLong();
+            final long[] orderIds = new long[in.getInt()];
+            Arrays.setAll(orderIds, _ -> in.getLong());
+            final Replay.Saved engine = Replay.Saved.decode(in);
+            return new Span(
+                    from, new Waypoint(key.log(), position, timeNs, termId, leader, nextOrderId, engine), orderIds);
         } catch (IOException _) {
             return null;
         }
     }
 
-    /** Stores a state that was replayed from the position {@code base}, and evicts the oldest files. */
-    void write(long base, Waypoint state) {
-        final String name = prefix(state.log(), base) + state.position() + SUFFIX;
+    /** Stores a span, and evicts the oldest files. */
+    void write(Key key, Span span) throws IOException {
+        final Waypoint state = span.end();
+        final String name = key.prefix() + span.from() + SUFFIX;
         final byte[] engine = state.engine().encode();
-        final ByteBuffer out = ByteBuffer.allocate(HEADER_LENGTH + engine.length)
+        final ByteBuffer out = ByteBuffer.allocate(HEADER_LENGTH + span.orderIds().length * Long.BYTES + engine.length)
                 .putLong(0)
                 .putLong(state.position())
                 .putLong(state.timeNs())
                 .putLong(state.termId())
                 .putInt(state.leader())
                 .putLong(state.nextOrderId())
-                .put(engine);
-        try {
-            out.putLong(0, checksum(state.log(), name, state.position(), out.array()));
-            final Path next = Files.createTempFile(Files.createDirectories(directory), "new-", SUFFIX);
-            Files.move(Files.write(next, out.array()), directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                .putInt(span.orderIds().length);
+        Arrays.stream(span.orderIds()).forEach(out::putLong);
+        out.put(engine).putLong(0, checksum(key, name, state.position(), out.array()));
+        final Path next = Files.createTempFile(Files.createDirectories(directory), "new-", SUFFIX);
+        Files.move(Files.write(next, out.array()), directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        bytesUntilEviction -= out.capacity();
+        if (bytesUntilEviction < 0) {
+            bytesUntilEviction = maxBytes / EVICTIONS_PER_TURNOVER;
             evict();
-        } catch (IOException _) {
-            // A read-only or full disk only makes the next query slower.
         }
     }
 
@@ -137,20 +206,18 @@ public final class ReplayIndex {
         return files == null ? Stream.empty() : Stream.of(files);
     }
 
-    /** Includes the jars, because {@code archive bisect} compares the states that two builds compute. */
-    private static String prefix(Waypoints.Log log, long base) {
-        final StringBuilder key =
-                new StringBuilder().append(log.archive()).append(log.beginning().hashCode());
+    private static String describeBuild() {
+        final StringBuilder jars = new StringBuilder();
         for (final String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             final File jar = new File(entry);
-            key.append(entry).append(jar.length()).append(':').append(jar.lastModified());
+            jars.append(entry).append(jar.length()).append(':').append(jar.lastModified());
         }
-        return UUID.nameUUIDFromBytes(key.toString().getBytes(StandardCharsets.UTF_8)) + "-" + base + "-";
+        return jars.toString();
     }
 
     /** Covers the file's name, its content after the checksum, and the log just before the position. */
-    private static long checksum(Waypoints.Log log, String name, long position, byte[] content) throws IOException {
-        final Segment segment = SegmentFiles.find(log.archive()).reversed().stream()
+    private static long checksum(Key key, String name, long position, byte[] content) throws IOException {
+        final Segment segment = key.segments().reversed().stream()
                 .filter(each -> each.position() < position)
                 .findFirst()
                 .orElseThrow(() -> new IOException("the log begins after position " + position));

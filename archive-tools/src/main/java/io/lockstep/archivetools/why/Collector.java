@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,7 @@ final class Collector implements Watcher, RiskTrace, SignalTrace {
 
     private final LongPredicate wanted;
     private final Map<Long, StoryBuilder> stories = new LinkedHashMap<>();
-    private final Deque<List<Checked>> reviews = new ArrayDeque<>();
+    private final Deque<List<Supplier<Checked>>> reviews = new ArrayDeque<>();
     private final RecentSignals signals = new RecentSignals();
     private final List<Said> said = new ArrayList<>();
     private final Set<StoryBuilder> touched = new LinkedHashSet<>();
@@ -55,6 +56,7 @@ final class Collector implements Watcher, RiskTrace, SignalTrace {
     private @Nullable Playhead playhead;
     private @Nullable Shard checkedShard;
     private long lastConcerned;
+    private long signalsSinceNs = Long.MAX_VALUE;
 
     /** @param wanted orders, by their numbers */
     Collector(LongPredicate wanted) {
@@ -63,6 +65,11 @@ final class Collector implements Watcher, RiskTrace, SignalTrace {
 
     Map<Long, StoryBuilder> stories() {
         return stories;
+    }
+
+    /** The time of the oldest signal that could explain one of the orders; {@link Long#MAX_VALUE} if none has signals. */
+    long signalsSinceNs() {
+        return signalsSinceNs;
     }
 
     private Playhead at() {
@@ -157,6 +164,9 @@ final class Collector implements Watcher, RiskTrace, SignalTrace {
                     .filter(each -> each.strategyId == strategyId)
                     .forEach(each -> story.because.add(because(each.name, each.value, each.threshold, slot)));
             signals.of(strategyId, shardId, at.timeNs()).forEach(each -> story.because.add(Because.of(each)));
+            if (slot.portfolio() != null) {
+                signalsSinceNs = Math.min(signalsSinceNs, at.timeNs() - RecentSignals.VALID_NS);
+            }
         }
     }
 
@@ -178,9 +188,10 @@ final class Collector implements Watcher, RiskTrace, SignalTrace {
         }
     }
 
-    private void add(@Nullable StoryBuilder story, List<Checked> checks) {
+    private void add(@Nullable StoryBuilder story, List<Supplier<Checked>> checks) {
         if (story != null) {
-            final List<Checked> failingFirst = new ArrayList<>(checks);
+            final List<Checked> failingFirst = new ArrayList<>();
+            checks.forEach(check -> failingFirst.add(check.get()));
             failingFirst.sort((a, b) -> Boolean.compare(a.isPassed(), b.isPassed()));
             story.reviews.add(new Review(at().position(), at().timeNs(), failingFirst));
         }
@@ -195,8 +206,10 @@ final class Collector implements Watcher, RiskTrace, SignalTrace {
 
     @Override
     public void onCheck(Check check, Scope scope, long observed, long allowed, boolean passed) {
-        if (checkedShard != null && !reviews.isEmpty()) {
-            reviews.getLast().add(CheckWords.of(check, scope, observed, allowed, passed, checkedShard));
+        final Shard shard = checkedShard;
+        if (shard != null && !reviews.isEmpty()) {
+            // Formatting is deferred, because nearly all checks are about other orders.
+            reviews.getLast().add(() -> CheckWords.of(check, scope, observed, allowed, passed, shard));
         }
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.archivetools.why;
 import io.lockstep.archivetools.history.DecodingWatcher;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
+import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.events.AttemptSent;
 import io.lockstep.events.AttemptUpdated;
 import io.lockstep.events.EpochNanos;
@@ -44,7 +45,7 @@ public final class Latest implements EventListener {
     private Latest() {}
 
     /**
-     * Looks from the log's end backwards, from snapshot to snapshot. Only for the slowest one all of it is read.
+     * Looks from the log's end backwards, from one snapshot or indexed state to the next. Only for the slowest one all of it is read.
      *
      * @return null where there is none of the kind
      */
@@ -52,7 +53,9 @@ public final class Latest implements EventListener {
         long to = history.end();
         while (to > 0) {
             final Latest latest = new Latest();
-            final Playhead part = history.before(kind == Kind.SLOWEST ? 0 : to - 1, new DecodingWatcher(latest));
+            final Watcher watcher = new DecodingWatcher(latest);
+            final Playhead part =
+                    kind == Kind.SLOWEST ? history.before(0, watcher) : history.nearIfIndexed(to - 1, watcher);
             final long from = part.position();
             if (from >= to) {
                 return null; // the log that is here begins there

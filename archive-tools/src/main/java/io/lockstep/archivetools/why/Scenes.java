@@ -27,7 +27,7 @@ final class Scenes {
     private final Playhead playhead;
 
     private Scenes(History history, long from) throws IOException {
-        playhead = history.before(from, new Watcher() {});
+        playhead = history.near(from, new Watcher() {});
     }
 
     /** Adds what led to each story, and who decided. */

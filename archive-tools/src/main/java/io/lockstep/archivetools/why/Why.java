@@ -2,6 +2,7 @@ package io.lockstep.archivetools.why;
 
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
+import io.lockstep.archivetools.history.ReplayIndex;
 import io.lockstep.archivetools.history.Watcher;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +22,15 @@ public final class Why {
     /** What comes later of an order that has ended is not waited for: late fills and repeated reports come within it. */
     private static final long AFTERMATH_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** So much of the log is read before it is asked whether that was enough. */
-    private static final long STRIDE = 1 << 20;
+    private interface Pass {
+        void run(Collector collector, Playhead start) throws IOException;
+    }
 
     private final History history;
     private final List<Path> gateways;
 
-    private Why(History history, List<Path> gateways) {
+    /** @param gateways directories with wire journals */
+    public Why(History history, List<Path> gateways) {
         this.history = history;
         this.gateways = gateways;
     }
@@ -48,27 +52,49 @@ public final class Why {
         return Journals.find(dataDir);
     }
 
+    /** The replay index in the user's cache directory. */
+    public static ReplayIndex userIndex() {
+        return ReplayIndex.ofUser(Why::mentionWatcher);
+    }
+
+    /** Reports an order's id wherever its history would get an entry. It uses the same collector, so the two cannot disagree. */
+    public static Watcher mentionWatcher(LongConsumer orderIds) {
+        return new Collector(orderId -> {
+            orderIds.accept(orderId);
+            return false;
+        });
+    }
+
     public History history() {
         return history;
     }
 
     /** What became of an order, or of a proposal that was refused; null where the log has no such number. */
     public @Nullable Story order(long orderId) throws IOException {
-        final Collector collector = new Collector(id -> id == orderId);
-        final Playhead playhead = history.beforeOrder(orderId, collector);
-        while (playhead.position() < history.end() && !isOver(collector, orderId, playhead)) {
-            final long from = playhead.position();
-            playhead.moveTo(Math.min(history.end(), from + STRIDE));
-            if (playhead.position() == from) {
-                break;
-            }
-        }
+        final Collector collector = collect(
+                orderId,
+                id -> id == orderId,
+                (found, start) -> history.followOrder(orderId, start, found, timeNs -> isOver(found, orderId, timeNs)));
         return tell(collector).stream().findFirst().orElse(null);
     }
 
-    private static boolean isOver(Collector collector, long orderId, Playhead at) {
+    private static boolean isOver(Collector collector, long orderId, long timeNs) {
         final StoryBuilder story = collector.stories().get(orderId);
-        return story != null && story.endedNs > 0 && at.timeNs() > story.endedNs + AFTERMATH_NS;
+        return story != null && story.endedNs > 0 && timeNs > story.endedNs + AFTERMATH_NS;
+    }
+
+    /** Replays from before an order. Signals are not part of a state, so it starts again earlier if some may have been missed. */
+    private Collector collect(long firstOrderId, LongPredicate wanted, Pass pass) throws IOException {
+        final Collector collector = new Collector(wanted);
+        final Playhead start = history.beforeOrder(firstOrderId, Long.MAX_VALUE, collector);
+        final long startNs = start.timeNs();
+        pass.run(collector, start);
+        if (startNs < collector.signalsSinceNs()) {
+            return collector;
+        }
+        final Collector again = new Collector(wanted);
+        pass.run(again, history.beforeOrder(firstOrderId, collector.signalsSinceNs(), again));
+        return again;
     }
 
     /**
@@ -107,9 +133,7 @@ public final class Why {
         final long next =
                 history.at(history.end(), new Watcher() {}).state().orders().nextOrderId();
         final long first = Math.max(1, next - count);
-        final Collector collector = new Collector(orderId -> orderId >= first);
-        history.beforeOrder(first, collector).moveTo(history.end());
-        return tell(collector);
+        return tell(collect(first, orderId -> orderId >= first, (_, start) -> start.moveTo(history.end())));
     }
 
     /** All that is wanted in one go, in the order in which the log speaks of them. */

@@ -1,9 +1,12 @@
 package io.lockstep.archivetools.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lockstep.archivetools.history.IndexedLog.Coverage;
 import io.lockstep.archivetools.recorded.RecordedLog;
 import io.lockstep.archivetools.state.StateView;
+import io.lockstep.archivetools.why.Why;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +41,7 @@ final class ReplayIndexTest {
     }
 
     private static ReplayIndex index(Path directory) {
-        return new ReplayIndex(directory, end / 10, 1 << 24);
+        return new ReplayIndex(directory, end / 40, 1 << 24, Why::mentionWatcher);
     }
 
     private static void assertSameAnswer(ReplayIndex index, long position) throws IOException {
@@ -56,8 +59,7 @@ final class ReplayIndexTest {
     }
 
     private long latestPosition() throws IOException {
-        final Waypoints.Waypoint latest =
-                index(directory).latest(Waypoints.Log.of(history().archive()), 0, end);
+        final Waypoints.Waypoint latest = history().useIndex(index(directory)).latest(0, end, _ -> true);
         return latest == null ? -1 : latest.position();
     }
 
@@ -100,8 +102,9 @@ final class ReplayIndexTest {
     void shouldIgnoreAFileUnderAnotherName() throws IOException {
         assertSameAnswer(index(directory), end);
         final long latest = latestPosition();
+        final long from = history().useIndex(index(directory)).starts().lower(latest);
         final Path last = files().stream()
-                .filter(file -> file.toString().contains("-" + latest + "."))
+                .filter(file -> file.toString().contains("-" + from + "."))
                 .findFirst()
                 .orElseThrow();
         final Path another =
@@ -117,8 +120,44 @@ final class ReplayIndexTest {
     }
 
     @Test
+    void shouldBuildOnlyTheMissingSpans() throws IOException {
+        final Coverage first = history().useIndex(index(directory)).build(0);
+        assertThat(first.added())
+                .isEqualTo(first.spans())
+                .isEqualTo(files().size())
+                .isBetween(9, 12);
+        assertThat(history().useIndex(index(directory)).build(0).added()).isZero();
+        assertThat(history().useIndex(index(directory)).build(first.end()))
+                .isEqualTo(new Coverage(first.end(), 0, 0, 0));
+        Files.delete(files().getFirst());
+        Files.write(files().getFirst(), new byte[100]);
+        assertThat(history().useIndex(index(directory)).build(0))
+                .isEqualTo(new Coverage(first.end(), first.spans(), 2, 0));
+        assertSameAnswer(index(directory), end);
+    }
+
+    @Test
+    void shouldContinueWhereAShorterLogEnded() throws IOException {
+        final History shorter =
+                new History(history().archive(), history().at(end / 2, SILENT).position());
+        final Coverage half = shorter.useIndex(index(directory)).build(0);
+        final Coverage rest = history().useIndex(index(directory)).build(half.end());
+        assertThat(half.added()).isPositive();
+        assertThat(rest.added()).isPositive();
+        assertThat(history().useIndex(index(directory)).build(0))
+                .isEqualTo(new Coverage(rest.end(), half.added() + rest.added(), 0, 0));
+        assertThat(shorter.useIndex(index(directory)).build(0).end()).isEqualTo(half.end());
+    }
+
+    @Test
+    void shouldFailToBuildIfTheIndexCannotBeWritten() throws IOException {
+        final IndexedLog log = history().useIndex(index(Files.createFile(directory.resolve("file"))));
+        assertThatThrownBy(() -> log.build(0)).isInstanceOf(IOException.class);
+    }
+
+    @Test
     void shouldEvictBeyondItsSize() throws IOException {
-        assertSameAnswer(new ReplayIndex(directory, end / 10, 0), end);
+        assertSameAnswer(new ReplayIndex(directory, end / 40, 0, Why::mentionWatcher), end);
         assertThat(files()).isEmpty();
     }
 }

@@ -51,7 +51,7 @@ final class WaypointsTest {
         final long passed = history(dense).at(end / 2, NOBODY).position();
         assertThat(history(dense).before(end, NOBODY).position()).isEqualTo(passed);
         for (long orderId = 1; orderId <= 3; orderId++) {
-            final Playhead at = history(dense).beforeOrder(orderId, NOBODY);
+            final Playhead at = history(dense).beforeOrder(orderId, Long.MAX_VALUE, NOBODY);
             assertThat(at.state().orders().nextOrderId()).isLessThanOrEqualTo(orderId);
         }
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The latest signals and log lines of each strategy and shard. They explain an order even if it is sent in a later input. */
 public final class RecentSignals {
     /** An increase waits at most this long for reductions or a failover. */
-    private static final long VALID_NS = 60_000_000_000L;
+    public static final long VALID_NS = 60_000_000_000L;
 
     private static final int MAX_PER_INSTANT = 16;
 

@@ -7,8 +7,13 @@ import io.lockstep.benchmarks.workload.AcceptingVenue;
 import io.lockstep.benchmarks.workload.EngineSetup;
 import io.lockstep.benchmarks.workload.RandomWalkMarket;
 import io.lockstep.clusternode.NodeMain;
+import io.lockstep.codecs.PlainOrder;
 import io.lockstep.codecs.log.BestQuoteEncoder;
 import io.lockstep.codecs.log.DepthUpdateEncoder;
+import io.lockstep.codecs.log.OrderType;
+import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.log.SubmitOrdersEncoder;
+import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
@@ -21,10 +26,15 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Makes a log to be replayed: a cluster of one member that is fed with seven quotes, two trades and one update of 20
- * levels in ten, with market makers whose orders are accepted.
+ * levels in ten, with market makers whose orders are accepted, and now and then an operator's order that stays open.
  */
 final class LogRecorder {
     private static final int INSTRUMENTS = 4;
+    private static final int INPUTS_PER_MANUAL_ORDER = 100_000;
+
+    /** Within the price collar, but out of the random walk's reach. */
+    private static final long FAR_BID_TICKS = EngineSetup.MID_TICKS * 98 / 100;
+
     private static final long RENEW_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
@@ -83,6 +93,11 @@ final class LogRecorder {
 
     private void input(ClusterLog log) {
         final int kind = (int) (made++ % 10);
+        if (made % INPUTS_PER_MANUAL_ORDER == 0) {
+            final SubmitOrdersEncoder order = log.begin(Role.OPERATOR, new SubmitOrdersEncoder());
+            PlainOrder.encode(order, 0, Side.BUY, OrderType.LIMIT, TimeInForce.GTC, FAR_BID_TICKS, 1);
+            log.send(Role.OPERATOR, order);
+        }
         if (kind == 9) {
             log.sendMarketData(market.depth(log.begin(Role.FEED, depth), log.timeNs()));
         } else if (kind >= 7) {

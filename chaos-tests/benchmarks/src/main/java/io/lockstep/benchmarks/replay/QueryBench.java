@@ -19,10 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
 
-/**
- * How long an answer takes about any place of a log: in a process of its own, as the question is typed, and in one that has answered
- * before, as the dashboard asks. The longest counts.
- */
+/** Times queries about a log: in a new process, as on the command line, and in a running one, as in the dashboard. */
 final class QueryBench {
     private static final String HEAP = "-Xmx512m";
 
@@ -45,38 +42,48 @@ final class QueryBench {
         final long orders =
                 history.at(history.end(), new Watcher() {}).state().orders().nextOrderId() - 1;
         figures.say(
-                "questions",
+                "queries",
                 String.format(
-                        "Maximum over %s log positions. Cold: in a new process, as on the command line, with an empty index. Indexed: the same once the index is built."
-                                + " Warm: in a"
-                                + " process that has answered a query before, as in the dashboard. order: a market maker's"
+                        "Maximum over %s log positions. Cold: in a new process, with an empty index. Indexed: the first"
+                                + " such query after archive index. Warm: in a process that has answered it before, as in"
+                                + " the dashboard. order: an operator's order that stays open. makerOrder: a market maker's"
                                 + " order, which is amended throughout the log.",
                         places));
         final Map<String, Double> longest = new TreeMap<>();
-        for (int i = 1; i <= places; i++) {
-            final String position = Long.toString(history.end() / places * i);
-            final long order = Math.max(1, orders * i / places);
-            final Path index = Files.createTempDirectory("lockstep-bench-index-");
-            try {
-                measure("state.cold", () -> type(index.resolve("state"), "state", "--at", position), longest);
-                measure("why.cold", () -> type(index, "why", "at", position), longest);
-                measure("why.indexed", () -> type(index, "why", "at", position), longest);
-                measure("order.cold", () -> type(index, "why", Long.toString(order)), longest);
-            } finally {
-                IoUtil.delete(index.toFile(), true);
+        final Path indexes = Files.createTempDirectory("lockstep-bench-index-");
+        try {
+            final Path built = indexes.resolve("built");
+            measure("index.build", () -> type(built, "index"), longest);
+            for (int i = 1; i <= places; i++) {
+                measurePlace(history.end() / places * i, Math.max(1, orders * i / places), built, longest);
             }
-            for (final String time : List.of("first", "warm")) {
-                final long at = Long.parseLong(position);
-                measure("state." + time, () -> StateView.of(open().at(at, new Watcher() {})), longest);
-                measure("why." + time, () -> Why.open(data, null, List.of()).moment(at), longest);
-                measure("order." + time, () -> Why.open(data, null, List.of()).order(order), longest);
+            if (places > 1) {
+                measure("makerOrder.indexed", () -> type(built, "why", "1"), longest);
             }
+        } finally {
+            IoUtil.delete(indexes.toFile(), true);
         }
         longest.forEach((name, seconds) -> {
             if (!name.endsWith("first")) {
                 figures.add("replay." + name, seconds, "s");
             }
         });
+    }
+
+    private void measurePlace(long position, long orderId, Path built, Map<String, Double> longest)
+            throws IOException, InterruptedException {
+        final String at = Long.toString(position);
+        final String order = Long.toString(orderId);
+        measure("state.cold", () -> type(built.resolveSibling("state-" + at), "state", "--at", at), longest);
+        measure("why.cold", () -> type(built.resolveSibling("why-" + at), "why", "at", at), longest);
+        measure("order.cold", () -> type(built.resolveSibling("order-" + at), "why", order), longest);
+        measure("why.indexed", () -> type(built, "why", "at", at), longest);
+        measure("order.indexed", () -> type(built, "why", order), longest);
+        for (final String time : List.of("first", "warm")) {
+            measure("state." + time, () -> StateView.of(open().at(position, new Watcher() {})), longest);
+            measure("why." + time, () -> Why.open(data, null, List.of()).moment(position), longest);
+            measure("order." + time, () -> Why.open(data, null, List.of()).order(orderId), longest);
+        }
     }
 
     private History open() throws IOException {
