@@ -14,6 +14,7 @@ import io.lockstep.benchmarks.engine.EngineCommand;
 import io.lockstep.benchmarks.engine.OrdersCommand;
 import io.lockstep.benchmarks.python.PythonCommand;
 import io.lockstep.benchmarks.replay.ReplayCommand;
+import io.lockstep.benchmarks.stream.StreamCommand;
 import io.lockstep.benchmarks.venue.GatewayCommand;
 import io.lockstep.benchmarks.venue.VenueCommand;
 import io.lockstep.codecs.Release;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Command;
         version = Release.NAME,
         description = {
             "Benchmarks of the cell, engine, cluster, snapshots, replay, feed, paper venue, order"
-                    + " gateway, failover and durability. Run them on an idle machine. Results:"
+                    + " gateway, live stream, failover and durability. Run them on an idle machine. Results:"
                     + " ops/docs/performance.md"
         },
         subcommands = {
@@ -41,6 +42,7 @@ import picocli.CommandLine.Command;
             ReplayCommand.class,
             VenueCommand.class,
             GatewayCommand.class,
+            StreamCommand.class,
             FailoverCommand.class,
             DurabilityCommand.class,
             DataCommand.class,

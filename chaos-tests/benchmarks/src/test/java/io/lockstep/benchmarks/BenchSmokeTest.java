@@ -55,6 +55,7 @@ final class BenchSmokeTest {
         assertThat(figures.get("replay.inputs")).isGreaterThan(1_000);
         assertThat(figures.get("replay.inputsPerSecond")).isGreaterThan(1_000);
         assertThat(figures.get("replay.rawRatio")).isBetween(0.0, 2.0);
+        assertThat(figures).containsKeys("replay.index.build", "replay.why.indexed", "replay.order.indexed");
     }
 
     /** The exit code is part of it: all orders were open, and the snapshot was taken. */
@@ -85,6 +86,18 @@ final class BenchSmokeTest {
         assertThat(figures.get("gateway.handover.p50")).isPositive();
         assertThat(figures.get("gateway.bytesUntilSent")).isPositive();
         assertThat(figures).containsKeys("gateway.idle.bytesPerPoll", "gateway.idle.bytesPerSecond");
+    }
+
+    /** The exit code is part of it: no client missed an event. */
+    @Test
+    @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    void shouldMeasureTheStream() {
+        final Map<String, Double> figures = run("stream", "--quick", "--json");
+
+        assertThat(figures.get("stream.clients")).isEqualTo(5);
+        assertThat(figures.get("stream.eventsPerSecond")).isPositive();
+        assertThat(figures.get("stream.p50Millis")).isPositive();
+        assertThat(figures.get("stream.p99Millis")).isGreaterThanOrEqualTo(figures.get("stream.p50Millis"));
     }
 
     /** The exit code is part of it: the audit was clean. */

@@ -13,6 +13,7 @@ import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,9 @@ import org.slf4j.LoggerFactory;
 /** Follows a cell's log from a separate process, with an event stream and its own media driver. */
 final class LogFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
+
+    /** Adds to the latency of every event on the stream. */
+    private static final long DRIVER_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final RuntimeDirectory runtime;
     private final MediaDriver driver;
@@ -33,7 +37,7 @@ final class LogFollower implements AutoCloseable {
     LogFollower(EdgeConfig config, CellHistory history, int index) throws IOException {
         final ObservedLog source = ObservedLog.of(config.cluster(), config.principals());
         runtime = new RuntimeDirectory(index == 0 ? "edge" : "edge-" + index);
-        driver = EmbeddedDriver.launchCalm(runtime);
+        driver = EmbeddedDriver.launchCalm(runtime, DRIVER_SLEEP_NS);
         stream = new LiveEventStream(
                 source, driver.aeronDirectoryName(), strategies(config), StreamStart.BEGINNING, null);
         stream.start(history);

@@ -117,6 +117,7 @@ final class LauncherTest {
         assertThat(lockstep(0, "node")).contains("[ aeron.jar cli.jar ]");
         assertThat(lockstep(0, "gateway")).contains("[ aeron.jar cli.jar ]");
         assertThat(lockstep(0, "bench")).contains("[ aeron.jar cli.jar edge.jar jmh.jar ]", "-Xmx2g");
+        assertThat(lockstep(0, "edge")).contains("-XX:-UseSerialGC -XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError");
         assertThat(lockstep(0, "completion")).contains("[ aeron.jar cli.jar edge.jar jmh.jar ]");
         assertThat(lockstep(0, "help", "demo")).contains("LockstepMain demo --help");
         assertThat(lockstep(2, "simulate")).contains("simulate is not part of the packages");

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 
 /** Writes orders into a cluster's log. Each is accepted and filled, so that it yields the usual order and ledger events. */
-final class OrderFlow implements OutputSink, AutoCloseable {
+public final class OrderFlow implements OutputSink, AutoCloseable {
     /** From the command and its decision to the fill, posting, position and balances. */
     static final int EVENTS_PER_ORDER = 15;
 
@@ -44,7 +44,7 @@ final class OrderFlow implements OutputSink, AutoCloseable {
     private int filled;
     private long upkeepNs;
 
-    OrderFlow(BenchCluster cluster, String aeronDirectory) throws IOException {
+    public OrderFlow(BenchCluster cluster, String aeronDirectory) throws IOException {
         log = new ClusterLog(cluster, aeronDirectory, this);
         setup = new EngineSetup(log);
         setup.open(INSTRUMENTS);
@@ -66,7 +66,7 @@ final class OrderFlow implements OutputSink, AutoCloseable {
     }
 
     /** Returns when all orders are filled. */
-    void trade(int orders, double perSecond) throws IOException {
+    public void trade(int orders, double perSecond) throws IOException {
         final int first = sent;
         final long startNs = System.nanoTime();
         long progressNs = startNs;
@@ -90,7 +90,8 @@ final class OrderFlow implements OutputSink, AutoCloseable {
         log.settle();
     }
 
-    private int poll() {
+    /** Keeps the sessions, leases and quotes alive. */
+    public int poll() {
         if (System.nanoTime() - upkeepNs > UPKEEP_NS) {
             setup.renew();
             refreshQuotes();

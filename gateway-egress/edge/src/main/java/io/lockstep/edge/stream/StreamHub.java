@@ -37,7 +37,12 @@ public final class StreamHub {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamHub.class);
 
-    private static final long GATHER_MS = 5;
+    private static final long MIN_GATHER_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long MAX_GATHER_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** A round costs a system call for each client, however few its events. Rounds are spaced at this multiple of their duration. */
+    private static final int GATHER_FACTOR = 4;
+
     private static final int EVENTS_PER_MESSAGE = 200;
 
     private static final int ENDED_ORDERS = 50;
@@ -56,6 +61,7 @@ public final class StreamHub {
     private final Map<DeliveryKey, Delivery> deliveries = new HashMap<>();
     private final AtomicBoolean isWoken = new AtomicBoolean();
     private final PerMessageDeflate deflate = new PerMessageDeflate();
+    private volatile long gatherNs = MIN_GATHER_NS;
 
     /** @param loop the connections' event loop */
     public StreamHub(Replica replica, CellHistory history, Sections sections, EventExecutor loop) {
@@ -80,14 +86,16 @@ public final class StreamHub {
     /** Batches the events of the next few milliseconds. */
     private void wake() {
         if (!loop.isShuttingDown() && !isWoken.getAndSet(true)) {
-            loop.schedule(this::publishEvents, GATHER_MS, TimeUnit.MILLISECONDS);
+            loop.schedule(this::publishEvents, gatherNs, TimeUnit.NANOSECONDS);
         }
     }
 
     private void publishEvents() {
+        final long startNs = System.nanoTime();
         isWoken.set(false);
         deliveries.clear();
         each(StreamConnection::publishEvents);
+        gatherNs = Math.clamp(GATHER_FACTOR * (System.nanoTime() - startNs), MIN_GATHER_NS, MAX_GATHER_NS);
     }
 
     private void tick() {

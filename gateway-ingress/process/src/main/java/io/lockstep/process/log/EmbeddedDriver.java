@@ -29,7 +29,12 @@ public final class EmbeddedDriver {
 
     /** For people who give commands or watch: a few milliseconds more or less are nothing to them, but load is. */
     public static MediaDriver launchCalm(RuntimeDirectory runtime) {
-        return MediaDriver.launch(context(runtime).sharedIdleStrategy(new YoungSleeper(CALM_SLEEP_NS)));
+        return launchCalm(runtime, CALM_SLEEP_NS);
+    }
+
+    /** @param maxSleepNs the longest that a packet waits for the idle driver; at least 1 ms */
+    public static MediaDriver launchCalm(RuntimeDirectory runtime, long maxSleepNs) {
+        return MediaDriver.launch(context(runtime).sharedIdleStrategy(new YoungSleeper(maxSleepNs)));
     }
 
     /** As it would be launched. */
