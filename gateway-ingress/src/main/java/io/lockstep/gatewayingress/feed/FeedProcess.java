@@ -39,7 +39,6 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
 
     private final RuntimeDirectory runtime;
     private final LoopDriver driver;
-    private final BatchingIdle idle;
     private final LogWriter writer;
     private final MarketDataWriter market;
     private final ClusterLink link;
@@ -83,7 +82,6 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         market.listen((sequence, id) -> lostBooks.onState(sequence, writer.acknowledged(), id));
         runtime = new RuntimeDirectory("feed");
         driver = LoopDriver.launch(runtime, bell);
-        idle = new BatchingIdle(driver.idle(), config.batchIntervalNs());
         link = new ClusterLink(config.cluster(), principal, driver, this);
         health = new FeedHealthMetrics(protocols, ProcessClock::epochNs);
         final CollectorRegistry metrics = FeedMetrics.registry(protocols, market, writer, driver.counters());
@@ -143,7 +141,6 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
     }
 
     private void onTimer(long nowNs) {
-        idle.sample(nowNs, writer.lastSequence());
         definedGroups = definitions.isIdle() ? groups.size() : definedGroups;
         final FeedFactory.Opened group = added.poll();
         if (group != null) {
@@ -164,7 +161,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
 
     @Override
     public IdleStrategy idle() {
-        return idle;
+        return driver.idle();
     }
 
     @Override

@@ -15,7 +15,6 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 /** The venue's one address: HTTP and web sockets on the same port. */
 public final class VenueServer implements AutoCloseable {
     private static final int CLOSE_SECONDS = 2;
-    private static final int FRAMES_PER_FLUSH = 256;
 
     private final VenueHandlers handlers;
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -53,8 +51,6 @@ public final class VenueServer implements AutoCloseable {
                     @Override
                     protected void initChannel(SocketChannel socket) {
                         connections.add(socket);
-                        // Frames that are queued together share one system call.
-                        socket.pipeline().addLast(new FlushConsolidationHandler(FRAMES_PER_FLUSH, true));
                         handlers.serve(socket);
                     }
                 })
