@@ -5,48 +5,64 @@ import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The attempts of which it is not known what became of them. Each is asked after until the venue tells where it stands,
- * or until its absence is proven: the receive window is over and a margin behind it, the venue said several times that it
- * does not know it, and the account's trades have none of it. Nothing is guessed and nothing is sent again.
+ * The attempts whose outcome is unknown. Each is queried until the venue reports its state, or until its absence is proven: the receive
+ * window and a margin have passed, the venue has several times not known it, and none of the account's trades belongs to it. Nothing is
+ * guessed and nothing is sent again.
  */
 final class Doubts {
-    /** Finds out, and says what was found. */
+    /** Queries the venue, and reports the results. */
     interface Investigation {
         boolean isPossible();
 
-        /** Asks the venue for the order. */
+        /** Queries the order. */
         void query(long nowNs, AttemptId id);
 
-        /** Reads the account's trades of the attempt's shard into the log, then calls back; not called on failure. */
-        void readTrades(long nowNs, AttemptId id, Runnable then);
+        /** Reads the account's trades on the attempt's shard into the log, and then calls one of the two callbacks. */
+        void readTrades(long nowNs, AttemptId id, Runnable then, Runnable failed);
 
-        /** The venue has it: where it stands; its trades are in the log already. */
+        /** The venue has the order, and its trades are in the log. */
         void found(AttemptId id, VenueOrder order);
 
-        /** It is proven that the venue does not know it. */
+        /** It is proven that the venue does not have the order. */
         void absent(AttemptId id);
     }
 
     private static final class Doubt {
+        private final AttemptId id;
+        private final long number;
         private final long deadlineNs;
-        private long askAtNs;
+
+        /** The sort key of {@link Doubts#waiting}, so it changes only outside that set. */
+        private long queryAtNs;
+
         private int unknowns;
         private boolean hasTraded;
 
-        private Doubt(long deadlineNs) {
+        private Doubt(AttemptId id, long number, long deadlineNs) {
+            this.id = id;
+            this.number = number;
             this.deadlineNs = deadlineNs;
         }
     }
 
+    /**
+     * Many attempts are in doubt when the venue is slow. Each costs a query and a REST request, so investigating all at once would keep
+     * the venue too slow to answer any.
+     */
+    static final int MAX_ACTIVE = 32;
+
     private static final int UNKNOWNS_NEEDED = 3;
-    private static final long ASK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long NO_ANSWER_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final long absenceMarginNs;
@@ -54,7 +70,16 @@ final class Doubts {
     private final Investigation investigation;
     private final Map<AttemptId, Doubt> doubts = new LinkedHashMap<>();
 
-    /** @param absenceMarginNs how long after the receive window a request may still turn up at the venue */
+    /** Those with a query or a read of trades in progress, oldest first. */
+    private final List<Doubt> active = new ArrayList<>();
+
+    /** All others. The longest overdue is first, so attempts that never settle cannot starve the rest. */
+    private final NavigableSet<Doubt> waiting = new TreeSet<>(
+            Comparator.<Doubt>comparingLong(doubt -> doubt.queryAtNs).thenComparingLong(doubt -> doubt.number));
+
+    private long added;
+
+    /** @param absenceMarginNs how long after the receive window a request may still arrive at the venue */
     Doubts(long absenceMarginNs, int unknownOrderCode, Investigation investigation) {
         this.absenceMarginNs = absenceMarginNs;
         this.unknownOrderCode = unknownOrderCode;
@@ -63,10 +88,14 @@ final class Doubts {
 
     /** @param deadlineNs the end of its receive window */
     void add(AttemptId id, long deadlineNs) {
-        doubts.putIfAbsent(id, new Doubt(deadlineNs));
+        if (!doubts.containsKey(id)) {
+            final Doubt doubt = new Doubt(id, added++, deadlineNs);
+            doubts.put(id, doubt);
+            waiting.add(doubt);
+        }
     }
 
-    /** It traded: whatever the venue says of the order, it is not absent. */
+    /** An attempt that has traded is not absent, whatever the venue reports about the order. */
     void onTrade(AttemptId id) {
         final Doubt doubt = doubts.get(id);
         if (doubt != null) {
@@ -74,9 +103,11 @@ final class Doubts {
         }
     }
 
-    /** Another lease: the engine will say again what is in doubt. */
+    /** After a new lease, the engine lists the attempts in doubt again. */
     void clear() {
         doubts.clear();
+        active.clear();
+        waiting.clear();
     }
 
     boolean contains(AttemptId id) {
@@ -87,7 +118,7 @@ final class Doubts {
         return doubts.size();
     }
 
-    /** Which they are; a view. */
+    /** A view. */
     Set<AttemptId> ids() {
         return Collections.unmodifiableSet(doubts.keySet());
     }
@@ -96,51 +127,80 @@ final class Doubts {
         if (doubts.isEmpty() || !investigation.isPossible()) {
             return;
         }
-        final List<AttemptId> due = new ArrayList<>();
-        for (Map.Entry<AttemptId, Doubt> entry : doubts.entrySet()) {
-            if (nowNs >= entry.getValue().askAtNs) {
-                entry.getValue().askAtNs = nowNs + NO_ANSWER_NS;
-                due.add(entry.getKey());
-            }
+        while (!active.isEmpty() && nowNs >= active.getFirst().queryAtNs) {
+            waiting.add(active.removeFirst());
         }
-        due.forEach(id -> investigation.query(nowNs, id));
+        while (active.size() < MAX_ACTIVE && !waiting.isEmpty() && nowNs >= waiting.first().queryAtNs) {
+            final Doubt doubt = waiting.first();
+            activate(nowNs, doubt);
+            investigation.query(nowNs, doubt.id);
+        }
     }
 
-    /** The answer to a query. */
+    /** Takes the response to a query. */
     void onAnswer(long nowNs, AttemptId id, VenueAnswer<VenueOrder> answer) {
         final Doubt doubt = doubts.get(id);
         if (doubt == null) {
             return;
         }
-        doubt.askAtNs = nowNs + ASK_AGAIN_NS;
+        retryLater(nowNs, doubt);
         switch (answer) {
-            case VenueAnswer.Ok<VenueOrder>(var order) -> settleWith(nowNs, id, order);
+            case VenueAnswer.Ok<VenueOrder>(var order) -> settleWith(nowNs, doubt, order);
             case VenueAnswer.Refused<VenueOrder>(var code, var message) -> {
                 if (code == unknownOrderCode) {
                     doubt.unknowns++;
-                    proveAbsence(nowNs, id, doubt);
+                    proveAbsence(nowNs, doubt);
                 }
             }
             case VenueAnswer.Unknown<VenueOrder> unknown -> {}
         }
     }
 
-    private void settleWith(long nowNs, AttemptId id, VenueOrder order) {
-        investigation.readTrades(nowNs, id, () -> {
-            if (doubts.remove(id) != null) {
-                investigation.found(id, order);
+    private void settleWith(long nowNs, Doubt doubt, VenueOrder order) {
+        activate(nowNs, doubt);
+        final Runnable settle = () -> {
+            if (remove(doubt)) {
+                investigation.found(doubt.id, order);
             }
-        });
+        };
+        investigation.readTrades(nowNs, doubt.id, settle, () -> retryLater(nowNs, doubt));
     }
 
-    private void proveAbsence(long nowNs, AttemptId id, Doubt doubt) {
+    private void proveAbsence(long nowNs, Doubt doubt) {
         if (doubt.unknowns < UNKNOWNS_NEEDED || nowNs < doubt.deadlineNs + absenceMarginNs) {
             return;
         }
-        investigation.readTrades(nowNs, id, () -> {
-            if (!doubt.hasTraded && doubts.remove(id, doubt)) {
-                investigation.absent(id);
+        activate(nowNs, doubt);
+        final Runnable settle = () -> {
+            if (doubt.hasTraded) {
+                retryLater(nowNs, doubt);
+            } else if (remove(doubt)) {
+                investigation.absent(doubt.id);
             }
-        });
+        };
+        investigation.readTrades(nowNs, doubt.id, settle, () -> retryLater(nowNs, doubt));
+    }
+
+    private void activate(long nowNs, Doubt doubt) {
+        unschedule(doubt);
+        doubt.queryAtNs = nowNs + NO_ANSWER_NS;
+        active.add(doubt);
+    }
+
+    /** Does nothing if the doubt was settled or cleared meanwhile. */
+    private void retryLater(long nowNs, Doubt doubt) {
+        if (unschedule(doubt)) {
+            doubt.queryAtNs = nowNs + RETRY_NS;
+            waiting.add(doubt);
+        }
+    }
+
+    private boolean remove(Doubt doubt) {
+        unschedule(doubt);
+        return doubts.remove(doubt.id, doubt);
+    }
+
+    private boolean unschedule(Doubt doubt) {
+        return active.remove(doubt) || waiting.remove(doubt);
     }
 }

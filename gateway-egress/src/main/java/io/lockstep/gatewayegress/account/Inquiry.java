@@ -47,8 +47,8 @@ final class Inquiry implements Doubts.Investigation {
     }
 
     @Override
-    public void readTrades(long nowNs, AttemptId id, Runnable then) {
-        ofShard(id, shard -> tradeReader.read(nowNs, shard, then));
+    public void readTrades(long nowNs, AttemptId id, Runnable then, Runnable failed) {
+        ofShard(id, shard -> tradeReader.read(nowNs, shard, then, failed));
     }
 
     private void ofShard(AttemptId id, Consumer<VenueShard> act) {

@@ -152,10 +152,17 @@ final class TradeReader {
 
     /** Reads all there is, then calls back; where the venue does not answer it does not call. */
     void read(long nowNs, VenueShard shard, Runnable then) {
+        read(nowNs, shard, then, () -> {});
+    }
+
+    /** @param failed is called instead if the trades could not all be read */
+    void read(long nowNs, VenueShard shard, Runnable then, Runnable failed) {
         final long from = lastTradeIds.getOrDefault(shard.shardId(), 0L) + 1;
         session.trades(nowNs, shard, from, answer -> {
             if (answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var trades)) {
-                learnAll(nowNs, shard, trades, () -> handOn(nowNs, shard, trades, 0, then));
+                learnAll(nowNs, shard, trades, () -> handOn(nowNs, shard, trades, 0, then, failed));
+            } else {
+                failed.run();
             }
         });
     }
@@ -181,7 +188,8 @@ final class TradeReader {
         });
     }
 
-    private void handOn(long nowNs, VenueShard shard, List<VenueTrade> trades, int from, Runnable then) {
+    private void handOn(
+            long nowNs, VenueShard shard, List<VenueTrade> trades, int from, Runnable then, Runnable failed) {
         for (int i = from; i < trades.size(); i++) {
             final VenueTrade trade = trades.get(i);
             final Told key = new Told(shard.shardId(), trade.tradeId());
@@ -195,7 +203,9 @@ final class TradeReader {
                 final int next = i;
                 session.query(nowNs, trade.venueOrderId(), shard, answer -> {
                     if (onOrder(nowNs, shard, trade.venueOrderId(), answer)) {
-                        handOn(nowNs, shard, trades, next, then);
+                        handOn(nowNs, shard, trades, next, then, failed);
+                    } else {
+                        failed.run();
                     }
                 });
                 return;
@@ -212,7 +222,7 @@ final class TradeReader {
             lastTradeIds.merge(shard.shardId(), trade.tradeId(), Math::max);
         }
         if (trades.size() >= session.tradesAtOnce()) {
-            read(nowNs, shard, then);
+            read(nowNs, shard, then, failed);
         } else {
             then.run();
         }
