@@ -38,9 +38,6 @@ import org.slf4j.LoggerFactory;
  * Aeron would otherwise continue after a partly applied message.
  */
 public final class EngineService implements ClusteredService {
-    /** The archive writes a snapshot in parts of this size while the engine encodes the next ones. */
-    private static final int WAKE_ARCHIVE_BYTES = 128 * 1024;
-
     private final int memberId;
     private final StrategyFactory strategies;
     private final EngineHost.CheckpointListener checkpoints;
@@ -215,9 +212,6 @@ public final class EngineService implements ClusteredService {
                     }
                     cluster().idleStrategy().idle();
                     result = publication.offer(buffer, offset, length);
-                }
-                if (result / WAKE_ARCHIVE_BYTES != (result - length) / WAKE_ARCHIVE_BYTES) {
-                    cluster().idleStrategy().reset(); // wakes the archive's thread
                 }
             });
         } catch (RuntimeException e) {
