@@ -28,7 +28,7 @@ final class IncidentsTest {
             "backtest", BacktestMain.class.getName());
     private static final String BLOCK = "    ";
     private static final String COMMAND = BLOCK + "./lockstep ";
-    private static final int BLOCKS = 11;
+    private static final int BLOCKS = 12;
 
     /** A command, and pieces of what it prints. */
     private record Block(String command, List<String> printed) {}
