@@ -121,9 +121,8 @@ final class DiskScenarios {
         cluster.await("the latest snapshot", () -> latestRecorded(follower) == latest);
         assertThat(follower.recordedSnapshots()).containsExactly(latest);
         assertThat(SegmentFiles.recordings(archive(follower), Snapshots.STREAM)).hasSize(1);
-        follower.stop();
-        follower.start();
         cluster.awaitOrders(SOME_ORDERS);
+        restartAll(cluster);
     }
 
     private static void manySnapshots(MemberCluster cluster) {
