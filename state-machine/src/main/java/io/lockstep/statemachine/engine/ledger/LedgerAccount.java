@@ -17,7 +17,7 @@ public final class LedgerAccount {
     private long wraps;
     private boolean opened;
 
-    /** Of a shard's fee account: its next one, by asset. */
+    /** The same shard's fee account with the next higher asset id; only fee accounts have one. */
     @Nullable
     LedgerAccount nextFees;
 
