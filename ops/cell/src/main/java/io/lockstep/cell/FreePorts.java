@@ -8,30 +8,33 @@ import java.net.ServerSocket;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /**
- * Where on this machine a cell has room for its ports. A cell opens them one after the other, seconds later: so that no other
- * cell chooses the same ones meanwhile, the last port of its range is kept open as long as this JVM runs.
+ * Finds free blocks of ports for cells on this machine. A cell opens its ports seconds later, so this JVM reserves each block against
+ * other processes by keeping the block's last port open.
  */
 public final class FreePorts {
     private static final int FIRST_BASE = 20_000;
     private static final int LAST_BASE = 30_000;
     private static final int STEP = 200;
 
-    /** By base. */
     private static final Map<Integer, ServerSocket> RESERVED = new ConcurrentHashMap<>();
 
     private FreePorts() {}
 
-    /**
-     * A base from which on nobody uses what a cell needs.
-     *
-     * @param offsets of its ports from the base
-     */
+    /** Returns the first port of adjacent free blocks, one for each cell. */
+    public static int findForCells(int cells) throws IOException {
+        return find(IntStream.range(0, cells * STEP)
+                .filter(offset -> offset % STEP != STEP - 1)
+                .toArray());
+    }
+
+    /** Returns a base port at which all offsets are free, and reserves every block that they reach into. */
     public static int find(int[] offsets) throws IOException {
         for (int base = FIRST_BASE; base < LAST_BASE; base += STEP) {
-            final int from = base;
-            if (reserve(base) && Arrays.stream(offsets).allMatch(offset -> isFree(from + offset))) {
+            // Reserve first: probing a port of another process's block could make that process fail to open it.
+            if (reserve(base, offsets) && areFree(base, offsets)) {
                 return base;
             }
         }
@@ -39,8 +42,21 @@ public final class FreePorts {
                 "no free ports between " + FIRST_BASE + " and " + LAST_BASE + ": stop the processes that use them");
     }
 
-    /** @return false where another process has it */
-    private static boolean reserve(int base) throws IOException {
+    private static boolean reserve(int base, int[] offsets) throws IOException {
+        for (final int offset : offsets) {
+            if (!reserveBlock(base + offset / STEP * STEP)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean areFree(int base, int[] offsets) {
+        return Arrays.stream(offsets).allMatch(offset -> isFree(base + offset));
+    }
+
+    /** @return false if another process has reserved the block */
+    private static boolean reserveBlock(int base) throws IOException {
         if (RESERVED.containsKey(base)) {
             return true;
         }

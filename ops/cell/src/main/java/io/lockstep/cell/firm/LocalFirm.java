@@ -38,7 +38,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import picocli.CommandLine;
@@ -63,9 +62,7 @@ public final class LocalFirm implements AutoCloseable {
             throws IOException {
         this.events = events;
         file = Files.createDirectories(directory).toAbsolutePath().resolve("lockstep.conf");
-        final int basePort = FreePorts.find(IntStream.range(0, hosts.size() * Layout.PORTS)
-                .filter(offset -> (offset + 1) % Layout.PORTS != 0)
-                .toArray());
+        final int basePort = FreePorts.findForCells(hosts.size());
         final SequencedMap<String, Layout> cells = new LinkedHashMap<>();
         hosts.forEach(host -> cells.put(
                 "cell-" + (cells.size() + 1), new Layout(List.of(host), basePort + cells.size() * Layout.PORTS)));

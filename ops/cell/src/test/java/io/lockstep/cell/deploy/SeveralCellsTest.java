@@ -3,6 +3,7 @@ package io.lockstep.cell.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lockstep.cell.FreePorts;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.firmrisk.RiskConfig;
 import io.lockstep.firmrisk.budget.FirmPolicy;
@@ -32,19 +33,28 @@ final class SeveralCellsTest {
     @TempDir
     private Path directory;
 
+    private int basePort;
+
+    /** Uses reserved ports, because {@code kill} stops every gateway on this machine whose members have the same addresses. */
     private Path init(String... more) throws IOException {
-        assertThat(Cli.run(new InitMain(), directory.toString(), "--name", "acme", "--cells", "majors,alts")
-                        .exitCode())
-                .isZero();
+        basePort = FreePorts.findForCells(2);
+        Cli.run(new InitMain(), directory.toString(), "--name=acme", "--cells=majors,alts", "--base-port=" + basePort)
+                .expect(0);
         return Files.writeString(
-                directory.resolve("lockstep.conf"), String.join("\n", more), StandardOpenOption.APPEND);
+                directory.resolve("lockstep.conf"), withPorts(String.join("\n", more)), StandardOpenOption.APPEND);
     }
 
-    /** Runs a command against cells that do not respond, and returns the first port of each one that it tried. */
-    private static List<String> tried(Path file, StringBuilder errors, String... arguments) {
-        final List<String> ports = new CopyOnWriteArrayList<>();
+    private String withPorts(String text) {
+        return text.replace("MEMBER_PORT", Integer.toString(basePort + 3));
+    }
+
+    /** Runs a command against cells that do not respond, and returns the names of those that it tried. */
+    private List<String> tried(Path file, StringBuilder errors, String... arguments) {
+        final List<String> cells = new CopyOnWriteArrayList<>();
         final CommandMain main = new CommandMain(config -> {
-            ports.add(config.cluster().members().getFirst().split(":")[1]);
+            final int port =
+                    Integer.parseInt(config.cluster().members().getFirst().split(":")[1]);
+            cells.add(List.of("majors", "alts").get((port - basePort) / Layout.PORTS));
             throw new IOException("no response");
         });
         final StringWriter err = new StringWriter();
@@ -53,9 +63,9 @@ final class SeveralCellsTest {
                 .setErr(new PrintWriter(err, true))
                 .execute(Stream.concat(Stream.of("--config", file.toString()), Stream.of(arguments))
                         .toArray(String[]::new));
-        assertThat(exitCode).as(err.toString()).isEqualTo(ports.isEmpty() ? 2 : 1);
+        assertThat(exitCode).as(err.toString()).isEqualTo(cells.isEmpty() ? 2 : 1);
         errors.append(err);
-        return ports.stream().sorted().toList();
+        return cells.stream().sorted().toList();
     }
 
     @Test
@@ -90,17 +100,17 @@ final class SeveralCellsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            submit buy 1 --shard BTCUSDT.spot#0          | 20000
-            submit buy 1 --shard ethusdt.usdm#3          | 20200
-            kill --account 2                             | 20200
-            close --shard BTCUSDT.usdm#1                 | 20000
-            --cell-name alts cancel 7                    | 20200
-            kill                                         | 20000 20200
-            reduce                                       | 20000 20200
-            show                                         | 20000 20200
+            submit buy 1 --shard BTCUSDT.spot#0          | majors
+            submit buy 1 --shard ethusdt.usdm#3          | alts
+            kill --account 2                             | alts
+            close --shard BTCUSDT.usdm#1                 | majors
+            --cell-name alts cancel 7                    | alts
+            kill                                         | alts majors
+            reduce                                       | alts majors
+            show                                         | alts majors
             """)
-    void shouldRouteACommandByWhatItNames(String command, String ports) throws IOException {
-        assertThat(tried(init(), new StringBuilder(), command.split(" "))).containsExactly(ports.split(" "));
+    void shouldRouteACommandByWhatItNames(String command, String cells) throws IOException {
+        assertThat(tried(init(), new StringBuilder(), command.split(" "))).containsExactly(cells.split(" "));
     }
 
     @ParameterizedTest
@@ -124,7 +134,7 @@ final class SeveralCellsTest {
         final StringBuilder errors = new StringBuilder();
 
         assertThat(tried(init("cells.alts.deployment.members = []"), errors, "kill"))
-                .containsExactly("20000");
+                .containsExactly("majors");
         assertThat(errors)
                 .contains("NOT EXECUTED in 2 of 2 cells: alts, majors", "majors | lockstep command: no response");
     }
@@ -135,13 +145,13 @@ final class SeveralCellsTest {
             cells.alts.cell.shards = [{ id = 0, account = 0, instrument = 0 }]                    | both use the account 0
             cells.alts.gateway.accounts = [{ id = 7, venue = BINANCE_SPOT, api-key = paper-1 }]   | both use one API key
             cells.alts.gateway.cell = 1                                                           | both use gateway.cell = 1
-            cells.alts.deployment.feeds.1 = "127.0.0.1:20003"                                     | both use 127.0.0.1:20003
+            cells.alts.deployment.feeds.1 = "127.0.0.1:MEMBER_PORT"                               | both use 127.0.0.1:MEMBER_PORT
             """)
     void shouldRefuseCellsThatOverlap(String setting, String message) throws IOException {
         final Firm firm = Firm.load(init(setting));
 
         assertThatThrownBy(firm::requireDisjointCells)
-                .hasMessageContaining(message)
+                .hasMessageContaining(withPorts(message))
                 .hasMessageNotContaining("paper-1");
     }
 
