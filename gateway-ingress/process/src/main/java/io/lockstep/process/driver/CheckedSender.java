@@ -5,6 +5,7 @@ import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ public class CheckedSender extends SendChannelEndpoint {
     private final UnsafeBuffer packet = new UnsafeBuffer(0, 0);
     private final WaitingSender waiting = new WaitingSender();
     private final ReceiverWatch receivers = new ReceiverWatch();
+    private final RetransmitLimiter retransmits = new RetransmitLimiter();
     private final NanoClock clock;
     private int destinations;
 
@@ -45,6 +47,17 @@ public class CheckedSender extends SendChannelEndpoint {
         waiting.onStatus(status);
         receivers.onStatus(status.receiverId(), clock.nanoTime());
         super.onStatusMessage(status, buffer, length, from, conductor);
+    }
+
+    /** Reads the system's clock, because the driver's cached one does not advance during a retransmission. */
+    @Override
+    public void onNakMessage(NakFlyweight nak, UnsafeBuffer buffer, int length, InetSocketAddress from) {
+        final long startNs = System.nanoTime();
+        final int allowedLength = retransmits.allowedLength(startNs, nak.length());
+        if (allowedLength != 0) {
+            super.onNakMessage(nak.length(allowedLength), buffer, length, from);
+            retransmits.onRetransmitted(startNs, System.nanoTime());
+        }
     }
 
     @Override
