@@ -18,6 +18,7 @@
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.github.binance</groupId><artifactId>binance-connector-java</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.github.binance</groupId><artifactId>binance-derivatives-trading-usds-futures</artifactId><scope>test</scope></dependency>

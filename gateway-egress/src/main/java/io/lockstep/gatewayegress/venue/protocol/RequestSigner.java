@@ -1,12 +1,17 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.PrivateKey;
 import java.security.Signature;
+import java.security.interfaces.EdECPrivateKey;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
  * Signs what a request says, with an account's key. For one thread. The key is never shown: not by {@link #toString}, not
@@ -54,15 +59,31 @@ public final class RequestSigner {
         });
     }
 
-    /** @throws GeneralSecurityException for a key that is neither Ed25519 nor RSA, or cannot sign: it is tried once */
+    /** @throws GeneralSecurityException for a key that is neither Ed25519 nor RSA, or cannot sign */
     public static RequestSigner of(PrivateKey key) throws GeneralSecurityException {
-        final boolean isRsa = key.getAlgorithm().equals("RSA");
-        final Signature signature = Signature.getInstance(isRsa ? "SHA256withRSA" : "Ed25519");
+        if (key instanceof EdECPrivateKey edwards
+                && edwards.getParams().getName().equals("Ed25519")) {
+            return ed25519(
+                    edwards.getBytes().orElseThrow(() -> new InvalidKeyException("the private key cannot be read")));
+        }
+        final Signature signature = Signature.getInstance("SHA256withRSA");
         signature.initSign(key);
         signature.sign();
-        return new RequestSigner(isRsa ? Scheme.RSA : Scheme.ED25519, (payload, length) -> {
+        return new RequestSigner(Scheme.RSA, (payload, length) -> {
             signature.update(payload, 0, length);
             return signature.sign();
+        });
+    }
+
+    /** Uses Bouncy Castle, because the JDK takes almost a millisecond for a signature, and orders wait for this thread. */
+    private static RequestSigner ed25519(byte[] secret) {
+        final Ed25519PrivateKeyParameters key = new Ed25519PrivateKeyParameters(secret);
+        Arrays.fill(secret, (byte) 0);
+        Ed25519.precompute();
+        return new RequestSigner(Scheme.ED25519, (payload, length) -> {
+            final byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
+            key.sign(Ed25519.Algorithm.Ed25519, null, payload, 0, length, signature, 0);
+            return signature;
         });
     }
 

@@ -14,6 +14,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /** Verifies an account's signatures, with a shared secret or a public key. */
 public sealed interface AccountKey {
@@ -44,24 +46,9 @@ public sealed interface AccountKey {
         }
         final X509EncodedKeySpec spec = new X509EncodedKeySpec(encoded);
         try {
-            return new Pair(
-                    Kind.ED25519, KeyFactory.getInstance(Kind.ED25519.keys).generatePublic(spec));
+            return Ed25519Key.of(KeyFactory.getInstance("Ed25519").generatePublic(spec));
         } catch (InvalidKeySpecException _) {
-            return new Pair(Kind.RSA, KeyFactory.getInstance(Kind.RSA.keys).generatePublic(spec));
-        }
-    }
-
-    /** Pairs of keys that the venue knows. */
-    enum Kind {
-        ED25519("Ed25519", "Ed25519"),
-        RSA("RSA", "SHA256withRSA");
-
-        private final String keys;
-        private final String signatures;
-
-        Kind(String keys, String signatures) {
-            this.keys = keys;
-            this.signatures = signatures;
+            return new RsaKey(KeyFactory.getInstance("RSA").generatePublic(spec));
         }
     }
 
@@ -92,13 +79,42 @@ public sealed interface AccountKey {
         }
     }
 
-    /** RSA or Ed25519. */
-    record Pair(Kind kind, PublicKey key) implements AccountKey {
+    /** Uses Bouncy Castle, because the JDK takes almost a millisecond for a signature, and the market waits for this thread. */
+    record Ed25519Key(Ed25519PublicKeyParameters key) implements AccountKey {
+        private static Ed25519Key of(PublicKey key) throws InvalidKeyException {
+            final byte[] x509 = key.getEncoded(); // ends with the key itself
+            try {
+                return new Ed25519Key(new Ed25519PublicKeyParameters(x509, x509.length - Ed25519.PUBLIC_KEY_SIZE));
+            } catch (IllegalArgumentException e) {
+                throw new InvalidKeyException("not a valid Ed25519 public key", e);
+            }
+        }
+
         @Override
         public boolean verifies(String payload, String signature) {
             try {
                 final byte[] bytes = Base64.getDecoder().decode(signature);
-                final Signature check = Signature.getInstance(kind.signatures);
+                final byte[] message = payload.getBytes(StandardCharsets.UTF_8);
+                return bytes.length == Ed25519.SIGNATURE_SIZE
+                        && key.verify(Ed25519.Algorithm.Ed25519, null, message, 0, message.length, bytes, 0);
+            } catch (IllegalArgumentException _) {
+                return false;
+            }
+        }
+
+        @Override
+        public boolean canLogOn() {
+            return true;
+        }
+    }
+
+    /** PKCS#1 v1.5 with SHA-256. */
+    record RsaKey(PublicKey key) implements AccountKey {
+        @Override
+        public boolean verifies(String payload, String signature) {
+            try {
+                final byte[] bytes = Base64.getDecoder().decode(signature);
+                final Signature check = Signature.getInstance("SHA256withRSA");
                 check.initVerify(key);
                 check.update(payload.getBytes(StandardCharsets.UTF_8));
                 return check.verify(bytes);
@@ -111,7 +127,7 @@ public sealed interface AccountKey {
 
         @Override
         public boolean canLogOn() {
-            return kind == Kind.ED25519;
+            return false;
         }
     }
 }
