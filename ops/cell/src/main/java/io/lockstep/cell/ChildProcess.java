@@ -58,9 +58,10 @@ public final class ChildProcess implements PausableProcess {
         return command;
     }
 
-    /** What every JVM of the cell is started with. */
+    /** The options that the launcher gives a service. */
     public static List<String> jvmArguments(String heap) {
-        return jvmArguments(List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", heap));
+        return jvmArguments(
+                List.of("-XX:+UseSerialGC", "-XX:MaxTenuringThreshold=1", "-XX:+ExitOnOutOfMemoryError", heap));
     }
 
     /** This JVM's access to the JDK, its AOT cache, and the given options. */

@@ -105,7 +105,7 @@ final class LauncherTest {
         final String core = "[ cli-" + Release.VERSION + ".jar aeron.jar";
 
         assertThat(lockstep(0, "node", "--id", "0"))
-                .contains(core + " ]", "ExitOnOutOfMemory", "LockstepMain node --id 0");
+                .contains(core + " ]", "ExitOnOutOfMemory", "MaxTenuringThreshold=1", "LockstepMain node --id 0");
         assertThat(lockstep(0, "gateway")).contains(core + " ]");
         assertThat(lockstep(0, "edge")).contains(core + " cell-" + Release.VERSION + ".jar edge.jar ]");
     }
