@@ -194,20 +194,24 @@ public final class OperatorDesk implements Desk, AutoCloseable {
     private boolean await(BooleanSupplier condition) {
         final long untilNs = System.nanoTime() + config.timeoutNs();
         while (System.nanoTime() < untilNs) {
-            poll();
+            final int work = poll();
             if (condition.getAsBoolean()) {
                 return true;
+            } else if (work == 0) {
+                LockSupport.parkNanos(PAUSE_NS);
             }
-            LockSupport.parkNanos(PAUSE_NS);
         }
         return false;
     }
 
-    /** Keeps the session alive; to be called now and then where a desk stays open. */
-    public void poll() {
+    /**
+     * Keeps the session alive; to be called regularly while a desk stays open.
+     *
+     * @return the work count
+     */
+    public int poll() {
         final long nowNs = ProcessClock.epochNs();
-        link.poll(nowNs);
-        writer.poll(nowNs, link);
+        return link.poll(nowNs) + writer.poll(nowNs, link);
     }
 
     @Override
