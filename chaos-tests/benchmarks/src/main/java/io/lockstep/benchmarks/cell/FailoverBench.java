@@ -154,8 +154,8 @@ final class FailoverBench {
     }
 
     /**
-     * It has joined, and has applied what the others had applied when it came back. A member says that it follows before
-     * it has: as long as it still catches up, the death of the leader would leave no majority.
+     * Waits until the member has joined and applied the log that it missed; before that, killing the leader would leave no majority.
+     * It may have won another election meanwhile.
      */
     private void awaitCaughtUp(CellProcess back) throws IOException {
         final long wanted = trading.cell().status().stream()
@@ -165,7 +165,7 @@ final class FailoverBench {
         trading.await(
                 back.name() + " to catch up",
                 () -> isAny(member -> trading.cell().member(member).equals(back)
-                        && member.role().equals("FOLLOWER")
+                        && member.role().matches("FOLLOWER|LEADER")
                         && !member.isElecting()
                         && member.position() >= wanted));
     }

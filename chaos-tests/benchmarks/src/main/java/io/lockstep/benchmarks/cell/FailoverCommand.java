@@ -138,7 +138,8 @@ public final class FailoverCommand implements Callable<Integer> {
                                 + " to the start of the election. election: from there to the new leader's first log entry."
                                 + " feed: from that entry to the first market data in the log. order: from that entry to the"
                                 + " first order at the venue. orderWait: the mean wait for the next order without a failure."
-                                + " longestOther: the longest gap without a kill. Percentiles by nearest rank.",
+                                + " longestOther: the longest gap without a kill. extraElections: leadership terms that no kill"
+                                + " caused. Percentiles by nearest rank.",
                         count, isGraceful ? "SIGTERM" : "kill -9"));
     }
 
@@ -168,6 +169,10 @@ public final class FailoverCommand implements Callable<Integer> {
         figures.add("failover.ordersPerSecond", stream.perNs() * NS_PER_SECOND, "orders/s");
         figures.add("failover.orderWaitMillis", stream.waitNs() / NS_PER_MILLI, "ms");
         figures.add("failover.longestOtherMillis", stream.longestNs() / NS_PER_MILLI, "ms");
+        figures.add(
+                "failover.extraElections",
+                outcome.report().terms().count() - 1 - outcome.takeovers().size(),
+                "elections");
         figures.add("failover.audit.wrong", outcome.report().isGood() ? 0 : 1, "audits");
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /** A cell with a spot market and a perpetual for each of many synthetic coins, and a market maker on every instrument. */
 record ScaleCell(int instruments, int accounts) {
     /** Approximate: the synthetic market is 2.5 times as fast in a trend. */
-    private static final double INPUTS_PER_INSTRUMENT_SECOND = 20;
+    private static final double INPUTS_PER_INSTRUMENT_SECOND = 17.5;
 
     /** The synthetic market's own four instruments are this much busier than four others, in instruments. */
     private static final int STANDARD_EXCESS = 16;

@@ -65,7 +65,7 @@ public final class ScaleCommand implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             paramLabel = "N",
-            description = "Warm-up of each step in seconds (default: 30; 1 with --quick).")
+            description = "Warm-up of each step in seconds (default: 45; 1 with --quick).")
     private @Nullable Integer warmUp;
 
     @Spec
@@ -95,15 +95,14 @@ public final class ScaleCommand implements Callable<Integer> {
         for (final int rate : steps) {
             final Path step = directory.resolve("cell-" + rate);
             final Outcome outcome =
-                    CellRun.run(cell.plan(rate, step), true, step, options.orDefault(warmUp, 30, 1), length);
+                    CellRun.run(cell.plan(rate, step), true, step, options.orDefault(warmUp, 45, 1), length);
             if (!outcome.report().isGood()) {
                 System.err.println(outcome.report().summary() + System.lineSeparator() + "data: " + step);
                 return 1;
             }
             IoUtil.delete(step.toFile(), true);
             final double measured = outcome.inputs() / outcome.seconds();
-            final ClusterRun.Load load =
-                    new ClusterRun.Load(Math.max(1, Math.round(measured)), Math.max(1, length / 2));
+            final ClusterRun.Load load = new ClusterRun.Load(Math.max(1, Math.round(measured)), length);
             final ClusterRun.Outcome echo =
                     ClusterRun.run(ClusterRun.Service.ECHO, load, List.of(), directory.resolve("echo"));
             printStep("scale.at" + rate, outcome, echo);

@@ -35,6 +35,9 @@ final class LoadClient implements ClusterLink.Listener, AutoCloseable {
     private static final long COMPANIONS_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long NOT_MEASURED = 0;
 
+    /** The leader drops the responses that exceed a session's buffer. A message that waits for room counts as late. */
+    private static final int MAX_IN_FLIGHT = 512;
+
     private final BackgroundSessions companions;
     private final RandomWalkMarket market;
     private final ClusterLink link;
@@ -104,7 +107,9 @@ final class LoadClient implements ClusterLink.Listener, AutoCloseable {
         latencies.reset();
         final long beganNs = begin(SECOND_NS / rate);
         while (sent - firstNumber + 1 < rate * seconds) {
-            while (beganNs + (sent + 1 - firstNumber) * intervalNs <= System.nanoTime() && send()) {
+            while (sent - answered < MAX_IN_FLIGHT
+                    && beganNs + (sent + 1 - firstNumber) * intervalNs <= System.nanoTime()
+                    && send()) {
                 // all that is due
             }
             poll();

@@ -107,7 +107,7 @@ final class SnapshotPause {
     /**
      * Stops a follower, takes snapshots without it, and restarts it.
      *
-     * @return seconds from its restart until it follows the leader and has applied the log that it missed
+     * @return seconds from its restart until it has joined and applied the log that it missed
      */
     double rejoinSeconds(int missedSnapshots) throws IOException {
         final int away = statuses().stream()
@@ -129,7 +129,8 @@ final class SnapshotPause {
                 "member " + away + " to rejoin",
                 all -> all.stream()
                         .anyMatch(status -> status.id() == away
-                                && status.role() == MemberStatus.Role.FOLLOWER
+                                && (status.role() == MemberStatus.Role.FOLLOWER
+                                        || status.role() == MemberStatus.Role.LEADER)
                                 && status.position() >= missedPosition));
         return (double) (System.nanoTime() - startedNs) / SECOND_NS;
     }

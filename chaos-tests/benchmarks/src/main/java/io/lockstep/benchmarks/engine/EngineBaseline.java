@@ -15,14 +15,20 @@ public final class EngineBaseline {
         return score(EngineBench.class, "bestQuote", isQuick ? 1 : 3, TimeValue.seconds(1));
     }
 
+    /** Without the AOT cache, whose profiles come from another workload: results would depend on whether it has been built. */
+    static String[] jvmArguments() {
+        return ChildProcess.jvmArguments(EngineCommand.MEMBER_HEAP).stream()
+                .filter(argument -> !argument.startsWith("-XX:AOTCache="))
+                .toArray(String[]::new);
+    }
+
     /** Operations a second, after as many warm-up iterations as measured ones. */
     static double score(Class<?> benchmark, String method, int iterations, TimeValue time) throws RunnerException {
         return new Runner(new OptionsBuilder()
                         .include(benchmark.getName() + "\\." + method + "$")
                         .param("instruments", EngineCommand.FEW_INSTRUMENTS)
                         .forks(1)
-                        .jvmArgs(ChildProcess.jvmArguments(EngineCommand.MEMBER_HEAP)
-                                .toArray(String[]::new))
+                        .jvmArgs(jvmArguments())
                         .shouldFailOnError(true)
                         .verbosity(VerboseMode.SILENT)
                         .warmupIterations(iterations)

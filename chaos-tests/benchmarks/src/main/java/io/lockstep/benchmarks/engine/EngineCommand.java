@@ -69,7 +69,7 @@ public final class EngineCommand implements Callable<Integer> {
         final ChainedOptionsBuilder builder = new OptionsBuilder()
                 .include(EngineBench.class.getName() + "\\.")
                 .forks(1)
-                .jvmArgs(ChildProcess.jvmArguments(MEMBER_HEAP).toArray(String[]::new))
+                .jvmArgs(EngineBaseline.jvmArguments())
                 .addProfiler(GCProfiler.class)
                 .shouldFailOnError(true)
                 .warmupIterations(options.quick() ? 1 : 4)
