@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The chart without a cluster. The chaos scenario {@code kubernetes} installs it. */
+@Tag("slow")
 final class HelmChartTest {
     private static final Path OPS = Path.of(System.getProperty("lockstep.root", ".."), "ops");
     private static final Path CHART = OPS.resolve("helm/lockstep");

@@ -24,10 +24,12 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** JWTs, and the sessions and API keys of a users file in the released format. */
+@Tag("slow")
 final class AccessTokenTest {
     private static final String LEGACY_KEY = "old.secret";
 

@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** TOTP through the API. ExpiryTest covers time steps and the lockout. */
+@Tag("slow")
 final class SecondFactorTest {
     private static final int QUIET_ZONE = 4;
 

@@ -17,10 +17,12 @@ import java.util.Map;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sign-in through OpenID Connect, with the settings from the manual's first example. */
+@Tag("slow")
 final class SingleSignOnTest {
     private static final Map<String, Object> TINA =
             Map.of("sub", "u-1", "preferred_username", "Tina", "groups", List.of("staff", "traders"));

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** {@code data download} against the stand-in, whose time is 2025-02-10 12:30. */
+@Tag("slow")
 final class DownloadTest {
     private static final String BTC = "--venue binance --symbols BTCUSDT ";
     private static final String JANUARY = BTC + "--from 2025-01-01 --to 2025-02-01";

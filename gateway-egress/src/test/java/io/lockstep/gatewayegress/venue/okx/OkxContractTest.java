@@ -4,8 +4,10 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayegress.venue.contract.VenueContract;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** The paper venue has no dated futures, so OKX_FUTURES is covered only by the scripted tests. */
+@Tag("slow")
 final class OkxContractTest {
     @Nested
     final class Spot extends VenueContract {

@@ -12,10 +12,12 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.Base64;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Any bytes for a key: it signs, or it is said what is wrong, without any of it. */
+@Tag("slow")
 final class KeyFileFuzzTest {
     @TempDir
     private static Path directory;
