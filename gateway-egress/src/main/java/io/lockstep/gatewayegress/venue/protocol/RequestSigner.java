@@ -28,7 +28,7 @@ public final class RequestSigner {
         ED25519
     }
 
-    /** Bytes to signature. */
+    /** Signs the first {@code length} bytes of a payload. */
     private interface Method {
         byte[] sign(byte[] payload, int length) throws GeneralSecurityException;
     }
