@@ -48,4 +48,9 @@ final class AccountBooks implements HoldingsCheck.Books {
         }
         next.run();
     }
+
+    @Override
+    public int shardCount() {
+        return shards.size();
+    }
 }

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests the account's holdings from the venue every ten seconds, for the engine to compare with the ledger. Two seconds
+ * Requests the account's holdings from the venue periodically, for the engine to compare with the ledger. Two seconds
  * after each request it reads all trades and bookings, so that everything in the holdings is in the log first.
  *
  * <p>If nothing was booked meanwhile and a second request returns the same, the holdings are <em>settled</em>: they must equal
@@ -19,10 +19,12 @@ import org.jspecify.annotations.Nullable;
  * If nothing has changed since the last settled holdings, nothing is read.
  */
 final class HoldingsCheck {
-    /** Reads all trades and bookings that there are, then calls back; where the venue does not answer it does not call. */
-    @FunctionalInterface
+    /** The account's trades and bookings at the venue. */
     interface Books {
+        /** Reads all of them, one shard after another, then calls back; it does not call if the venue does not respond. */
         void read(long nowNs, Runnable then);
+
+        int shardCount();
     }
 
     /** Takes holdings whose trades and bookings are all in the log. */
@@ -34,7 +36,10 @@ final class HoldingsCheck {
         void onSample(Holdings holdings, long uncertainBookings, long timeNs);
     }
 
-    static final long EVERY_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MIN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Leaves time for each shard's query, and keeps these queries to a third of Binance spot's request weight. */
+    private static final long INTERVAL_PER_SHARD_NS = TimeUnit.MILLISECONDS.toNanos(600);
 
     /** A venue may tell a trade so long after it changed a balance. */
     static final long SETTLES_WITHIN_NS = TimeUnit.SECONDS.toNanos(2);
@@ -80,7 +85,7 @@ final class HoldingsCheck {
         before = null;
         compared = null;
         isReading = false;
-        startedNs = nowNs - EVERY_NS + SETTLES_WITHIN_NS;
+        startedNs = nowNs - intervalNs() + SETTLES_WITHIN_NS;
         certainInNext = booked.getAsLong();
     }
 
@@ -95,11 +100,11 @@ final class HoldingsCheck {
             return;
         }
         final long elapsedNs = nowNs - startedNs;
-        if (elapsedNs > EVERY_NS) {
+        if (elapsedNs > intervalNs()) {
             begin(nowNs);
             return;
         }
-        if (elapsedNs <= EVERY_NS - SETTLES_WITHIN_NS) {
+        if (elapsedNs <= intervalNs() - SETTLES_WITHIN_NS) {
             certainInNext = booked.getAsLong();
         }
         if (before != null && !isReading && elapsedNs > SETTLES_WITHIN_NS && elapsedNs < GIVE_UP_NS) {
@@ -108,6 +113,10 @@ final class HoldingsCheck {
             final Holdings first = before;
             books.read(nowNs, () -> onBooksRead(nowNs, thisRound, first));
         }
+    }
+
+    private long intervalNs() {
+        return Math.max(MIN_INTERVAL_NS, books.shardCount() * INTERVAL_PER_SHARD_NS);
     }
 
     private void begin(long nowNs) {

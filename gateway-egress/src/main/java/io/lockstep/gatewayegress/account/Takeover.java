@@ -7,6 +7,8 @@ import io.lockstep.gatewayegress.venue.VenueSession;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds out where everything stands, whenever lease or connection are new: for each shard the trades since the last known
@@ -22,6 +24,8 @@ final class Takeover {
         void onThrough();
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
+
     /** A round that is not through by then has lost an answer; what waits for the venue's limits is not lost. */
     private static final long AGAIN_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -30,6 +34,7 @@ final class Takeover {
     private final Collection<VenueShard> shards;
     private final Listener listener;
     private boolean isUnderWay;
+    private boolean wasRateLimited;
     private int round;
     private int shardsLeft;
     private long sinceNs;
@@ -45,6 +50,7 @@ final class Takeover {
     /** Begins, as soon as the session is ready. */
     void begin(long nowNs) {
         isUnderWay = true;
+        wasRateLimited = false;
         sinceNs = nowNs;
         round++;
         if (!session.isReady()) {
@@ -69,7 +75,14 @@ final class Takeover {
     void poll(long nowNs) {
         if (session.isHeldUp()) {
             sinceNs = nowNs;
+            wasRateLimited = true;
         } else if (isUnderWay && nowNs - sinceNs > AGAIN_NS) {
+            if (wasRateLimited) {
+                LOG.warn(
+                        "could not reconcile an account's {} shards within the venue's rate limit; retrying. If this repeats,"
+                                + " trade fewer shards from this IP address (ops/docs/capacity.md#venue-rate-limits)",
+                        shards.size());
+            }
             begin(nowNs);
         }
     }
