@@ -177,8 +177,9 @@ public final class Node implements AutoCloseable {
             LOG.info("{}", error.getMessage());
             return;
         }
-        surroundings.onError(ElectionGuards.explain(error));
-        if (error instanceof AgentTerminationException || error instanceof Error) {
+        final Throwable explained = ElectionGuards.explain(error);
+        surroundings.onError(explained);
+        if (explained instanceof AgentTerminationException || explained instanceof Error) {
             onTermination.run();
         }
     }
@@ -190,7 +191,7 @@ public final class Node implements AutoCloseable {
         AfterPowerCut.repair(
                 data.archive(), data.cluster(), data.forcedLog(), config.durability() == NodeConfig.Durability.FORCED);
         warnOfLengths();
-        return new ElectionGuards(data.cluster());
+        return new ElectionGuards(data.cluster(), config.electionTimeoutNs());
     }
 
     private void warnOfLengths() throws IOException {

@@ -87,8 +87,14 @@ final class FaultyNetwork {
         return gaps.stream().anyMatch(gap -> gap.drops(from, to, stream, position));
     }
 
-    void openGap(int from, int to, int stream) {
-        gaps.add(new Gap(from, to, stream));
+    Gap openGap(int from, int to, int stream) {
+        final Gap gap = new Gap(from, to, stream);
+        gaps.add(gap);
+        return gap;
+    }
+
+    void fill(Gap gap) {
+        gaps.remove(gap);
     }
 
     void fillGaps() {

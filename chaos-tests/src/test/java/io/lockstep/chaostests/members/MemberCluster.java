@@ -161,6 +161,14 @@ final class MemberCluster implements AutoCloseable {
         await(more + " more orders", () -> client.acknowledged() >= wanted);
     }
 
+    /** Stops the leader's clock, and with it timer entries and heartbeats, and waits until all members have its whole log. */
+    void freezeLog(MemberUnderTest leader) {
+        leader.settableClock().stop();
+        await(
+                "equal logs",
+                () -> members.stream().allMatch(member -> member.recordedPosition() == leader.recordedPosition()));
+    }
+
     /** The load goes on for so long, whatever becomes of it. */
     void pass(long ns) {
         pass(ns, () -> false);

@@ -34,6 +34,11 @@ final class SettableClock implements ClusterClock {
         setting = new Setting(nowNs, setting.at(nowNs), ppm);
     }
 
+    /** Until the next {@link #drift}. */
+    void stop() {
+        drift(-MILLION);
+    }
+
     @Override
     public TimeUnit timeUnit() {
         return TimeUnit.NANOSECONDS;

@@ -22,6 +22,11 @@ final class Witness {
         }
     }
 
+    /** The entries after this position are about to be replaced. */
+    void forgetAfter(long position) {
+        byPosition.keySet().removeIf(seen -> seen > position);
+    }
+
     /** At how many positions. */
     int count() {
         return byPosition.size();

@@ -1,6 +1,7 @@
 package io.lockstep.clusternode.aeron;
 
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.codecs.AppendPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
@@ -22,13 +23,17 @@ final class ConsensusMessages implements PacketCheck {
     static final long NO_TERM = Long.MIN_VALUE;
 
     private static final int CONSENSUS = ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT;
+    private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
 
     private final OldTails oldTails;
     private final KeptVotes votes;
     private final OutdatedLeader outdated;
     private final ElectionClaims claims;
     private final UninformedLeader uninformed = new UninformedLeader();
+    private final ElectionPhase phase;
+    private final UnrecordedTerm unrecorded = new UnrecordedTerm();
     private final LeaderStream stream = new LeaderStream();
+    private final Listener entries = unrecorded::onEntry;
     private final Listener arrivals = this::onArrival;
     private final Listener departures = this::onDeparture;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -36,6 +41,7 @@ final class ConsensusMessages implements PacketCheck {
     ConsensusMessages(OldTails oldTails, KeptVotes votes, ElectionPhase phase) {
         this.oldTails = oldTails;
         this.votes = votes;
+        this.phase = phase;
         outdated = new OutdatedLeader(phase);
         claims = new ElectionClaims(phase);
     }
@@ -52,20 +58,23 @@ final class ConsensusMessages implements PacketCheck {
     @Override
     public void check(UnsafeBuffer packet, int length) {
         stream.onPacket(packet, length);
-        each(packet, length, arrivals);
+        each(packet, length, CONSENSUS, arrivals);
+        if (phase.get() != ElectionState.CLOSED) {
+            each(packet, length, LOG, entries);
+        }
     }
 
     @Override
     public void leaves(UnsafeBuffer packet, int length) {
-        each(packet, length, departures);
+        each(packet, length, CONSENSUS, departures);
     }
 
     /** All messages of a packet are of one stream. */
-    private void each(UnsafeBuffer packet, int length, Listener listener) {
+    private void each(UnsafeBuffer packet, int length, int streamId, Listener listener) {
         if (length <= DataHeaderFlyweight.HEADER_LENGTH
                 || packet.getShort(HeaderFlyweight.TYPE_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN)
                         != HeaderFlyweight.HDR_TYPE_DATA
-                || DataHeaderFlyweight.streamId(packet, 0) != CONSENSUS) {
+                || DataHeaderFlyweight.streamId(packet, 0) != streamId) {
             return;
         }
         int offset = 0;
@@ -75,7 +84,8 @@ final class ConsensusMessages implements PacketCheck {
                 return;
             }
             header.wrap(packet, offset + DataHeaderFlyweight.HEADER_LENGTH);
-            if (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID) {
+            final int flags = packet.getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET);
+            if ((flags & DataHeaderFlyweight.BEGIN_FLAG) != 0 && header.schemaId() == MessageHeaderDecoder.SCHEMA_ID) {
                 listener.on(packet, offset + DataHeaderFlyweight.HEADER_LENGTH, header);
             }
             offset += BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
@@ -115,7 +125,10 @@ final class ConsensusMessages implements PacketCheck {
                 uninformed.onLooking(packet, offset, message);
                 claims.onOwnCanvass(packet, offset, message);
             }
-            case AppendPositionDecoder.TEMPLATE_ID -> votes.onAcknowledgement(packet, offset, message);
+            case AppendPositionDecoder.TEMPLATE_ID -> {
+                votes.onAcknowledgement(packet, offset, message);
+                unrecorded.onAcknowledgement(packet, offset, message);
+            }
             case VoteDecoder.TEMPLATE_ID -> votes.onVote(packet, offset, message);
             case NewLeadershipTermDecoder.TEMPLATE_ID -> outdated.onLeading(packet, offset, message);
             default -> {} // needs no check

@@ -19,9 +19,9 @@ public final class ElectionGuards {
     private volatile @Nullable Counter role;
 
     /** @param clusterDir the member's directory for Raft state */
-    public ElectionGuards(File clusterDir) throws IOException {
+    public ElectionGuards(File clusterDir, long electionTimeoutNs) throws IOException {
         oldTails = new OldTails(clusterDir);
-        messages = new ConsensusMessages(oldTails, new KeptVotes(new VoteFile(clusterDir)), phase);
+        messages = new ConsensusMessages(oldTails, new KeptVotes(new VoteFile(clusterDir), electionTimeoutNs), phase);
     }
 
     /** Must see every packet of the member's media driver. */
@@ -64,8 +64,8 @@ public final class ElectionGuards {
         return detector;
     }
 
-    /** Replaces an error that a guard provoked with its cause. Other errors are returned unchanged. */
+    /** Replaces an error that a guard provoked with its cause, and a warning that must stop the member with an error. Other errors are returned unchanged. */
     public static Throwable explain(Throwable error) {
-        return OutdatedLeader.explain(error);
+        return AppliedTail.explain(OutdatedLeader.explain(error));
     }
 }

@@ -18,6 +18,7 @@ final class ConsensusPacket {
     /** Writes what stands before a message with so long a body. */
     static void frame(UnsafeBuffer packet, int blockLength) {
         packet.putInt(0, MESSAGE + MessageHeaderDecoder.ENCODED_LENGTH + blockLength);
+        packet.putByte(HeaderFlyweight.FLAGS_FIELD_OFFSET, (byte) DataHeaderFlyweight.BEGIN_AND_END_FLAGS);
         packet.putShort(HeaderFlyweight.TYPE_FIELD_OFFSET, (short) HeaderFlyweight.HDR_TYPE_DATA);
         packet.putInt(
                 DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT);

@@ -50,7 +50,8 @@ final class OldTailsTest {
         final OldTails oldTails = new OldTails(clusterDir.toFile());
         oldTails.watch(term(7));
         enter(ElectionState.CLOSED);
-        messages = new ConsensusMessages(oldTails, new KeptVotes(new VoteFile(clusterDir.toFile())), phase);
+        messages = new ConsensusMessages(
+                oldTails, new KeptVotes(new VoteFile(clusterDir.toFile()), Long.MAX_VALUE), phase);
     }
 
     private void enter(ElectionState state) {
@@ -68,6 +69,7 @@ final class OldTailsTest {
 
     private void tell(int offset, int stream, long term, long position) {
         packet.putInt(offset, BODY + CanvassPositionEncoder.BLOCK_LENGTH);
+        packet.putByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET, (byte) DataHeaderFlyweight.BEGIN_AND_END_FLAGS);
         packet.putShort(offset + HeaderFlyweight.TYPE_FIELD_OFFSET, (short) HeaderFlyweight.HDR_TYPE_DATA);
         packet.putInt(offset + DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, stream);
         new CanvassPositionEncoder()
