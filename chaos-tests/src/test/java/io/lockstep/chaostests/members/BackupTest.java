@@ -106,12 +106,15 @@ final class BackupTest {
             assertThat(terms(elsewhere.resolve("late")))
                     .hasSizeGreaterThan(1)
                     .isEqualTo(terms(cluster.awaitLeader().directory()));
+            final long end;
             try (Backup backup = follow(cluster, "backup")) {
                 cluster.converge();
+                end = cluster.awaitLeader().state().position();
                 cluster.client().close();
                 catchUp(cluster, backup);
             }
-            final long orders = cluster.awaitLeader().state().openOrders();
+            assertThat(cluster.awaitLeader().state().openOrders())
+                    .isEqualTo(cluster.client().acknowledged());
             cluster.members().forEach(MemberUnderTest::stop);
             for (MemberUnderTest member : cluster.members()) {
                 IoUtil.delete(member.directory().toFile(), false);
@@ -122,11 +125,13 @@ final class BackupTest {
             cluster.startAll();
             cluster.awaitLeader();
             cluster.await(
-                    "all " + orders + " orders",
+                    "the halt after the restore, which cancels all orders",
                     () -> cluster.members().stream()
-                            .allMatch(member ->
-                                    !member.isInElection() && member.state().openOrders() == orders));
-            assertThat(orders).isEqualTo(cluster.client().acknowledged());
+                            .allMatch(member -> !member.isInElection()
+                                    && member.state().position() > end
+                                    && member.state().openOrders() == 0));
+            cluster.members().forEach(MemberUnderTest::stop);
+            new FinalChecks(cluster).eachOrderIsThereOnce(end, cluster.client().acknowledged());
         }
         assertThat(Verification.of(directory).findings()).isEmpty();
     }

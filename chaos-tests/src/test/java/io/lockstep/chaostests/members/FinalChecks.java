@@ -81,7 +81,7 @@ final class FinalChecks {
         return crc.getValue();
     }
 
-    private void eachOrderIsThereOnce(long untilPosition, long acknowledged) throws IOException {
+    void eachOrderIsThereOnce(long untilPosition, long acknowledged) throws IOException {
         for (int member = 0; member < MemberCluster.MEMBERS; member++) {
             final Replay replay = new Replay((session, buffer, offset, length) -> {}, (position, time, hash) -> {});
             new LogReader(archive(member), false).read(untilPosition, new LogFrames(replay));

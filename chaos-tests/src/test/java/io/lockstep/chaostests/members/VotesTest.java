@@ -19,14 +19,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 final class VotesTest {
-    /** So slow are clocks at times that a leader does not notice that it is alone, and a ballot lasts until all is set. */
+    /** A tenth of the speed, so that the test sees a ballot before it ends. */
     private static final long SLOW_PPM = -900_000;
 
     /** By then the candidate has the vote, and its ballot goes on. */
     private static final long HEARD_NS = TimeUnit.SECONDS.toNanos(1);
-
-    /** The leader neither times out nor appends timer entries. */
-    private static final long STOPPED_PPM = -999_000;
 
     private static final long REJOIN_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -42,24 +39,21 @@ final class VotesTest {
             cluster.converge();
             final MemberUnderTest old = cluster.awaitLeader();
             final List<MemberUnderTest> others = cluster.followersOf(old);
-            old.settableClock().drift(SLOW_PPM);
+            cluster.freezeLog(old); // a candidate with the longer log would wait for its voter to replicate
             others.forEach(other -> cluster.network().part(old.id(), other.id()));
-
+            cluster.network().part(others.get(0).id(), others.get(1).id());
             cluster.await("two who miss the leader", () -> others.stream().allMatch(MemberUnderTest::isInElection));
-            others.forEach(other -> other.settableClock().drift(SLOW_PPM));
-            cluster.await("a vote", () -> others.stream().anyMatch(other -> other.isIn(ElectionState.FOLLOWER_BALLOT)));
-            final boolean isFirst = others.get(0).isIn(ElectionState.FOLLOWER_BALLOT);
-            final MemberUnderTest voter = others.get(isFirst ? 0 : 1);
-            final MemberUnderTest candidate = others.get(isFirst ? 1 : 0);
-            cluster.pass(HEARD_NS);
+            final MemberUnderTest voter = holdBallot(cluster, others);
+            final MemberUnderTest candidate = others.get(others.getFirst() == voter ? 1 : 0);
+
             if (isKilled) {
                 voter.kill();
             }
             cluster.network().cutStream(candidate.id(), voter.id(), FaultyNetwork.ANY);
+            endBallot(cluster, candidate);
             cluster.network().join(old.id(), voter.id());
             voter.start();
             cluster.members().forEach(member -> member.settableClock().drift(0));
-            cluster.await("a new leader that nobody hears", () -> candidate.isIn(ElectionState.LEADER_READY));
             cluster.client().load(true);
             cluster.awaitOrders(MemberCluster.SOME_ORDERS);
 
@@ -79,13 +73,13 @@ final class VotesTest {
             cluster.converge();
             final MemberUnderTest old = cluster.awaitLeader();
             final List<MemberUnderTest> others = cluster.followersOf(old);
-            old.settableClock().drift(STOPPED_PPM);
+            cluster.freezeLog(old);
             final MemberUnderTest voter = voteBehindGaps(cluster, old, others);
             final MemberUnderTest candidate = others.get(others.getFirst() == voter ? 1 : 0);
 
             cluster.network().isolate(candidate.id());
+            endBallot(cluster, candidate);
             others.forEach(other -> other.settableClock().drift(0));
-            cluster.await("a new leader that is cut off", () -> candidate.isIn(ElectionState.LEADER_READY));
             cluster.await("the end of the ballot", () -> voter.isIn(ElectionState.CANVASS));
             voter.settableClock().drift(SLOW_PPM);
             cluster.network().join(old.id(), voter.id());
@@ -114,12 +108,24 @@ final class VotesTest {
         cluster.network().part(others.get(0).id(), others.get(1).id());
         cluster.await("two who miss the leader", () -> others.stream().allMatch(MemberUnderTest::isInElection));
         cluster.pass(HEARD_NS);
-        others.forEach(other -> other.settableClock().drift(SLOW_PPM));
         others.forEach(other -> cluster.network().cutStream(other.id(), old.id(), FaultyNetwork.CONSENSUS));
-        cluster.network().join(others.get(0).id(), others.get(1).id());
-        cluster.await("a vote", () -> others.stream().anyMatch(other -> other.isIn(ElectionState.FOLLOWER_BALLOT)));
-        final MemberUnderTest voter = others.get(others.getFirst().isIn(ElectionState.FOLLOWER_BALLOT) ? 0 : 1);
+        return holdBallot(cluster, others);
+    }
+
+    /** Connects two members, and stops their clocks when one has voted, so that the ballot stays open. Returns the voter. */
+    private static MemberUnderTest holdBallot(MemberCluster cluster, List<MemberUnderTest> both) {
+        both.forEach(member -> member.settableClock().drift(SLOW_PPM));
+        cluster.network().join(both.get(0).id(), both.get(1).id());
+        cluster.await("a vote", () -> both.stream().anyMatch(member -> member.isIn(ElectionState.FOLLOWER_BALLOT)));
+        both.forEach(member -> member.settableClock().stop());
         cluster.pass(HEARD_NS);
-        return voter;
+        return both.get(both.getFirst().isIn(ElectionState.FOLLOWER_BALLOT) ? 0 : 1);
+    }
+
+    /** The step ends the ballot, and is short enough for the voter's position to count still. */
+    private static void endBallot(MemberCluster cluster, MemberUnderTest candidate) {
+        candidate.settableClock().step(MemberCluster.HEARTBEAT_TIMEOUT_NS / 2);
+        candidate.settableClock().drift(SLOW_PPM);
+        cluster.await("a new leader that nobody hears", () -> candidate.isIn(ElectionState.LEADER_READY));
     }
 }
