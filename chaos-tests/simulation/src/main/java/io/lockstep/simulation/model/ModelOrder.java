@@ -47,6 +47,11 @@ public final class ModelOrder {
     public long venueOrder;
     public int venueCode;
 
+    /** What was left when the latest attempt's pause was published, and its cause; 0 before that. */
+    long pausedLots;
+
+    RejectReason pauseCause = RejectReason.NONE;
+
     /** It waits for its turn in a list. */
     public boolean held;
     /** It waits for no price, or no longer. */
@@ -221,6 +226,7 @@ public final class ModelOrder {
         cancel = RequestState.NONE;
         venueOrder = 0;
         venueCode = 0;
+        pausedLots = 0;
         state = OrderState.PENDING;
     }
 }

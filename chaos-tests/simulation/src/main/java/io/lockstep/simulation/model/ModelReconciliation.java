@@ -10,6 +10,7 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -257,11 +258,11 @@ final class ModelReconciliation {
         uncertain.sort(Comparator.comparingLong(Booking::venueNs));
         final Map<LedgerKey, BigInteger> differences = new TreeMap<>();
         atVenue.forEach((key, units) -> differences.put(key, units.subtract(world.ledger.balance(key))));
-        uncertain.forEach(booking ->
-                booking.changes.forEach((key, units) -> differences.computeIfPresent(key, (_, sum) -> sum.add(units))));
-        Map<LedgerKey, BigInteger> best = new TreeMap<>(differences);
+        final Iterator<Map<LedgerKey, BigInteger>> moments =
+                moments(differences, uncertain).iterator();
+        Map<LedgerKey, BigInteger> best = moments.next();
         for (final Booking booking : uncertain) {
-            booking.changes.forEach((key, units) -> differences.computeIfPresent(key, (_, sum) -> sum.subtract(units)));
+            differences.putAll(moments.next());
             final boolean isBeforeSample = booking.venueNs <= sample.venueNs();
             if (count(differences) < count(best) || (count(differences) == count(best) && isBeforeSample)) {
                 best = new TreeMap<>(differences);
@@ -284,6 +285,18 @@ final class ModelReconciliation {
                 halt(account, key);
             }
         }
+    }
+
+    /** The differences before each booking, and now. One that does not fit 64 bits is not traced further back. */
+    private static List<Map<LedgerKey, BigInteger>> moments(Map<LedgerKey, BigInteger> now, List<Booking> uncertain) {
+        final List<Map<LedgerKey, BigInteger>> moments = new ArrayList<>(List.of(new TreeMap<>(now)));
+        for (final Booking booking : uncertain.reversed()) {
+            final Map<LedgerKey, BigInteger> before = new TreeMap<>(moments.getLast());
+            booking.changes.forEach((key, units) -> before.computeIfPresent(
+                    key, (_, sum) -> sum.abs().compareTo(whole(Long.MAX_VALUE)) < 0 ? sum.add(units) : sum));
+            moments.add(before);
+        }
+        return moments.reversed();
     }
 
     private long count(Map<LedgerKey, BigInteger> differences) {

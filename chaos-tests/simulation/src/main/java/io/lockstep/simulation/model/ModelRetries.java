@@ -36,10 +36,15 @@ final class ModelRetries {
                 && world.nowNs - order.wantedSinceNs < WINDOW_NS;
     }
 
+    /** A repeated report changes nothing, even if it gives another cause. */
     void pause(ModelOrder order) {
+        if (order.pausedLots != order.leaves()) {
+            order.pausedLots = order.leaves();
+            order.pauseCause = cause(order);
+        }
         order.pauses = true;
         order.state = OrderState.WAITING;
-        order.reason = cause(order);
+        order.reason = order.pauseCause;
         order.slice = world.schedule(world.nowNs + PAUSE_NS, Alarm.Kind.SLICE, order.id);
     }
 
