@@ -189,7 +189,7 @@ final class BenchSmokeTest {
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
     void shouldCompareOrderThroughput() {
         assertThat(run("orders", "--quick", "--json"))
-                .containsKeys("orders.lockstep", "orders.exchangeCore", "orders.ratio")
+                .containsKeys("orders.lockstep", "orders.exchangeCore", "orders.ratio", "orders.limited.ratio")
                 .allSatisfy((name, figure) -> assertThat(figure).isPositive());
     }
 

@@ -122,6 +122,7 @@ final class ConfigurationHandler implements ConfigurationInputs {
         scopes.define(Scope.ACCOUNT, accountId);
         final RiskScope scope = scopes.define(Scope.SHARD, shardId);
         shards.put(shardId, new Shard(shardId, account, book, side, shardAccounts, scope));
+        valuation.sums().invalidate();
         return RejectReason.NONE;
     }
 

@@ -64,9 +64,9 @@ public final class Engine implements Inputs {
     private final Assets assets = new Assets(limits);
     private final Ledger ledger = new Ledger(limits);
     private final Books books = new Books(limits, levels, assets);
-    private final Valuation valuation = new Valuation(clock, books, ledger, levels);
     private final Slots<Account> accounts = new Slots<>();
     private final Slots<Shard> shards = new Slots<>();
+    private final Valuation valuation = new Valuation(clock, books, shards, ledger, levels);
     private final RiskScopes scopes = new RiskScopes();
     private final Disks disks = new Disks(levels, scopes);
     private final SyntheticOrders orders = new SyntheticOrders(limits);
@@ -95,8 +95,8 @@ public final class Engine implements Inputs {
     public Engine(Outputs out, StrategyFactory strategyFactory) {
         strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
         outbox = new Outbox(clock, out, levels);
-        final Portfolio portfolio = new Portfolio(shards, strategies, valuation);
-        final Margins margins = new Margins(clock, shards, valuation);
+        final Portfolio portfolio = new Portfolio(shards, strategies, valuation, valuation.sums());
+        final Margins margins = new Margins(valuation, valuation.sums());
         risk = new RiskEngine(clock, scopes, portfolio, margins, levels);
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);

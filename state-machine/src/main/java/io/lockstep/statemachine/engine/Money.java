@@ -25,6 +25,11 @@ public final class Money {
         return ((a ^ sum) & (b ^ sum)) < 0 ? OVERFLOW : sum;
     }
 
+    /** Like {@link #add}, for operands that may be {@link #OVERFLOW} themselves. */
+    public static long sum(long a, long b) {
+        return a == OVERFLOW || b == OVERFLOW ? OVERFLOW : add(a, b);
+    }
+
     /**
      * {@code a * b / divisor}, rounded toward zero, exact in between, or {@link #OVERFLOW}.
      *

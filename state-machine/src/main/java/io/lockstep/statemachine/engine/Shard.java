@@ -15,6 +15,7 @@ import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RecentOrders;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.sum.Dependents;
 
 /** One account on one instrument: its position, its exposure and its risk state. */
 public final class Shard {
@@ -28,7 +29,8 @@ public final class Shard {
     private final Book book;
     private final PositionSide side;
     private final ShardAccounts accounts;
-    private final Exposure exposure = new Exposure();
+    private final Dependents dependents = new Dependents();
+    private final Exposure exposure = new Exposure(dependents);
     private final RecentOrders recentOrders = new RecentOrders();
     private final RiskScope scope;
     private MarginMode marginMode = MarginMode.CROSS;
@@ -88,6 +90,10 @@ public final class Shard {
         return owners;
     }
 
+    public Dependents dependents() {
+        return dependents;
+    }
+
     public Exposure exposure() {
         return exposure;
     }
@@ -117,6 +123,7 @@ public final class Shard {
     public void setMargin(MarginMode newMode, int newLeverage) {
         marginMode = newMode;
         leverage = newLeverage;
+        dependents.invalidate();
     }
 
     boolean permitsLeverage(int wanted) {
@@ -135,6 +142,7 @@ public final class Shard {
 
     public void setReportedBrackets(MarginBrackets brackets) {
         reportedBrackets.copyFrom(brackets);
+        dependents.invalidate();
     }
 
     public SeenIds tradeIds() {

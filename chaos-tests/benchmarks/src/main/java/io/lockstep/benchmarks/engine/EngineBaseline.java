@@ -12,7 +12,8 @@ public final class EngineBaseline {
     private EngineBaseline() {}
 
     public static double quotesPerSecond(boolean isQuick) throws RunnerException {
-        return score(EngineBench.class, "bestQuote", isQuick ? 1 : 3, TimeValue.seconds(1));
+        return score(
+                EngineBench.class, "bestQuote", EngineCommand.FEW_INSTRUMENTS, isQuick ? 1 : 3, TimeValue.seconds(1));
     }
 
     /** Without the AOT cache, whose profiles come from another workload: results would depend on whether it has been built. */
@@ -23,10 +24,11 @@ public final class EngineBaseline {
     }
 
     /** Operations a second, after as many warm-up iterations as measured ones. */
-    static double score(Class<?> benchmark, String method, int iterations, TimeValue time) throws RunnerException {
+    static double score(Class<?> benchmark, String method, String instruments, int iterations, TimeValue time)
+            throws RunnerException {
         return new Runner(new OptionsBuilder()
                         .include(benchmark.getName() + "\\." + method + "$")
-                        .param("instruments", EngineCommand.FEW_INSTRUMENTS)
+                        .param("instruments", instruments)
                         .forks(1)
                         .jvmArgs(jvmArguments())
                         .shouldFailOnError(true)

@@ -172,7 +172,8 @@ public class EngineBench {
     public static class Lives extends World {
         private static final long LOTS = 1_000;
         private static final int LIVES_PER_QUOTE = 1_000;
-        private final MarketRing ring = MarketRing.ofQuotes(1);
+        MarketRing ring = MarketRing.ofQuotes(1);
+        int restingOrders;
         private final PreparedInput buy = order(Side.BUY);
         private final PreparedInput sell = order(Side.SELL);
         private final PreparedInput accepted = report(ExecutionKind.ACCEPTED);
@@ -201,8 +202,10 @@ public class EngineBench {
             desk.open(EngineSetup.ACCOUNTS);
         }
 
-        /** Wish, risk, attempt; acknowledgement; two fills with fees; ledger. */
-        private void live() {
+        /** Risk checks, attempt, acknowledgement, and two fills with fees. Returns the state hash. */
+        long live() {
+            log.advance(2 * INPUT_EVERY_NS);
+            beforeInput();
             if (lives % LIVES_PER_QUOTE == 0) {
                 ring.put(log); // or the book would be too old to price from
             }
@@ -211,6 +214,7 @@ public class EngineBench {
             about(accepted).send();
             fill();
             fill();
+            return host.hash();
         }
 
         private void fill() {
@@ -228,7 +232,7 @@ public class EngineBench {
         @Override
         public void check() {
             super.check();
-            if (host.state().orders().openCount() > 0 || venue.placed() != lives) {
+            if (host.state().orders().openCount() != restingOrders || venue.placed() != lives + restingOrders) {
                 throw new IllegalStateException("some orders did not reach a final state");
             }
         }
@@ -284,10 +288,7 @@ public class EngineBench {
 
     @Benchmark
     public long orderLife(Lives world) {
-        world.log.advance(2 * INPUT_EVERY_NS);
-        world.beforeInput();
-        world.live();
-        return world.host.hash();
+        return world.live();
     }
 
     @Benchmark

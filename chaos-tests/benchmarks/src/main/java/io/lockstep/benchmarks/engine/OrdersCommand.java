@@ -31,18 +31,24 @@ public final class OrdersCommand implements Callable<Integer> {
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
         figures.say("method", "JMH, one thread. An order passes the risk checks, is accepted and fills in two parts.");
-        final double own = livesPerSecond(EngineBench.class);
-        final double peer = livesPerSecond(ExchangeCoreBench.class);
+        final double own = livesPerSecond(EngineBench.class, EngineCommand.FEW_INSTRUMENTS);
+        final double peer = livesPerSecond(ExchangeCoreBench.class, EngineCommand.FEW_INSTRUMENTS);
         figures.add("orders.lockstep", own, "orders/s");
         figures.add("orders.exchangeCore", peer, "orders/s");
         figures.add("orders.ratio", own / peer, "ratio");
+        figures.say("limited", "the same with a quote for each order, and limits on the cell's gross and net exposure");
+        final double few = livesPerSecond(LimitsBench.class, EngineCommand.FEW_INSTRUMENTS);
+        final double many = livesPerSecond(LimitsBench.class, "1000");
+        figures.add("orders.limited.of4Shards", few, "orders/s");
+        figures.add("orders.limited.of1000Shards", many, "orders/s");
+        figures.add("orders.limited.ratio", many / few, "ratio");
         figures.print();
         return 0;
     }
 
-    private double livesPerSecond(Class<?> benchmark) throws RunnerException {
+    private double livesPerSecond(Class<?> benchmark, String instruments) throws RunnerException {
         final int iterations = options.quick() ? 1 : 4;
         final TimeValue time = TimeValue.milliseconds(options.quick() ? 300 : 1_000);
-        return EngineBaseline.score(benchmark, "orderLife", iterations, time);
+        return EngineBaseline.score(benchmark, "orderLife", instruments, iterations, time);
     }
 }

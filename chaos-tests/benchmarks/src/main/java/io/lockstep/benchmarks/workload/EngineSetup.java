@@ -10,7 +10,10 @@ import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.LimitSetEncoder;
 import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.PositionSide;
+import io.lockstep.codecs.log.RiskLimit;
+import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
+import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.ShardDefinedEncoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.StrategyAction;
@@ -89,6 +92,16 @@ public final class EngineSetup {
                         .windowNs(SECOND_NS / 100)
                         .staleAfterNs(10 * SECOND_NS)
                         .placeWithinNs(10 * SECOND_NS));
+    }
+
+    /** A limit of the whole cell that is checked, and never reached. */
+    public void cellLimit(RiskLimit limit) {
+        log.send(
+                Role.OPERATOR,
+                log.begin(Role.OPERATOR, new RiskLimitSetEncoder())
+                        .scopeKind(Scope.TOTAL)
+                        .limitKind(limit)
+                        .value(MUCH));
     }
 
     /** Raises the engine's capacity, where that is needed. */

@@ -16,6 +16,7 @@ final class MarginComparison {
     private final ObservedEngine engine;
     private final ModelWorld model;
     private final Differences differences;
+    private @Nullable SumComparison sums;
 
     MarginComparison(ObservedEngine engine, ModelWorld model, Differences differences) {
         this.engine = engine;
@@ -25,7 +26,11 @@ final class MarginComparison {
 
     void compare() {
         final EngineState state = engine.state();
-        final Margins margins = new Margins(state.clock(), state.shards(), state.valuation());
+        if (sums == null || !sums.isOf(state)) {
+            sums = new SumComparison(state);
+        }
+        sums.compare(differences);
+        final Margins margins = sums.margins();
         for (ModelShard expected : model.shards.values()) {
             final Shard shard = state.shards().find(expected.id);
             if (shard != null && shard.leverage() > 0) {

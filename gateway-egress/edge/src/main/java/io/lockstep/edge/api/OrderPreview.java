@@ -119,12 +119,7 @@ final class OrderPreview {
 
     private static RiskEngine risk(EngineHost host) {
         final EngineState state = host.state();
-        return new RiskEngine(
-                state.clock(),
-                state.scopes(),
-                new Portfolio(state.shards(), state.strategies(), state.valuation()),
-                new Margins(state.clock(), state.shards(), state.valuation()),
-                state.levels());
+        return new RiskEngine(state.clock(), state.scopes(), new Portfolio(state), new Margins(state), state.levels());
     }
 
     /** Empty where the number is only a yes or no. */

@@ -42,7 +42,7 @@ public record CellBudget(
         if (!budget.isRequired()) {
             return new CellBudget(false, false, List.of(), List.of());
         }
-        final BudgetUse use = new BudgetUse(state.shards(), state.valuation(), budget);
+        final BudgetUse use = new BudgetUse(state);
         return new CellBudget(
                 true,
                 state.clock().nowNs() >= budget.expiresNs(),

@@ -58,7 +58,7 @@ public final class CellView {
                 .filter(Objects::nonNull)
                 .toList();
         obstacle = obstacle(state, shards, currency);
-        final BudgetUse use = new BudgetUse(state.shards(), state.valuation(), budget);
+        final BudgetUse use = new BudgetUse(state);
         usedUnits =
                 limits.stream().mapToLong(limit -> use.of(limit.line(0, 0, 0))).toArray();
         isInterested = new boolean[limits.size()];

@@ -1,22 +1,33 @@
 package io.lockstep.statemachine.engine.budget;
 
+import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.risk.Valuation;
+import io.lockstep.statemachine.engine.sum.ShardSum;
+import io.lockstep.statemachine.engine.sum.Summation;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.Object2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Measures how much of a budget's line the cell uses. The last known prices count, so that one stale market does not stop the others. */
 public final class BudgetUse {
-    private final Slots<Shard> shards;
     private final Valuation valuation;
     private final Budget budget;
+    private final Summation summation;
+    private final Object2ObjectHashMap<String, ShardSum> byAsset = new Object2ObjectHashMap<>();
+    private final Long2ObjectHashMap<ShardSum> byVenues = new Long2ObjectHashMap<>();
 
-    public BudgetUse(Slots<Shard> shards, Valuation valuation, Budget budget) {
-        this.shards = shards;
+    public BudgetUse(Valuation valuation, Budget budget, Summation summation) {
         this.valuation = valuation;
         this.budget = budget;
+        this.summation = summation;
+    }
+
+    /** For readers outside the engine. */
+    public BudgetUse(EngineState state) {
+        this(state.valuation(), state.scopes().budget(), Summation.scanning(state.shards()));
     }
 
     /** {@link Money#OVERFLOW} if a price is missing. */
@@ -26,16 +37,26 @@ public final class BudgetUse {
 
     /** The gross exposure if all open orders on the worse side of each shard were filled, with some more lots on one shard. */
     public long exposureUnits(BudgetLine line, @Nullable Shard on, Side side, long moreLots) {
-        long sum = 0;
-        for (int id = 0; id < shards.end() && sum != Money.OVERFLOW; id++) {
-            final Shard shard = shards.find(id);
-            final long lots = shard == null ? 0 : worstLots(shard, side, shard == on ? moreLots : 0);
-            if (shard != null && lots != 0 && line.covers(shard.instrument())) {
-                final long units = valuation.exposure(shard, lots, true);
-                sum = units == Money.OVERFLOW ? units : Money.add(sum, units);
+        return sumOf(line).total(0, on, on == null ? 0 : exposureOf(on, side, moreLots));
+    }
+
+    /** Successive grants have new lines that cover the same shards. */
+    private ShardSum sumOf(BudgetLine line) {
+        final boolean isAsset = line.kind() == BudgetKind.ASSET;
+        ShardSum sum = isAsset ? byAsset.get(line.name()) : byVenues.get(line.venues());
+        if (sum == null) {
+            sum = summation.of(shard -> line.covers(shard.instrument()), shard -> exposureOf(shard, Side.BUY, 0));
+            if (isAsset) {
+                byAsset.put(line.name(), sum);
+            } else {
+                byVenues.put(line.venues(), sum);
             }
         }
         return sum;
+    }
+
+    private long exposureOf(Shard shard, Side side, long moreLots) {
+        return valuation.exposure(shard, worstLots(shard, side, moreLots), true);
     }
 
     private static long worstLots(Shard shard, Side side, long moreLots) {

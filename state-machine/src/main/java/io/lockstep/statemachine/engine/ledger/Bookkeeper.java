@@ -197,6 +197,7 @@ public final class Bookkeeper {
     private boolean post(Shard shard) {
         final boolean posted = post();
         shard.position().refresh();
+        shard.dependents().invalidate();
         return posted;
     }
 

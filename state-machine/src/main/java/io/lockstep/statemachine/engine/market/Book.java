@@ -1,17 +1,14 @@
 package io.lockstep.statemachine.engine.market;
 
+import static io.lockstep.statemachine.engine.market.Prices.isPrice;
+
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.sum.Dependents;
 import org.jspecify.annotations.Nullable;
 
 /** An instrument's market data: best quote, depth, last trade, mark price, and the state of its feed. */
 public final class Book {
-    /** Ten times the notional; a higher rate indicates a wrong unit. */
-    private static final long MAX_FUNDING_RATE_PPB = 10_000_000_000L;
-
-    /** Sums and differences of higher prices could overflow. */
-    private static final long MAX_TICKS = Long.MAX_VALUE / 4;
-
     private Instrument instrument;
     private FeedState feedState = FeedState.STALE;
     private MarketOrigin origin = MarketOrigin.UNKNOWN;
@@ -32,6 +29,7 @@ public final class Book {
     private long nextFundingNs;
     private long markedNs;
 
+    private final Dependents dependents = new Dependents();
     private final BookFeeds feeds = new BookFeeds();
     private final OwnQuotes ownQuotes = new OwnQuotes();
     private final MarginBrackets brackets = new MarginBrackets();
@@ -108,7 +106,7 @@ public final class Book {
         }
         feedState = state;
         sourceId = newSourceId;
-        updatedNs = nowNs;
+        setUpdated(nowNs);
     }
 
     public RejectReason onQuote(
@@ -125,7 +123,7 @@ public final class Book {
 
         // From here on the quote must succeed.
         setTop(venueSequence, newBidTicks, newBidLots, newAskTicks, newAskLots);
-        updatedNs = nowNs;
+        setUpdated(nowNs);
         return RejectReason.NONE;
     }
 
@@ -133,7 +131,7 @@ public final class Book {
         if (update.venueSequence() < depthSequence && !update.isSnapshot()) {
             return RejectReason.OUT_OF_SEQUENCE;
         }
-        if (!areLevelsValid(update)) {
+        if (!Prices.areLevelsValid(update)) {
             return RejectReason.INVALID_VALUE;
         }
 
@@ -151,7 +149,7 @@ public final class Book {
             asks.set(update.priceTicks(level), update.quantityLots(level), maxLevels);
         }
         depthSequence = update.venueSequence();
-        updatedNs = nowNs;
+        setUpdated(nowNs);
         if (!update.hasMore()) {
             takeTopFromDepth();
         }
@@ -163,7 +161,7 @@ public final class Book {
             return RejectReason.INVALID_VALUE;
         }
         lastTradeTicks = priceTicks;
-        updatedNs = nowNs;
+        setUpdated(nowNs);
         return RejectReason.NONE;
     }
 
@@ -173,29 +171,16 @@ public final class Book {
         if (!isPrice(newMarkTicks) || newIndexTicks < 0 || newNextFundingNs < 0) {
             return RejectReason.INVALID_VALUE;
         }
-        if (newFundingRatePpb > MAX_FUNDING_RATE_PPB || newFundingRatePpb < -MAX_FUNDING_RATE_PPB) {
+        if (!Prices.isFundingRate(newFundingRatePpb)) {
             return RejectReason.INVALID_VALUE;
         }
-        markTicks = newMarkTicks;
-        indexTicks = newIndexTicks;
-        fundingRatePpb = newFundingRatePpb;
-        nextFundingNs = newNextFundingNs;
-        markedNs = nowNs;
+        restoreMark(newMarkTicks, newIndexTicks, newFundingRatePpb, newNextFundingNs, nowNs);
         return RejectReason.NONE;
     }
 
-    private static boolean isPrice(long ticks) {
-        return ticks > 0 && ticks <= MAX_TICKS;
-    }
-
-    private static boolean areLevelsValid(DepthUpdate update) {
-        final int levels = update.levels();
-        for (int level = 0; level < levels; level++) {
-            if (!isPrice(update.priceTicks(level)) || update.quantityLots(level) < 0) {
-                return false;
-            }
-        }
-        return true;
+    private void setUpdated(long timeNs) {
+        updatedNs = timeNs;
+        dependents.invalidate();
     }
 
     private void takeTopFromDepth() {
@@ -211,6 +196,7 @@ public final class Book {
         bidLots = newBidLots;
         askTicks = newAskTicks;
         askLots = newAskLots;
+        dependents.invalidate();
     }
 
     /** Whether there is a best quote that is not stale. */
@@ -321,6 +307,10 @@ public final class Book {
         return feeds.takesMark(source, markedNs, nowNs);
     }
 
+    public Dependents dependents() {
+        return dependents;
+    }
+
     public BookFeeds feeds() {
         return feeds;
     }
@@ -337,6 +327,7 @@ public final class Book {
 
     public void setBrackets(MarginBrackets newBrackets) {
         brackets.copyFrom(newBrackets);
+        dependents.invalidate();
     }
 
     /**
@@ -372,7 +363,7 @@ public final class Book {
     public void restore(FeedState state, int source, long updated, long tradeTicks, long lastDepthSequence) {
         feedState = state;
         sourceId = source;
-        updatedNs = updated;
+        setUpdated(updated);
         lastTradeTicks = tradeTicks;
         depthSequence = lastDepthSequence;
     }
@@ -387,6 +378,7 @@ public final class Book {
         fundingRatePpb = ratePpb;
         nextFundingNs = nextNs;
         markedNs = toldNs;
+        dependents.invalidate();
     }
 
     public void restoreLevel(Side side, long priceTicks, long quantityLots) {

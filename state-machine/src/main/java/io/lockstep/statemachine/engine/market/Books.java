@@ -7,6 +7,8 @@ import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Assets;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The instruments and their books, by instrument id. */
@@ -15,6 +17,11 @@ public final class Books {
     private final Levels levels;
     private final Assets assets;
     private final Slots<Book> books = new Slots<>();
+
+    /** By asset and the asset of its price. */
+    private final Long2ObjectHashMap<Book> rates = new Long2ObjectHashMap<>();
+
+    private long revision;
 
     public Books(Limits limits, Levels levels, Assets assets) {
         this.limits = limits;
@@ -41,8 +48,30 @@ public final class Books {
             book.redefine(instrument);
         } else {
             books.put(id, new Book(instrument));
+            addRate(books.get(id));
         }
+        revision++;
         return RejectReason.NONE;
+    }
+
+    private void addRate(Book book) {
+        final Instrument instrument = book.instrument();
+        final Book known = rate(instrument.quantityAssetId(), instrument.settleAssetId());
+        final boolean isLowest =
+                known == null || instrument.instrumentId() < known.instrument().instrumentId();
+        if (isLowest && !instrument.kind().isInverse()) {
+            rates.put(Hashing.compoundKey(instrument.quantityAssetId(), instrument.settleAssetId()), book);
+        }
+    }
+
+    /** The book with the lowest id that prices one asset in another, not counting inverse contracts. */
+    public @Nullable Book rate(int assetId, int inAssetId) {
+        return rates.get(Hashing.compoundKey(assetId, inAssetId));
+    }
+
+    /** Rises with each definition. It is in no snapshot, and only invalidates caches. */
+    public long revision() {
+        return revision;
     }
 
     private Instrument instrument(InstrumentTerms terms) {

@@ -5,6 +5,8 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.sum.Summation;
+import org.agrona.collections.LongHashSet;
 
 /** Measures how much of a limit is used, in the limit's own unit. For the dashboard and metrics: no decision depends on it. */
 public final class LimitUse {
@@ -16,9 +18,13 @@ public final class LimitUse {
     private final Margins margins;
 
     public LimitUse(EngineState state) {
+        this(state, Summation.scanning(state.shards()));
+    }
+
+    public LimitUse(EngineState state, Summation summation) {
         this.state = state;
-        portfolio = new Portfolio(state.shards(), state.strategies(), state.valuation());
-        margins = new Margins(state.clock(), state.shards(), state.valuation());
+        portfolio = new Portfolio(state.shards(), state.strategies(), state.valuation(), summation);
+        margins = new Margins(state.valuation(), summation);
     }
 
     public long of(RiskScope scope, RiskLimit limit) {
@@ -61,10 +67,15 @@ public final class LimitUse {
 
     /** The highest of the wallets that the scope's derivatives draw on. */
     private long marginUse(RiskScope scope) {
+        final LongHashSet wallets = new LongHashSet();
         long highestPpm = UNKNOWN;
         for (int id = 0; id < state.shards().end(); id++) {
             final Shard shard = state.shards().find(id);
-            if (shard != null && portfolio.isWithin(shard, scope) && margins.isKnown(shard)) {
+            if (shard != null
+                    && portfolio.isWithin(shard, scope)
+                    && shard.leverage() > 0
+                    && wallets.add(Margins.walletKey(shard))
+                    && margins.isKnown(shard)) {
                 final long equity = margins.equityUnits(shard);
                 final long needed = margins.initialUnits(shard, Side.BUY, 0);
                 if (equity <= 0 || needed == UNKNOWN) {

@@ -2,13 +2,16 @@ package io.lockstep.statemachine.engine.risk;
 
 import static io.lockstep.statemachine.engine.Money.PPM;
 
+import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.order.Side;
-import io.lockstep.statemachine.engine.time.EngineClock;
+import io.lockstep.statemachine.engine.sum.ShardSum;
+import io.lockstep.statemachine.engine.sum.Summation;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Margin of derivatives, in their settlement assets, as far as shards have been told how they are margined. Initial margin
@@ -18,25 +21,66 @@ public final class Margins {
     /** No price, however far it goes. */
     private static final long NEVER = -1;
 
-    private final EngineClock clock;
-    private final Slots<Shard> shards;
     private final Valuation valuation;
+    private final Summation summation;
+    private final Long2ObjectHashMap<WalletSums> byWallet = new Long2ObjectHashMap<>();
 
-    public Margins(EngineClock clock, Slots<Shard> shards, Valuation valuation) {
-        this.clock = clock;
-        this.shards = shards;
+    /** Sums over an account's shards with one settlement asset. */
+    private record WalletSums(
+            ShardSum withoutLeverage,
+            ShardSum unrealised,
+            ShardSum initial,
+            ShardSum collateral,
+            ShardSum unlockedCollateral) {}
+
+    public Margins(Valuation valuation, Summation summation) {
         this.valuation = valuation;
+        this.summation = summation;
+    }
+
+    /** For readers outside the engine. */
+    public Margins(EngineState state) {
+        this(state.valuation(), Summation.scanning(state.shards()));
+    }
+
+    /** Equal for the shards that draw on the same wallet. */
+    static long walletKey(Shard shard) {
+        return Hashing.compoundKey(
+                shard.account().accountId(), shard.instrument().settleAssetId());
+    }
+
+    private WalletSums sums(Shard of) {
+        final long key = walletKey(of);
+        WalletSums sums = byWallet.get(key);
+        if (sums == null) {
+            sums = newSums(shard -> walletKey(shard) == key);
+            byWallet.put(key, sums);
+        }
+        return sums;
+    }
+
+    private WalletSums newSums(ShardSum.Filter wallet) {
+        final ShardSum.Term crossProfit = shard -> isIn(MarginMode.CROSS, shard) ? valuation.unrealised(shard) : 0;
+        final ShardSum.Term crossMaintenance = shard -> isIn(MarginMode.CROSS, shard) ? -maintenanceUnits(shard) : 0;
+        final ShardSum.Term locked = shard ->
+                isIn(MarginMode.ISOLATED, shard) ? -Math.abs(shard.position().costUnits()) / shard.leverage() : 0;
+        return new WalletSums(
+                summation.of(wallet, shard -> shard.leverage() == 0 && usesMargin(shard) ? 1 : 0),
+                summation.of(wallet, shard -> shard.leverage() > 0 ? valuation.unrealised(shard) : 0),
+                summation.of(wallet, shard -> ownInitialUnits(shard, Side.BUY, 0)),
+                summation.of(wallet, crossProfit, crossMaintenance),
+                summation.of(wallet, crossProfit, crossMaintenance, locked));
+    }
+
+    private static boolean isIn(MarginMode mode, Shard shard) {
+        return shard.leverage() > 0 && shard.marginMode() == mode;
     }
 
     /** Whether the wallet is known, and the leverage of this shard and of every other that draws on the same wallet. */
     public boolean isKnown(Shard of) {
-        for (int id = 0; id < shards.end(); id++) {
-            final Shard shard = shards.find(id);
-            if (shard != null && shard.leverage() == 0 && sharesWallet(shard, of) && usesMargin(shard)) {
-                return false;
-            }
-        }
-        return of.leverage() > 0 && of.accounts().isWalletKnown();
+        return of.leverage() > 0
+                && of.accounts().isWalletKnown()
+                && sums(of).withoutLeverage.total() == 0;
     }
 
     private static boolean usesMargin(Shard shard) {
@@ -48,40 +92,21 @@ public final class Margins {
 
     /** What stands behind all of an account's positions that settle in a shard's asset. */
     public long equityUnits(Shard of) {
-        long equity = of.accounts().walletUnits();
-        for (int id = 0; id < shards.end(); id++) {
-            final Shard shard = shards.find(id);
-            if (shard != null && isBeside(shard, of)) {
-                equity = Valuation.sum(equity, valuation.unrealised(shard));
-            }
-        }
-        return equity;
+        return sums(of).unrealised.total(of.accounts().walletUnits(), null, 0);
     }
 
     /** Initial margin of those positions with their working orders, and some lots more on the shard itself. */
     public long initialUnits(Shard of, Side side, long moreLots) {
-        long margin = 0;
-        for (int id = 0; id < shards.end(); id++) {
-            final Shard shard = shards.find(id);
-            if (shard != null && isBeside(shard, of)) {
-                final long more = shard == of ? moreLots : 0;
-                final long up = worth(shard, Side.BUY, side == Side.BUY ? more : 0);
-                final long down = worth(shard, Side.SELL, side == Side.SELL ? more : 0);
-                final boolean isKnown = up != Money.OVERFLOW && down != Money.OVERFLOW;
-                margin = Valuation.sum(margin, isKnown ? Math.max(up, down) / shard.leverage() : Money.OVERFLOW);
-            }
+        return sums(of).initial.total(0, of, ownInitialUnits(of, side, moreLots));
+    }
+
+    private long ownInitialUnits(Shard shard, Side side, long moreLots) {
+        if (shard.leverage() == 0) {
+            return 0;
         }
-        return margin;
-    }
-
-    /** Of an account's derivatives that settle in the same asset, those that have been told how they are margined. */
-    private static boolean isBeside(Shard shard, Shard of) {
-        return shard.leverage() > 0 && sharesWallet(shard, of);
-    }
-
-    private static boolean sharesWallet(Shard shard, Shard of) {
-        return shard.account() == of.account()
-                && shard.instrument().settleAssetId() == of.instrument().settleAssetId();
+        final long up = worth(shard, Side.BUY, side == Side.BUY ? moreLots : 0);
+        final long down = worth(shard, Side.SELL, side == Side.SELL ? moreLots : 0);
+        return up == Money.OVERFLOW || down == Money.OVERFLOW ? Money.OVERFLOW : Math.max(up, down) / shard.leverage();
     }
 
     private long worth(Shard shard, Side side, long moreLots) {
@@ -95,7 +120,7 @@ public final class Margins {
         if (units == 0) {
             return 0;
         }
-        final long ticks = shard.book().valuationTicks(clock.nowNs(), Valuation.STALE_AFTER_NS);
+        final long ticks = valuation.ticks(shard.book(), false);
         if (ticks == 0 || units == Money.OVERFLOW) {
             return Money.OVERFLOW;
         }
@@ -129,11 +154,11 @@ public final class Margins {
      * mark price. They must not only reduce the position.
      */
     public long liquidationDistanceAfterPpm(Shard shard, Side side, long moreLots) {
-        final long markTicks = shard.book().valuationTicks(clock.nowNs(), Valuation.STALE_AFTER_NS);
+        final long markTicks = valuation.ticks(shard.book(), false);
         final long heldUnits = shard.position().units();
         final long addedLots = side.sign() * (shard.exposure().workingLots(side) + moreLots);
         final long addedUnits = Money.multiply(addedLots, shard.instrument().unitsPerLot());
-        final long units = Valuation.sum(heldUnits, addedUnits);
+        final long units = Money.sum(heldUnits, addedUnits);
         if (markTicks == 0 || units == Money.OVERFLOW) {
             return Money.OVERFLOW;
         }
@@ -141,14 +166,14 @@ public final class Margins {
         final boolean startsAnew = shard.marginMode() == MarginMode.ISOLATED && side.sign() * heldUnits < 0;
         final long costUnits = startsAnew
                 ? shard.instrument().valueUnits(markTicks, units)
-                : Valuation.sum(shard.position().costUnits(), shard.instrument().valueUnits(markTicks, addedUnits));
+                : Money.sum(shard.position().costUnits(), shard.instrument().valueUnits(markTicks, addedUnits));
         return costUnits == Money.OVERFLOW
                 ? Money.OVERFLOW
                 : distancePpm(shard, units, costUnits, marginUnits(shard, costUnits, true));
     }
 
     private long distancePpm(Shard shard, long units, long costUnits, long marginUnits) {
-        final long markTicks = shard.book().valuationTicks(clock.nowNs(), Valuation.STALE_AFTER_NS);
+        final long markTicks = valuation.ticks(shard.book(), false);
         final long priceTicks = liquidationTicks(shard, units, costUnits, marginUnits);
         if (markTicks == 0 || priceTicks == Money.OVERFLOW) {
             return Money.OVERFLOW;
@@ -177,8 +202,8 @@ public final class Margins {
         final MarginBrackets brackets = shard.brackets();
         final int tier = brackets.tier(worth, Math.abs(units) / instrument.unitsPerLot());
         final boolean isOwed = units > 0 == instrument.kind().isInverse();
-        final long spare = Valuation.sum(margin, brackets.deductionUnits(tier));
-        final long spareAtNothing = Valuation.sum(spare, -costUnits);
+        final long spare = Money.sum(margin, brackets.deductionUnits(tier));
+        final long spareAtNothing = Money.sum(spare, -costUnits);
         if (spareAtNothing == Money.OVERFLOW) {
             return Money.OVERFLOW;
         }
@@ -208,19 +233,7 @@ public final class Margins {
         if (of.marginMode() == MarginMode.ISOLATED) {
             return Math.abs(costUnits) / of.leverage();
         }
-        long margin = of.accounts().walletUnits();
-        for (int id = 0; id < shards.end(); id++) {
-            final Shard shard = shards.find(id);
-            if (shard == null || shard == of || !isBeside(shard, of)) {
-                continue;
-            }
-            if (shard.marginMode() == MarginMode.CROSS) {
-                margin = Valuation.sum(margin, valuation.unrealised(shard));
-                margin = Valuation.sum(margin, -maintenanceUnits(shard));
-            } else if (excludesIsolated) {
-                margin = Valuation.sum(margin, -Math.abs(shard.position().costUnits()) / shard.leverage());
-            }
-        }
-        return margin;
+        final ShardSum others = excludesIsolated ? sums(of).unlockedCollateral : sums(of).collateral;
+        return others.total(of.accounts().walletUnits(), of, 0);
     }
 }

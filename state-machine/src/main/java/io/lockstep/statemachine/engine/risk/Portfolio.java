@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.risk;
 
+import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -8,21 +9,42 @@ import io.lockstep.statemachine.engine.budget.BudgetUse;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.sum.ShardSum;
+import io.lockstep.statemachine.engine.sum.Summation;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the shards of a scope come to together. A strategy's shards are those it trades; operators' own orders count with
- * everything. A sum is {@link Money#OVERFLOW} where one of its parts is not known.
+ * Exposure and PnL of the shards of a scope. A strategy's shards are those that it trades; the scope of the operators' own orders has
+ * all shards. A sum is {@link Money#OVERFLOW} if one of its terms is unknown.
  */
 public final class Portfolio {
+    private enum Measure {
+        GROSS,
+        NET_OF_BUYS,
+        NET_OF_SELLS,
+        USED,
+        PROFIT,
+        PROFIT_AT_LAST_PRICES
+    }
+
     private final Slots<Shard> shards;
     private final StrategyRuntime strategies;
     private final Valuation valuation;
+    private final Summation summation;
+    private final Long2ObjectHashMap<ScopeSums> byScope = new Long2ObjectHashMap<>();
 
-    public Portfolio(Slots<Shard> shards, StrategyRuntime strategies, Valuation valuation) {
+    public Portfolio(Slots<Shard> shards, StrategyRuntime strategies, Valuation valuation, Summation summation) {
         this.shards = shards;
         this.strategies = strategies;
         this.valuation = valuation;
+        this.summation = summation;
+    }
+
+    /** For readers outside the engine. */
+    public Portfolio(EngineState state) {
+        this(state.shards(), state.strategies(), state.valuation(), Summation.scanning(state.shards()));
     }
 
     /** Whether a shard is one of a scope's. */
@@ -40,49 +62,19 @@ public final class Portfolio {
 
     /** Sum of all positions, each with the side's working orders that make it larger, and some lots more on one shard. */
     long grossUnits(RiskScope scope, @Nullable Shard on, Side side, long moreLots) {
-        long sum = 0;
-        for (int id = 0; id < shards.end() && sum != Money.OVERFLOW; id++) {
-            final Shard shard = shards.find(id);
-            if (shard != null && isWithin(shard, scope)) {
-                final long more = shard == on ? moreLots : 0;
-                final long up = valuation.exposureWith(shard, Side.BUY, side == Side.BUY ? more : 0);
-                final long down = valuation.exposureWith(shard, Side.SELL, side == Side.SELL ? more : 0);
-                sum = Valuation.sum(sum, larger(up, down));
-            }
-        }
-        return sum;
-    }
-
-    private static long larger(long up, long down) {
-        return up == Money.OVERFLOW || down == Money.OVERFLOW ? Money.OVERFLOW : Math.max(Math.abs(up), Math.abs(down));
+        return total(Measure.GROSS, scope, on, side, moreLots);
     }
 
     /** Longs less shorts, with all working orders of a side, and some lots more on one shard; toward the side. */
     long netUnits(RiskScope scope, @Nullable Shard on, Side side, long moreLots) {
-        long sum = 0;
-        for (int id = 0; id < shards.end() && sum != Money.OVERFLOW; id++) {
-            final Shard shard = shards.find(id);
-            if (shard != null && isWithin(shard, scope)) {
-                sum = Valuation.sum(sum, valuation.exposureWith(shard, side, shard == on ? moreLots : 0));
-            }
-        }
+        final long sum =
+                total(side == Side.BUY ? Measure.NET_OF_BUYS : Measure.NET_OF_SELLS, scope, on, side, moreLots);
         return sum == Money.OVERFLOW ? sum : side.sign() * sum;
     }
 
-    /** What gross exposure takes of funds: each position's with its orders, over its leverage. */
+    /** The funds in use: each shard's gross exposure over its leverage. */
     long usedUnits(RiskScope scope, @Nullable Shard on, Side side, long moreLots) {
-        long sum = 0;
-        for (int id = 0; id < shards.end() && sum != Money.OVERFLOW; id++) {
-            final Shard shard = shards.find(id);
-            if (shard != null && isWithin(shard, scope)) {
-                final long more = shard == on ? moreLots : 0;
-                final long up = valuation.exposureWith(shard, Side.BUY, side == Side.BUY ? more : 0);
-                final long down = valuation.exposureWith(shard, Side.SELL, side == Side.SELL ? more : 0);
-                final long worth = larger(up, down);
-                sum = Valuation.sum(sum, worth == Money.OVERFLOW ? worth : worth / Math.max(1, shard.leverage()));
-            }
-        }
-        return sum;
+        return total(Measure.USED, scope, on, side, moreLots);
     }
 
     /** Profit of all shards of a scope. */
@@ -92,17 +84,70 @@ public final class Portfolio {
 
     /** @param atAnyAge whether the last prices count, however old, where there are no fresh ones */
     long profitUnits(RiskScope scope, boolean atAnyAge) {
-        long sum = 0;
-        for (int id = 0; id < shards.end() && sum != Money.OVERFLOW; id++) {
-            final Shard shard = shards.find(id);
-            if (shard != null && isWithin(shard, scope)) {
-                sum = Valuation.sum(sum, valuation.profit(shard, atAnyAge));
-            }
-        }
-        return sum;
+        return total(atAnyAge ? Measure.PROFIT_AT_LAST_PRICES : Measure.PROFIT, scope, null, Side.BUY, 0);
     }
 
     BudgetUse useOf(Budget budget) {
-        return new BudgetUse(shards, valuation, budget);
+        return new BudgetUse(valuation, budget, summation);
+    }
+
+    private long total(Measure measure, RiskScope scope, @Nullable Shard on, Side side, long moreLots) {
+        if (scope.kind() == Scope.SHARD) {
+            final Shard shard = shards.get(scope.id());
+            return term(measure, shard, side, shard == on ? moreLots : 0);
+        }
+        final long key = Hashing.compoundKey(scope.kind().ordinal(), scope.id());
+        ScopeSums sums = byScope.get(key);
+        if (sums == null) {
+            sums = newSums(scope);
+            byScope.put(key, sums);
+        }
+        final StrategySlot strategy = scope.kind() == Scope.STRATEGY ? strategies.find(scope.id()) : null;
+        return sums.of(measure, strategy).total(0, on, on == null ? 0 : term(measure, on, side, moreLots));
+    }
+
+    private ScopeSums newSums(RiskScope scope) {
+        final ScopeSums created = new ScopeSums();
+        for (Measure measure : Measure.values()) {
+            created.sums[measure.ordinal()] =
+                    summation.of(shard -> isWithin(shard, scope), shard -> term(measure, shard, Side.BUY, 0));
+        }
+        return created;
+    }
+
+    private long term(Measure measure, Shard shard, Side side, long moreLots) {
+        return switch (measure) {
+            case GROSS -> gross(shard, side, moreLots);
+            case NET_OF_BUYS -> valuation.exposureWith(shard, Side.BUY, moreLots);
+            case NET_OF_SELLS -> valuation.exposureWith(shard, Side.SELL, moreLots);
+            case USED -> {
+                final long gross = gross(shard, side, moreLots);
+                yield gross == Money.OVERFLOW ? gross : gross / Math.max(1, shard.leverage());
+            }
+            case PROFIT -> valuation.profit(shard, false);
+            case PROFIT_AT_LAST_PRICES -> valuation.profit(shard, true);
+        };
+    }
+
+    private long gross(Shard shard, Side side, long moreLots) {
+        final long up = valuation.exposureWith(shard, Side.BUY, side == Side.BUY ? moreLots : 0);
+        final long down = valuation.exposureWith(shard, Side.SELL, side == Side.SELL ? moreLots : 0);
+        return up == Money.OVERFLOW || down == Money.OVERFLOW ? Money.OVERFLOW : Math.max(Math.abs(up), Math.abs(down));
+    }
+
+    private static final class ScopeSums {
+        private final ShardSum[] sums = new ShardSum[Measure.values().length];
+        private @Nullable StrategySlot strategy;
+
+        /** A new definition of a strategy may have other shards. */
+        ShardSum of(Measure measure, @Nullable StrategySlot definition) {
+            if (strategy != definition) {
+                strategy = definition;
+                for (ShardSum sum : sums) {
+                    sum.invalidate();
+                }
+            }
+            return sums[measure.ordinal()];
+        }
     }
 }

@@ -99,7 +99,7 @@ final class ScopeChecks {
         }
         if (limits.has(RiskLimit.FUNDS_UNITS)) {
             final long used = portfolio.usedUnits(scope, order.shard(), order.side(), more);
-            final long equity = Valuation.sum(limits.of(RiskLimit.FUNDS_UNITS), portfolio.profitUnits(scope));
+            final long equity = Money.sum(limits.of(RiskLimit.FUNDS_UNITS), portfolio.profitUnits(scope));
             if (!showValue(Check.FUNDS, scope, used, equity)) {
                 return unknownOr(used == Money.OVERFLOW ? used : equity, RejectReason.FUNDS);
             }

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Ledger;
 import io.lockstep.statemachine.engine.ledger.LedgerAccount;
@@ -11,6 +12,7 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Books;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.sum.IncrementalSummation;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /**
@@ -26,13 +28,20 @@ public final class Valuation {
     private final Books books;
     private final Ledger ledger;
     private final Levels levels;
+    private final IncrementalSummation sums;
     private int reportingAssetId = Assets.NONE;
 
-    public Valuation(EngineClock clock, Books books, Ledger ledger, Levels levels) {
+    public Valuation(EngineClock clock, Books books, Slots<Shard> shards, Ledger ledger, Levels levels) {
         this.levels = levels;
         this.clock = clock;
         this.books = books;
         this.ledger = ledger;
+        sums = new IncrementalSummation(clock, shards, books, levels);
+    }
+
+    /** Only for the engine itself, because its sums are never released. */
+    public IncrementalSummation sums() {
+        return sums;
     }
 
     /** {@link Assets#NONE} until it is set: then every settlement asset is its own measure, and nothing is converted. */
@@ -42,6 +51,7 @@ public final class Valuation {
 
     public void setReportingAssetId(int assetId) {
         reportingAssetId = assetId;
+        sums.invalidate();
     }
 
     /** What an amount of an asset is worth. */
@@ -64,38 +74,25 @@ public final class Valuation {
     }
 
     private long convert(int assetId, long units, int toAssetId, boolean atAnyAge) {
-        for (int id = 0; id < books.end(); id++) {
-            final Book book = books.find(id);
-            if (book != null && prices(book.instrument(), assetId, toAssetId)) {
-                final long ticks = ticks(book, atAnyAge);
-                return ticks == 0 ? Money.OVERFLOW : book.instrument().valueUnits(ticks, units);
-            }
+        final Book book = books.rate(assetId, toAssetId);
+        if (book == null) {
+            return Money.OVERFLOW;
         }
-        return Money.OVERFLOW;
+        final long ticks = ticks(book, atAnyAge);
+        return ticks == 0 ? Money.OVERFLOW : book.instrument().valueUnits(ticks, units);
     }
 
     /** Whether an asset is the reporting asset, or an instrument prices it in that. */
     boolean isConvertible(int assetId) {
-        for (int id = 0; id < books.end(); id++) {
-            final Book book = books.find(id);
-            if (book != null && prices(book.instrument(), assetId, reportingAssetId)) {
-                return true;
-            }
-        }
-        return assetId == reportingAssetId;
+        return assetId == reportingAssetId || books.rate(assetId, reportingAssetId) != null;
     }
 
-    /** 0 is not known. */
-    private long ticks(Book book, boolean atAnyAge) {
+    /** The valuation price, or 0 if there is none. The terms of a sum must read all prices here. */
+    long ticks(Book book, boolean atAnyAge) {
+        sums.onPriceRead(book, STALE_AFTER_NS);
         return atAnyAge
                 ? book.lastValuationTicks(clock.nowNs(), STALE_AFTER_NS)
                 : book.valuationTicks(clock.nowNs(), STALE_AFTER_NS);
-    }
-
-    private static boolean prices(Instrument instrument, int assetId, int toAssetId) {
-        return !instrument.kind().isInverse()
-                && instrument.quantityAssetId() == assetId
-                && instrument.settleAssetId() == toAssetId;
     }
 
     /** What a shard's lots are worth: long is positive, also where inverse. */
@@ -136,10 +133,10 @@ public final class Valuation {
         final Instrument instrument = shard.instrument();
         long settled =
                 Money.add(shard.position().realisedUnits(), shard.position().fundingUnits());
-        settled = sum(settled, unrealised(shard, atAnyAge));
+        settled = Money.sum(settled, unrealised(shard, atAnyAge));
         long profit = inReporting(instrument.settleAssetId(), settled, atAnyAge);
         for (LedgerAccount fees = ledger.firstFees(shard.shardId()); fees != null; fees = fees.nextFees()) {
-            profit = sum(profit, -valueOfFee(shard, fees.assetId(), fees.balanceUnits(), atAnyAge));
+            profit = Money.sum(profit, -valueOfFee(shard, fees.assetId(), fees.balanceUnits(), atAnyAge));
         }
         return profit;
     }
@@ -163,10 +160,5 @@ public final class Valuation {
         }
         final long ticks = ticks(shard.book(), atAnyAge);
         return ticks == 0 ? Money.OVERFLOW : shard.position().unrealisedUnits(shard.instrument(), ticks);
-    }
-
-    /** Unknown where one of them is. */
-    static long sum(long a, long b) {
-        return a == Money.OVERFLOW || b == Money.OVERFLOW ? Money.OVERFLOW : Money.add(a, b);
     }
 }
