@@ -52,6 +52,7 @@ final class ChaosRun {
     private final SplittableRandom random;
     private final Map<FaultKind, Integer> faults = new EnumMap<>(FaultKind.class);
     private final List<String> findings = new ArrayList<>();
+    private final List<String> memberSettings = new ArrayList<>();
     private int leaderChanges;
     private long orders;
     private long fills;
@@ -76,6 +77,11 @@ final class ChaosRun {
         random = new SplittableRandom(seed);
         Files.createDirectories(directory);
         timeline = new Timeline(directory.resolve("timeline.jsonl"), people);
+    }
+
+    ChaosRun withMemberSettings(List<String> settings) {
+        memberSettings.addAll(settings);
+        return this;
     }
 
     /** What was not seen to be right is wrong. */
@@ -229,8 +235,8 @@ final class ChaosRun {
         final ReleasedBuild released = isOfRelease
                 ? ReleasedBuild.of(Path.of(System.getProperty("lockstep.home", ".")), ReleasedBuild.FIRST)
                 : null;
-        return new ContainerCell.Settings(
-                image, seed, hasDisks ? "forced" : "replicated", hasDisks, hasClocks, scenario.ages(), released);
+        memberSettings.add(hasDisks ? "durability=forced" : "durability=replicated");
+        return new ContainerCell.Settings(image, seed, memberSettings, hasDisks, hasClocks, scenario.ages(), released);
     }
 
     private boolean isPossible(FaultKind kind) {

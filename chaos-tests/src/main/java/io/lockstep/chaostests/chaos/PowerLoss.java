@@ -87,7 +87,8 @@ public final class PowerLoss {
             Consumer<String> people)
             throws IOException {
         final History history = new History();
-        final var settings = new ContainerCell.Settings(image, seed, durability, true, false, false, null);
+        final var settings =
+                new ContainerCell.Settings(image, seed, List.of("durability=" + durability), true, false, false, null);
         try (ContainerCell cell = new ContainerCell(directory, settings, people);
                 ChaosClients clients = new ChaosClients(cell.cell(), history, seed)) {
             cell.hold(trades);

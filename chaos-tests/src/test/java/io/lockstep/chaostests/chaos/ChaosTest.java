@@ -8,6 +8,7 @@ import io.lockstep.chaostests.chaos.containers.Images;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
 import io.lockstep.chaostests.chaos.faults.FaultKind.Needs;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +33,13 @@ final class ChaosTest {
     /** What a run leaves that was not good must be looked at. */
     private static final Path CELLS = Path.of("target", "chaos").toAbsolutePath();
 
+    /** Members with loop disks fsync every write. In memory, that does not wait for whatever else uses the machine's disk. */
+    private static final Path MEMORY = Path.of("/dev/shm");
+
+    /** The timeouts must exceed the members' pauses, which are long while three JVMs start beside another module's tests. */
+    private static final List<String> BUSY_MACHINE = List.of(
+            "election-timeout=2s", "leader-heartbeat-timeout=4s", "startup-canvass-timeout=8s", "session-timeout=8s");
+
     @ParameterizedTest
     @EnumSource(
             value = Scenario.class,
@@ -44,9 +52,13 @@ final class ChaosTest {
                 !scenario.needs(Needs.DISKS) || LoopDisk.arePossible(),
                 "disks whose power can be cut take root, a loop device, e2fsprogs and xfsprogs: left out");
 
-        final Path cell = CELLS.resolve(scenario.word());
+        final Path cell = scenario.needs(Needs.DISKS)
+                ? Files.createTempDirectory(MEMORY, "chaos-")
+                : CELLS.resolve(scenario.word());
         IoUtil.delete(cell.toFile(), true);
-        final ChaosOutcome outcome = new ChaosRun(scenario, SEED, ATTACK, cell, Images.build(ROOT), line -> {}).run();
+        final ChaosOutcome outcome = new ChaosRun(scenario, SEED, ATTACK, cell, Images.build(ROOT), line -> {})
+                .withMemberSettings(scenario.needs(Needs.DISKS) ? BUSY_MACHINE : List.of())
+                .run();
 
         assertEquals(List.of(), outcome.violations(), outcome::line);
         assertEquals(scenario.faults().size(), outcome.faultsInAll(), outcome::line);

@@ -47,7 +47,7 @@ public final class ContainerCell implements AutoCloseable {
      *
      * @param image of its containers
      * @param seed of its market
-     * @param durability of its members: {@code replicated} or {@code forced}
+     * @param memberSettings such as {@code durability=forced}
      * @param hasDisks whether each member has a disk of its own
      * @param hasClocks whether its processes' clocks can be set
      * @param ages whether its members take a snapshot, and let old log go, every few seconds
@@ -56,7 +56,7 @@ public final class ContainerCell implements AutoCloseable {
     public record Settings(
             String image,
             long seed,
-            String durability,
+            List<String> memberSettings,
             boolean hasDisks,
             boolean hasClocks,
             boolean ages,
@@ -111,7 +111,8 @@ public final class ContainerCell implements AutoCloseable {
     }
 
     private List<String> memberSettings(Settings settings) {
-        final List<String> all = new ArrayList<>(List.of("durability=" + settings.durability(), "idle=sleep"));
+        final List<String> all = new ArrayList<>(settings.memberSettings());
+        all.add("idle=sleep");
         if (settings.ages()) {
             all.addAll(AGING);
             all.add("retain.cold-dir=" + place.coldCopies());
@@ -229,10 +230,19 @@ public final class ContainerCell implements AutoCloseable {
                 throw new IOException(
                         what + ": timed out with " + MemberStates.of(Cell.MEMBERS, StatusPages.ask(cell.address()))
                                 + (exits.isEmpty() ? "" : "; " + exits.getLast()) + ". The processes' logs are in "
-                                + cell.logs());
+                                + cell.logs() + lastWarnings());
             }
             LockSupport.parkNanos(LOOK_NS);
         }
+    }
+
+    /** A CI server may keep only the message of a failed run. */
+    private String lastWarnings() throws IOException {
+        final StringBuilder text = new StringBuilder();
+        for (ContainerProcess member : members()) {
+            text.append("; ").append(member.name()).append(": ").append(member.lastWarnings());
+        }
+        return text.toString();
     }
 
     /** The members but the one that leads. */

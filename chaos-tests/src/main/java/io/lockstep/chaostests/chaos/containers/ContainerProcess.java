@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -16,6 +17,8 @@ import org.testcontainers.containers.GenericContainer;
 
 /** One of the cell's processes in a container of its own. */
 public final class ContainerProcess implements CellProcess {
+    private static final int WARNINGS = 3;
+    private static final int WARNING_LENGTH = 160;
     private static final int STOP_SECONDS = 15;
     private static final long GONE_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -105,6 +108,16 @@ public final class ContainerProcess implements CellProcess {
                 .lines()
                 .filter(line -> !line.startsWith("\t"))
                 .reduce("no output", (before, line) -> line);
+    }
+
+    /** The last few, without the engine's alerts. */
+    List<String> lastWarnings() throws IOException {
+        final List<String> all = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.contains(" WARN ") && !line.contains(" AlertLog "))
+                .map(line -> line.substring(0, Math.min(line.length(), WARNING_LENGTH)))
+                .toList();
+        return all.subList(Math.max(0, all.size() - WARNINGS), all.size());
     }
 
     private boolean isPaused() {
