@@ -20,7 +20,9 @@ import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -35,6 +37,7 @@ final class RunningVenue implements AutoCloseable {
     static final String ED25519_KEY = "ed25519";
 
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final Map<String, KeyPair> KEY_PAIRS = new HashMap<>();
 
     private final Path directory;
     private final VenueProcess process;
@@ -90,11 +93,21 @@ final class RunningVenue implements AutoCloseable {
     }
 
     private Path makeKeys(String algorithm, String name) throws IOException, GeneralSecurityException {
-        final KeyPair pair = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+        final KeyPair pair = keyPair(algorithm);
         Files.writeString(privateKey(name), pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
         return Files.writeString(
                 directory.resolve(name + "-public.pem"),
                 pem("PUBLIC KEY", pair.getPublic().getEncoded()));
+    }
+
+    /** Generated once, because an RSA key takes seconds. */
+    private static synchronized KeyPair keyPair(String algorithm) throws GeneralSecurityException {
+        KeyPair pair = KEY_PAIRS.get(algorithm);
+        if (pair == null) {
+            pair = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+            KEY_PAIRS.put(algorithm, pair);
+        }
+        return pair;
     }
 
     private static String pem(String what, byte[] encoded) {
