@@ -5,15 +5,17 @@ import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out where everything stands, whenever lease or connection are new: for each shard the trades since the last known
- * one, then the open orders. It begins anew until every question of one round was answered; what answers an earlier round
- * counts for nothing.
+ * Reconciles an account after a new lease or connection: for each shard the trades since the last known one, then the open orders.
+ * A round that loses a response is repeated, and late responses to it are ignored. A round that ran into the venue's rate limit is
+ * repeated only for the shards that are left, because all of them would run into it again.
  */
 final class Takeover {
     interface Listener {
@@ -33,10 +35,10 @@ final class Takeover {
     private final TradeReader tradeReader;
     private final Collection<VenueShard> shards;
     private final Listener listener;
+    private final Set<Integer> shardsLeft = new HashSet<>();
     private boolean isUnderWay;
     private boolean wasRateLimited;
     private int round;
-    private int shardsLeft;
     private long sinceNs;
 
     /** @param shards the account's, live */
@@ -49,6 +51,12 @@ final class Takeover {
 
     /** Begins, as soon as the session is ready. */
     void begin(long nowNs) {
+        shardsLeft.clear();
+        shards.forEach(shard -> shardsLeft.add(shard.shardId()));
+        beginRound(nowNs);
+    }
+
+    private void beginRound(long nowNs) {
         isUnderWay = true;
         wasRateLimited = false;
         sinceNs = nowNs;
@@ -56,13 +64,14 @@ final class Takeover {
         if (!session.isReady()) {
             return;
         }
-        shardsLeft = shards.size();
-        if (shardsLeft == 0) {
+        if (shardsLeft.isEmpty()) {
             end();
         }
         final int thisRound = round;
         for (final VenueShard shard : List.copyOf(shards)) {
-            tradeReader.read(nowNs, shard, () -> readOpenOrders(nowNs, shard, thisRound));
+            if (shardsLeft.contains(shard.shardId())) {
+                tradeReader.read(nowNs, shard, () -> readOpenOrders(nowNs, shard, thisRound));
+            }
         }
     }
 
@@ -82,8 +91,10 @@ final class Takeover {
                         "could not reconcile an account's {} shards within the venue's rate limit; retrying. If this repeats,"
                                 + " trade fewer shards from this IP address (ops/docs/capacity.md#venue-rate-limits)",
                         shards.size());
+                beginRound(nowNs);
+            } else {
+                begin(nowNs);
             }
-            begin(nowNs);
         }
     }
 
@@ -91,7 +102,7 @@ final class Takeover {
         session.openOrders(nowNs, shard, answer -> {
             if (ofRound == round && isUnderWay && answer instanceof VenueAnswer.Ok<List<VenueOrder>>(var open)) {
                 listener.onOpenOrders(shard, open);
-                if (--shardsLeft == 0) {
+                if (shardsLeft.remove(shard.shardId()) && shardsLeft.isEmpty()) {
                     end();
                 }
             }

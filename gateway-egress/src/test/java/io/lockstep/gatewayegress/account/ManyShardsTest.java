@@ -11,6 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The venue responds after 100 ms, and has the rate limits of Binance USD-M. */
 final class ManyShardsTest extends AccountFixture {
     private void leaseShards(int count) {
+        leaseShards(count, 3);
+    }
+
+    private void leaseShards(int count, int maxSeconds) {
         lastTradeId = 1;
         gateway.onLease(
                 7,
@@ -19,6 +23,9 @@ final class ManyShardsTest extends AccountFixture {
                         .toList(),
                 List.of());
         run(3);
+        for (int second = 3; second < maxSeconds && !gateway.isTrading(); second++) {
+            run(1);
+        }
         assertThat(gateway.isTrading()).isTrue();
     }
 
@@ -33,6 +40,12 @@ final class ManyShardsTest extends AccountFixture {
         run(150);
 
         assertThat(holdings).contains("5 USDT 100000000000", (shards - 1) + ": 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {500, 600, 670})
+    void shouldCompleteATakeoverThatTakesMinutesOfTheRateLimit(int shards) {
+        leaseShards(shards, 300);
     }
 
     @Test
