@@ -64,7 +64,7 @@ public final class ElectionGuards {
         return detector;
     }
 
-    /** Replaces an error that a guard provoked with its cause, and a warning that must stop the member with an error. Other errors are returned unchanged. */
+    /** Replaces an error that a guard provoked with its cause, and a warning that must stop the member with an error. */
     public static Throwable explain(Throwable error) {
         return AppliedTail.explain(OutdatedLeader.explain(error));
     }

@@ -1,0 +1,47 @@
+package io.lockstep.chaostests.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aeron.cluster.ElectionState;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The leader's stream ends after a member's consensus module has joined it, and before its engine has. */
+@Tag("slow")
+final class InterruptedJoinTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldStopInsteadOfWaitingForAStreamThatHasEnded() throws IOException {
+        try (MemberCluster cluster = new MemberCluster(directory, 1, "stall-timeout=6s")) {
+            cluster.converge();
+            final MemberUnderTest leader = cluster.awaitLeader();
+            final MemberUnderTest joining = cluster.followersOf(leader).getFirst();
+            joining.stop();
+            cluster.client().load(true);
+            cluster.awaitOrders(MemberCluster.SOME_ORDERS);
+            cluster.client().load(false);
+
+            cluster.network().openGap(leader.id(), joining.id(), FaultyNetwork.LOG); // unread data would keep it open
+            joining.engineThread().hold();
+            joining.start();
+            cluster.await(
+                    "the recording of the catch-up",
+                    () -> joining.isIn(ElectionState.FOLLOWER_CATCHUP_AWAIT) && joining.recordedPosition() > 0);
+            cluster.network().isolate(joining.id());
+            cluster.pass(2 * MemberCluster.SESSION_TIMEOUT_NS); // a silent stream ends after one session timeout
+            joining.engineThread().release();
+
+            cluster.await("the member to stop", joining::hasStoppedItself);
+            assertThat(joining.isIn(ElectionState.FOLLOWER_CATCHUP_AWAIT)).isTrue();
+            cluster.errors().excuse(joining.id());
+            cluster.mend();
+            cluster.converge();
+            new FinalChecks(cluster).run();
+        }
+    }
+}
