@@ -25,6 +25,7 @@ test_command() {
         esac
     done
     require_maven
+    MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" # the build is too short for the optimising compiler to pay off
     if [ -n "$is_quick" ]; then select_quick_checks; else select_all_checks; fi
     # Members and gateways that tests start run on the class path that they have in production.
     export LOCKSTEP_CORE_CLASSPATH="$home/ops/cli/target/cli-$version.jar:$home/ops/cli/target/lib/*"
@@ -77,7 +78,6 @@ select_quick_checks() {
     fi
     mkdir -p "$home/target"
     touch "$home/target/.unchecked"
-    MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" # the build is too short for the optimising compiler to pay off
 }
 
 # Shows a line or two for each module, and all errors. A line without a level belongs to the one above it.
