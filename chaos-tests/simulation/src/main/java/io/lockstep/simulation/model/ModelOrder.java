@@ -47,7 +47,7 @@ public final class ModelOrder {
     public long venueOrder;
     public int venueCode;
 
-    /** What was left when the latest attempt's pause was published, and its cause; 0 before that. */
+    /** The remaining quantity when the order began to wait for a retry; 0 until then. */
     long pausedLots;
 
     RejectReason pauseCause = RejectReason.NONE;
