@@ -66,8 +66,7 @@ public final class Member implements AutoCloseable {
         counters = node.counters();
         reporter.start(node.aeronDirectory(), node.login());
         node.peers().start(counters::takesPart, stopped::countDown);
-        health = new EngineWatchdog(
-                state, counters, config.stallTimeoutNs(), config.leaderHeartbeatTimeoutNs(), stopped::countDown);
+        health = new EngineWatchdog(state, counters, config.stallTimeoutNs(), stopped::countDown);
         final FreeSpace free =
                 surroundings.disk(config.dataDir(), config.upkeep().warnBelow());
         upkeep = new Maintenance(

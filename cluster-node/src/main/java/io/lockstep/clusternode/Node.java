@@ -147,10 +147,10 @@ public final class Node implements AutoCloseable {
                     surroundings.network(driverContext(), logEnd),
                     access.protect(archiveContext()));
             opened.push(driver);
-            consensusModule = ConsensusModule.launch(driver.driveWith(
+            consensusModule = ConsensusModule.launch(guards.withJoinTimeout(driver.driveWith(
                     access.protect(consensusContext(surroundings.clock(), onTermination))
                             .random(guards.nominationOrder(config)),
-                    engineBell));
+                    engineBell)));
             guards.watch(consensusModule.context());
             container =
                     ClusteredServiceContainer.launch(serviceContext(service.apply(principals), state, onTermination));
@@ -296,7 +296,7 @@ public final class Node implements AutoCloseable {
                 .clusteredService(service)
                 .logFragmentLimit(BATCH)
                 .appVersion(Levels.NEWEST)
-                .idleStrategySupplier(this::engineIdle)
+                .idleStrategySupplier(() -> guards.withJoinTimeout(engineIdle()))
                 .terminationHook(onTermination)
                 .errorHandler(errors);
     }

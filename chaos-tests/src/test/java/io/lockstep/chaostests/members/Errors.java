@@ -13,6 +13,7 @@ final class Errors {
 
     private final Queue<Reported> all = new ConcurrentLinkedQueue<>();
     private final Set<Integer> excused = new HashSet<>();
+    private final Set<String> provoked = new HashSet<>();
 
     void add(int member, Throwable error) {
         all.add(new Reported(member, error.toString()));
@@ -23,10 +24,16 @@ final class Errors {
         excused.add(member);
     }
 
+    /** The test provokes errors that contain this text. */
+    void excuse(String text) {
+        provoked.add(text);
+    }
+
     /** Those that none of the patterns is found in, of members that are not excused. */
     List<String> otherThan(List<Pattern> expected) {
         return all.stream()
                 .filter(reported -> !excused.contains(reported.member))
+                .filter(reported -> provoked.stream().noneMatch(reported.error::contains))
                 .filter(reported -> expected.stream()
                         .noneMatch(pattern -> pattern.matcher(reported.error).find()))
                 .map(reported -> "member " + reported.member + ": " + reported.error)

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aeron.cluster.ElectionState;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leader's stream ends after a member's consensus module has joined it, and before its engine has. */
 @Tag("slow")
@@ -15,9 +17,10 @@ final class InterruptedJoinTest {
     @TempDir
     private Path directory;
 
-    @Test
-    void shouldStopInsteadOfWaitingForAStreamThatHasEnded() throws IOException {
-        try (MemberCluster cluster = new MemberCluster(directory, 1, "stall-timeout=6s")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"threads=few", "threads=many"})
+    void shouldJoinAgainWithoutARestart(String threads) throws IOException {
+        try (MemberCluster cluster = new MemberCluster(directory, 1, threads, "stall-timeout=60s")) {
             cluster.converge();
             final MemberUnderTest leader = cluster.awaitLeader();
             final MemberUnderTest joining = cluster.followersOf(leader).getFirst();
@@ -36,10 +39,14 @@ final class InterruptedJoinTest {
             cluster.pass(2 * MemberCluster.SESSION_TIMEOUT_NS); // a silent stream ends after one session timeout
             joining.engineThread().release();
 
-            cluster.await("the member to stop", joining::hasStoppedItself);
-            assertThat(joining.isIn(ElectionState.FOLLOWER_CATCHUP_AWAIT)).isTrue();
-            cluster.errors().excuse(joining.id());
-            cluster.mend();
+            cluster.await("a new election", () -> joining.isIn(ElectionState.CANVASS));
+            assertThat(cluster.errors().otherThan(List.of()))
+                    .anyMatch(error -> error.contains("ended before the engine joined"));
+
+            cluster.errors().excuse("clashing sessionId"); // the leader is still closing the first replay
+            cluster.network().heal();
+            cluster.converge();
+            DiskScenarios.snapshot(cluster); // needs the engine's acknowledgements to be in sequence
             cluster.converge();
             new FinalChecks(cluster).run();
         }

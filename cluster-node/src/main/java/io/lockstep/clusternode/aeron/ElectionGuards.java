@@ -9,6 +9,7 @@ import io.lockstep.process.driver.PacketCheck;
 import java.io.File;
 import java.io.IOException;
 import java.util.Random;
+import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /** The guards that close gaps in Aeron's leader election. {@code ops/docs/aeron.md} describes each sequence. */
@@ -16,17 +17,30 @@ public final class ElectionGuards {
     private final ElectionPhase phase = new ElectionPhase();
     private final OldTails oldTails;
     private final ConsensusMessages messages;
+    private final JoinTimeout joinTimeout;
     private volatile @Nullable Counter role;
 
     /** @param clusterDir the member's directory for Raft state */
     public ElectionGuards(File clusterDir, long electionTimeoutNs) throws IOException {
         oldTails = new OldTails(clusterDir);
         messages = new ConsensusMessages(oldTails, new KeptVotes(new VoteFile(clusterDir), electionTimeoutNs), phase);
+        joinTimeout = new JoinTimeout(electionTimeoutNs);
     }
 
     /** Must see every packet of the member's media driver. */
     public PacketCheck packetCheck() {
         return messages;
+    }
+
+    /** Must be applied after the idle strategy is set. */
+    public ConsensusModule.Context withJoinTimeout(ConsensusModule.Context consensus) {
+        final IdleStrategy idle = joinTimeout.forConsensusModule(consensus.idleStrategy());
+        return consensus.idleStrategySupplier(() -> idle);
+    }
+
+    /** For the engine's service container. */
+    public IdleStrategy withJoinTimeout(IdleStrategy engineIdle) {
+        return joinTimeout.forEngine(engineIdle);
     }
 
     /** Connects the guards to the counters of the launched consensus module. */

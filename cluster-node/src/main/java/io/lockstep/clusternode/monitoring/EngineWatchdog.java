@@ -16,25 +16,19 @@ public final class EngineWatchdog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EngineWatchdog.class);
     private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** Aeron's own limit for joining is one heartbeat timeout. The watchdog must stay well behind it. */
-    private static final int JOIN_HEARTBEAT_TIMEOUTS = 10;
-
     private final NodeState state;
     private final NodeCounters counters;
     private final long stallTimeoutNs;
-    private final long joinTimeoutNs;
     private final Runnable onStall;
     private final Thread thread;
     private volatile boolean running = true;
     private volatile boolean stalled;
     private volatile boolean isLogStalled;
 
-    public EngineWatchdog(
-            NodeState state, NodeCounters counters, long stallTimeoutNs, long heartbeatTimeoutNs, Runnable onStall) {
+    public EngineWatchdog(NodeState state, NodeCounters counters, long stallTimeoutNs, Runnable onStall) {
         this.state = state;
         this.counters = counters;
         this.stallTimeoutNs = stallTimeoutNs;
-        joinTimeoutNs = stallTimeoutNs + JOIN_HEARTBEAT_TIMEOUTS * heartbeatTimeoutNs;
         this.onStall = onStall;
         thread = new Thread(this::watch, "health");
         thread.setDaemon(true);
@@ -54,8 +48,7 @@ public final class EngineWatchdog implements AutoCloseable {
     private void watch() {
         final StallDetector standstill = new StallDetector(System.nanoTime());
         final StallDetector logStandstill = new StallDetector(System.nanoTime());
-        final StallDetector join = new StallDetector(System.nanoTime());
-        while (running && !stalled) {
+        while (running) {
             LockSupport.parkNanos(PERIOD_NS);
             watchLog(logStandstill);
             final long position = state.reached();
@@ -64,26 +57,14 @@ public final class EngineWatchdog implements AutoCloseable {
                 state.caughtUp();
             }
             if (standstill.lastsNs(System.nanoTime(), position, isBehind) > stallTimeoutNs && running) {
-                stop("the engine has processed nothing after position " + position + " although the log grows");
-            } else if (hangsWhileJoining(join) && running) {
-                stop("this member hangs while it joins the leader's log, and needs a restart");
+                stalled = true;
+                LOG.error(
+                        "the engine has processed nothing after position {} although the log grows: stopping",
+                        position);
+                onStall.run();
+                return;
             }
         }
-    }
-
-    private void stop(String reason) {
-        stalled = true;
-        LOG.error("{}: stopping", reason);
-        onStall.run();
-    }
-
-    /**
-     * If the leader's stream ends just before the engine subscribes to it, Aeron waits forever. Each ordinary retry counts an error, so
-     * errors are progress here.
-     */
-    private boolean hangsWhileJoining(StallDetector join) {
-        final long progress = state.reached() + counters.consensusErrors();
-        return join.lastsNs(System.nanoTime(), progress, counters.isJoiningLog()) > joinTimeoutNs;
     }
 
     /** Timer entries make a healthy log grow ten times a second. */

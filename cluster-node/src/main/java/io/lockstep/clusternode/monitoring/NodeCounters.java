@@ -70,16 +70,6 @@ public final class NodeCounters implements AutoCloseable {
         return WAITING.stream().anyMatch(waiting -> waiting.code() == state);
     }
 
-    /** Whether it is subscribing to the leader's log, live or replayed. */
-    boolean isJoiningLog() {
-        final long state = value(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID);
-        return state == ElectionState.FOLLOWER_CATCHUP_AWAIT.code() || state == ElectionState.FOLLOWER_LOG_AWAIT.code();
-    }
-
-    long consensusErrors() {
-        return value(AeronCounters.CLUSTER_CONSENSUS_MODULE_ERROR_COUNT_TYPE_ID);
-    }
-
     /** Whether it follows or leads: a member that starts, elects or catches up does not. */
     public boolean takesPart() {
         return value(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID) == ElectionState.CLOSED.code();

@@ -36,8 +36,7 @@ final class EngineWatchdogTest {
                 NodeCounters counters = new NodeCounters(driver.aeronDirectoryName())) {
             election.setRelease(ElectionState.FOLLOWER_LOG_REPLICATION.code());
             commit.setRelease(160);
-            try (EngineWatchdog health =
-                    new EngineWatchdog(new NodeState(), counters, STALL_NS, 0, stopped::countDown)) {
+            try (EngineWatchdog health = new EngineWatchdog(new NodeState(), counters, STALL_NS, stopped::countDown)) {
                 assertThat(stopped.await(1, TimeUnit.SECONDS)).isFalse();
                 election.setRelease(ElectionState.CLOSED.code());
                 assertThat(stopped.await(30, TimeUnit.SECONDS)).isTrue();
@@ -58,7 +57,7 @@ final class EngineWatchdogTest {
             state.role(Cluster.Role.LEADER);
             state.reached(Long.MAX_VALUE);
             election.setRelease(ElectionState.CLOSED.code());
-            try (EngineWatchdog health = new EngineWatchdog(state, counters, STALL_NS, 0, () -> {})) {
+            try (EngineWatchdog health = new EngineWatchdog(state, counters, STALL_NS, () -> {})) {
                 await(() -> !health.isAlive());
                 assertThat(health.isHealthy()).isFalse();
                 await(() -> commit.increment() >= 0 && health.isHealthy());
