@@ -9,7 +9,7 @@
   <description>Whole cells in containers, attacked; histories of what was asked and answered; the repository's own rules.</description>
 
   <properties>
-    <!-- A test is a sequence of waits that each have a limit, on cores that the simulation's tests use too. -->
+    <!-- A test is a sequence of waits that each have a limit. -->
     <test.timeout>5 m</test.timeout>
   </properties>
 
@@ -37,6 +37,8 @@
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
+    <!-- Only orders the build: the simulation's tests fill all cores, and would starve the members in these tests. -->
+    <dependency><groupId>io.lockstep</groupId><artifactId>simulation</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>org.opensearch.test</groupId><artifactId>framework</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.opensearch</groupId><artifactId>opensearch-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.opensearch</groupId><artifactId>opensearch-common</artifactId><scope>test</scope></dependency>

@@ -10,6 +10,8 @@
 
   <properties>
     <test.jit>-XX:+TieredCompilation</test.jit>
+    <!-- No other module runs beside this one, and most of its tests use one thread. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -36,7 +36,7 @@ final class ChaosTest {
     /** Members with loop disks fsync every write. In memory, that does not wait for whatever else uses the machine's disk. */
     private static final Path MEMORY = Path.of("/dev/shm");
 
-    /** The timeouts must exceed the members' pauses, which are long while three JVMs start beside another module's tests. */
+    /** The timeouts must exceed the members' pauses, which are long while three JVMs start on two cores. */
     private static final List<String> BUSY_MACHINE = List.of(
             "election-timeout=2s", "leader-heartbeat-timeout=4s", "startup-canvass-timeout=8s", "session-timeout=8s");
 
