@@ -26,6 +26,8 @@ final class IncidentsTest {
             "demo", DemoMain.class.getName(),
             "archive", ArchiveMain.class.getName(),
             "backtest", BacktestMain.class.getName());
+    private static final List<String> JVM =
+            ChildProcess.jvmArguments(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m"));
     private static final String BLOCK = "    ";
     private static final String COMMAND = BLOCK + "./lockstep ";
     private static final int BLOCKS = 12;
@@ -60,7 +62,7 @@ final class IncidentsTest {
             final String printed = String.join(
                     "\n",
                     ChildOutput.of(ChildProcess.command(
-                            "-Xmx512m", PROGRAMS.getOrDefault(words.getFirst(), ""), words.subList(1, words.size()))));
+                            JVM, PROGRAMS.getOrDefault(words.getFirst(), ""), words.subList(1, words.size()))));
             for (final String piece : block.printed) {
                 assertTrue(printed.contains(piece), () -> block.command + " does not print: " + piece + "\n" + printed);
             }

@@ -67,7 +67,10 @@ final class EdgeKillsTest {
                 "data-dir=" + directory)) {
             arguments.addAll(List.of("--set", setting));
         }
-        edge = new ChildProcess("edge", trading.cell().logs(), "io.lockstep.edge.EdgeMain", "-Xmx256m", arguments);
+        final List<String> jvm = new ArrayList<>(ChildProcess.jvmArguments("-Xmx256m"));
+        jvm.add("-XX:TieredStopAtLevel=1");
+        edge = new ChildProcess(
+                "edge", trading.cell().logs(), ChildProcess.command(jvm, "io.lockstep.edge.EdgeMain", arguments));
         edge.start();
     }
 
