@@ -1,7 +1,5 @@
 package io.lockstep.chaostests.members;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.aeron.cluster.ElectionState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,8 +38,10 @@ final class InterruptedJoinTest {
             joining.engineThread().release();
 
             cluster.await("a new election", () -> joining.isIn(ElectionState.CANVASS));
-            assertThat(cluster.errors().otherThan(List.of()))
-                    .anyMatch(error -> error.contains("ended before the engine joined"));
+            cluster.await(
+                    "the engine's warning",
+                    () -> cluster.errors().otherThan(List.of()).stream()
+                            .anyMatch(error -> error.contains("ended before the engine joined")));
 
             cluster.errors().excuse("clashing sessionId"); // the leader is still closing the first replay
             cluster.network().heal();
