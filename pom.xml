@@ -6,7 +6,7 @@
 
   <groupId>io.lockstep</groupId>
   <artifactId>lockstep</artifactId>
-  <version>0.1.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Lockstep</name>
   <description>A deterministic, replicated trading engine.</description>
@@ -322,7 +322,7 @@
                 <requireProperty>
                   <property>aeron.version</property>
                   <regex>1\.51\.0</regex>
-                  <regexMessage>The election guards require Aeron 1.51.0: follow ops/docs/aeron.md to upgrade.</regexMessage>
+                  <regexMessage>The election guards require Aeron 1.51.0: follow ops/docs/development/aeron.md to upgrade.</regexMessage>
                 </requireProperty>
               </rules>
             </configuration>

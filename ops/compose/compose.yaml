@@ -1,8 +1,8 @@
-# A cell on the paper venue, on one machine: ops/docs/containers.md. Ports are published on 127.0.0.1 only.
+# A cell on the paper venue, on one machine: ops/docs/operations/containers.md. Ports are published on 127.0.0.1 only.
 name: lockstep
 
 x-process: &process
-  image: ${LOCKSTEP_IMAGE:-lockstep:0.1.0}
+  image: ${LOCKSTEP_IMAGE:-lockstep:0.4.0}
   pull_policy: never
   restart: unless-stopped
   read_only: true

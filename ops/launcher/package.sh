@@ -10,10 +10,10 @@ package_command() {
         --help | -h)
             cat <<EOF
 Usage: lockstep package [--install | --image [--no-training]]
-Creates archives and a Debian package in target/. See ops/docs/install.md.
+Creates archives and a Debian package in target/. See ops/docs/start/install.md.
 
   --install       Instead, installs the libraries for strategy projects in the local Maven repository.
-  --image         Instead, creates a container image for docker load. See ops/docs/containers.md.
+  --image         Instead, creates a container image for docker load. See ops/docs/operations/containers.md.
   --no-training   Leaves the AOT caches out of the image. That saves a minute, and processes warm up more slowly.
 EOF
             ;;

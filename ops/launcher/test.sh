@@ -6,7 +6,7 @@ test_usage() {
     cat <<EOF
 Usage: lockstep test [--quick] [MAVEN_OPTIONS...]
 Builds everything, and runs all linters and tests. Python is checked last, unless the options select modules or tests.
-See ops/docs/hacking.md.
+See ops/docs/development/hacking.md.
 
   --quick   Leaves out the tests that are tagged slow, and runs Error Prone and the format check only on the Java files that
             differ from the upstream branch.

@@ -18,7 +18,7 @@ build_image() {
     fi
     rm -rf "$work"
     stage "$installation"
-    rm -r "$installation"/{lib/benchmarks,ops/docs/*.webp}
+    rm -r "$installation"/{lib/benchmarks,ops/docs/images}
     progress "creating the Java runtime …"
     own_runtime "$installation"
     if [ "${1:-}" != --no-training ]; then

@@ -15,8 +15,8 @@ from candles import random_candles, write_folder
 from conftest import Engine
 from manual import ROOT, python_blocks
 
-PAGE = (ROOT / "ops" / "docs" / "python.md").read_text()
-CROSS, *OTHER_BOTS = python_blocks("python.md")
+PAGE = (ROOT / "ops" / "docs" / "strategies/python.md").read_text()
+CROSS, *OTHER_BOTS = python_blocks("strategies/python.md")
 
 
 def test_the_readme_has_the_same_bot() -> None:
@@ -61,7 +61,7 @@ def test_research_on_market_data(engine: Engine) -> None:
     engine.run("data", "import", "--venue", "binance", "candles")
     names: dict[str, Any] = {"__name__": "notebook"}
 
-    for source in python_blocks("python-research.md")[:-1]:
+    for source in python_blocks("research/python-research.md")[:-1]:
         exec(source, names)
 
     how = {"open": "first", "high": "max", "low": "min", "close": "last", "volume": "sum"}
@@ -82,7 +82,7 @@ def test_research_on_a_log(engine: Engine) -> None:
     subprocess.run(["tar", "-xzf", stored, "-C", "data/cell"], check=True, timeout=120)
     names: dict[str, Any] = {"lockstep": lockstep}
 
-    exec(python_blocks("python-research.md")[-1], names)
+    exec(python_blocks("research/python-research.md")[-1], names)
 
     tables = names["tables"]
     assert len(tables.fills) > 0 and str(tables.fills.time.dt.tz) == "UTC"

@@ -24,7 +24,7 @@ def test_same_trades_as_vectorbt(engine: Engine, real_candles: Path, monkeypatch
     expected = vectorbt.Portfolio.from_orders(
         candles.close.iloc[:-1], weights, size_type="targetpercent", init_cash=10_000, fees=0.001, freq="1h"
     )
-    Path("cross.py").write_text(python_blocks("python.md")[0])
+    Path("cross.py").write_text(python_blocks("strategies/python.md")[0])
 
     result = lockstep.backtest("cross.py", candles, end=candles.index[-1])
 

@@ -76,7 +76,7 @@ def test_the_engine_wheel_backtests_without_java_on_the_path(engine: Engine, tmp
     candles = ROOT.parent / "shared" / "data" / "candles"
     if not candles.is_dir():
         write_folder(candles := Path("candles"))
-    Path("cross.py").write_text(python_blocks("python.md")[0])
+    Path("cross.py").write_text(python_blocks("strategies/python.md")[0])
 
     command = ["lockstep", "backtest", "--bot", "cross.py", "--source", candles, "--json"]
     result = json.loads(run(*command, env={"PATH": path_without_java(programs)}))

@@ -1,4 +1,4 @@
-# All values with their defaults. Manual: ops/docs/kubernetes.md. values-ENV.yaml holds the differences of each environment.
+# All values with their defaults. Manual: ops/docs/operations/kubernetes.md. values-ENV.yaml holds the differences of each environment.
 
 # test, dev, staging or prod. Only prod may trade live, and only its alerts page.
 stage: dev

@@ -50,7 +50,7 @@ def test_manual(demo: Demo, key: str, monkeypatch: pytest.MonkeyPatch, capsys: p
     monkeypatch.setitem(os.environ, "LOCKSTEP_URL", demo.url)
     monkeypatch.setitem(os.environ, "LOCKSTEP_API_KEY", key)
     names: dict[str, object] = {}
-    for block in python_blocks("python-client.md"):
+    for block in python_blocks("integrations/python-client.md"):
         exec(block, names)
     output = capsys.readouterr().out
     assert SHARD in output

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Exit codes: 0 copied, or stopped on request (143 or 130 by a signal); 1 not copied, and nothing is left of it; 2 wrong options or settings, or the directory does not fit the cell; 3 it stopped because of an error: a restart may help.",
-            "More: ops/docs/backup.md"
+            "More: ops/docs/operations/backup.md"
         })
 public final class BackupMain implements Callable<Integer> {
     private static final long ATTEND_EVERY_MS = 250;

@@ -147,7 +147,7 @@ final class ExportCommandTest {
     @Test
     void shouldStandInTheManual() throws IOException {
         final String manual =
-                Files.readString(Path.of(System.getProperty("lockstep.root", ".."), "ops/docs/incidents.md"));
+                Files.readString(Path.of(System.getProperty("lockstep.root", ".."), "ops/docs/trading/incidents.md"));
         for (final String table : List.of("orders", "fills", "ledger", "positions", "market", "decisions")) {
             rows(table, null);
             final String columns = header.replaceFirst("time,position,", "`").replace(",", "`, `") + "` |";

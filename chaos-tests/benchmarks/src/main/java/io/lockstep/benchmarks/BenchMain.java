@@ -30,7 +30,7 @@ import picocli.CommandLine.Command;
         description = {
             "Benchmarks of the cell, engine, cluster, snapshots, replay, feed, paper venue, order"
                     + " gateway, live stream, failover and durability. Run them on an idle machine. Results:"
-                    + " ops/docs/performance.md"
+                    + " ops/docs/reference/performance.md"
         },
         subcommands = {
             EngineCommand.class,

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 final class SimulationTest {
     private static final Path FOUND = Path.of("src/test/resources/simulate/seeds.txt");
-    private static final Path PLANTED = Path.of("../../ops/docs/planted-defects.md");
+    private static final Path PLANTED = Path.of("../../ops/docs/development/planted-defects.md");
 
     /**
      * All that a JVM may do otherwise: nothing is compiled, another collector, every object has the same identity hash, and

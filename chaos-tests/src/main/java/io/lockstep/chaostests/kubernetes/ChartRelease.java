@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The chart, installed as the release {@code lockstep} with the commands of ops/docs/kubernetes.md. */
+/** The chart, installed as the release {@code lockstep} with the commands of ops/docs/operations/kubernetes.md. */
 final class ChartRelease {
     static final List<String> MEMBERS = List.of("lockstep-member-0", "lockstep-member-1", "lockstep-member-2");
     static final List<String> ENVIRONMENTS = List.of("test", "dev", "staging", "prod", "small");

@@ -10,29 +10,64 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
-/** Every relative link in the manual leads to a file, and to a heading in it. */
+/** Every link in the manual, and every page that a message cites, leads to a file and to a heading in it. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LinksTest {
     private static final Path ROOT = Path.of(System.getProperty("lockstep.root", ".."));
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
+    private static final Pattern CITED_PAGE = Pattern.compile("(ops/(?:docs|runbooks)/[\\w/-]+\\.md)(?:#([\\w-]+))?");
+    private static final String MANUAL = "ops/docs/";
+
+    private final SourceTree tree;
+
+    LinksTest() throws IOException {
+        tree = new SourceTree(ROOT);
+    }
 
     @Test
     void shouldResolveEveryLink() throws IOException {
-        final SourceTree tree = new SourceTree(ROOT);
         final List<String> broken = new ArrayList<>();
         for (String page : tree.files(path -> path.endsWith(".md"))) {
             for (MatchResult link : LINK.matcher(tree.text(page)).results().toList()) {
                 final Path target = link.group(1).isEmpty()
                         ? tree.path(page)
                         : tree.path(page).resolveSibling(link.group(1));
-                if (!Files.exists(target)
-                        || (link.group(2) != null && !anchors(target).contains(link.group(2)))) {
+                if (!exists(target, link.group(2))) {
                     broken.add(page + ": " + link.group());
                 }
             }
         }
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void shouldCiteOnlyPagesThatExist() throws IOException {
+        final List<String> broken = new ArrayList<>();
+        for (String file : tree.files()) {
+            for (MatchResult page :
+                    CITED_PAGE.matcher(tree.text(file)).results().toList()) {
+                if (!exists(tree.path(page.group(1)), page.group(2))) {
+                    broken.add(file + ": " + page.group());
+                }
+            }
+        }
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void shouldListEveryPageInTheIndex() {
+        assertThat(tree.files(path -> path.matches(MANUAL + "(?!decisions/).+/.+\\.md")))
+                .isNotEmpty()
+                .allMatch(
+                        page -> tree.text(MANUAL + "README.md").contains("(" + page.substring(MANUAL.length()) + ")"));
+    }
+
+    private static boolean exists(Path page, @Nullable String anchor) throws IOException {
+        return Files.exists(page) && (anchor == null || anchors(page).contains(anchor));
     }
 
     /** As GitHub derives them from headings. */

@@ -118,7 +118,7 @@ final class ModulesTest {
 
     @Test
     void shouldAppearInTheDiagramAboveTheirDependencies() throws IOException {
-        final List<List<String>> rows = Files.readAllLines(ROOT.resolve("ops/docs/architecture.md")).stream()
+        final List<List<String>> rows = Files.readAllLines(ROOT.resolve("ops/docs/concepts/architecture.md")).stream()
                 .dropWhile(line -> !line.startsWith("Each module depends only on"))
                 .skip(2)
                 .takeWhile(line -> !line.isBlank())
@@ -140,7 +140,7 @@ final class ModulesTest {
 
     @Test
     void shouldStandInTheArchitecture() throws IOException {
-        assertThat(Files.readString(ROOT.resolve("ops/docs/architecture.md")))
+        assertThat(Files.readString(ROOT.resolve("ops/docs/concepts/architecture.md")))
                 .contains(modules().stream()
                         .map(module -> "\n| `" + module + "` |")
                         .toList());

@@ -46,7 +46,7 @@ final class VenueNamesTest {
         }
 
         assertThat(found)
-                .as("use VenueRegistry or an adapter: ops/docs/add-a-venue.md")
+                .as("use VenueRegistry or an adapter: ops/docs/development/add-a-venue.md")
                 .isEmpty();
     }
 

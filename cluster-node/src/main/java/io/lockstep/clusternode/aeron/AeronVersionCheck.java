@@ -28,7 +28,7 @@ public final class AeronVersionCheck {
             if (!version.equals(SUPPORTED)) {
                 throw new IOException(
                         "Aeron " + version + " is on the class path, but the election guards require Aeron " + SUPPORTED
-                                + ". Restore the libraries of this build, or follow ops/docs/aeron.md to upgrade");
+                                + ". Restore the libraries of this build, or follow ops/docs/development/aeron.md to upgrade");
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.Random;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
-/** The guards that close gaps in Aeron's leader election. {@code ops/docs/aeron.md} describes each sequence. */
+/** The guards that close gaps in Aeron's leader election. {@code ops/docs/development/aeron.md} describes each sequence. */
 public final class ElectionGuards {
     private final ElectionPhase phase = new ElectionPhase();
     private final OldTails oldTails;

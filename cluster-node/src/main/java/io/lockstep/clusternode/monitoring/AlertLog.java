@@ -139,7 +139,7 @@ public final class AlertLog implements OutputSink {
     private static String runbook(String cause) {
         final boolean isRecovery =
                 cause.equals(StateCause.LOG_LOSS.name()) || cause.equals(StateCause.SEND_JOURNAL_LOSS.name());
-        return isRecovery ? "See ops/docs/backup.md#resume-trading" : RUNBOOK;
+        return isRecovery ? "See ops/docs/operations/backup.md#resume-trading" : RUNBOOK;
     }
 
     private void reviewPrices(EngineState current) {

@@ -33,7 +33,7 @@ public final class LogLossGuard {
     public void arm(LogEndMarkers newMarks, String reason) {
         marks = newMarks;
         LOG.warn(
-                "the log may have lost its end, because {}. If this member becomes leader before it has caught up with another, the cell halts. See ops/docs/backup.md",
+                "the log may have lost its end, because {}. If this member becomes leader before it has caught up with another, the cell halts. See ops/docs/operations/backup.md",
                 reason);
     }
 
@@ -61,7 +61,7 @@ public final class LogLossGuard {
         } else if (!hasTimedOut && timeNs - leadingSinceNs > OLDER_BUILD_TIMEOUT_NS) {
             hasTimedOut = true;
             LOG.error(
-                    "cannot halt the cell for the loss of its log's end: a member is down or runs an older build. Run ./lockstep command kill, and see ops/docs/backup.md");
+                    "cannot halt the cell for the loss of its log's end: a member is down or runs an older build. Run ./lockstep command kill, and see ops/docs/operations/backup.md");
         }
     }
 

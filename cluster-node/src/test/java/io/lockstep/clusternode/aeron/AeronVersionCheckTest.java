@@ -15,6 +15,6 @@ final class AeronVersionCheckTest {
     @Test
     void shouldRejectOneLibraryOfAnotherVersion() {
         assertThatThrownBy(() -> AeronVersionCheck.requireSupported(List.of(AeronVersionCheck.SUPPORTED, "1.51.1")))
-                .hasMessageContainingAll("Aeron 1.51.1", "ops/docs/aeron.md");
+                .hasMessageContainingAll("Aeron 1.51.1", "ops/docs/development/aeron.md");
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All exchanges that Lockstep trades at; see {@code ops/docs/add-a-venue.md}.
+ * All exchanges that Lockstep trades at; see {@code ops/docs/development/add-a-venue.md}.
  *
  * <p>The engine and each message schema have their own enum {@code Venue}, with the same constants. The methods here accept any
  * of them.

@@ -47,7 +47,7 @@ final class SingleSignOnTest {
     }
 
     private void start(String... overrides) throws IOException, InterruptedException {
-        final String manual = Files.readString(ApiSchemas.FILE.resolveSibling("identity.md"));
+        final String manual = Files.readString(ApiSchemas.FILE.resolveSibling("operations/identity.md"));
         final Path file = Files.writeString(directory.resolve("edge.conf"), manual.split("```hocon|```", -1)[1]);
         final List<String> settings = new ArrayList<>(List.of(
                 "public-url=", "oidc.issuer=" + provider.issuer(), "oidc.client-secret=" + ProviderStandIn.SECRET));

@@ -64,7 +64,7 @@ final class LostOrders implements OrderHistory {
             // again.
             reports.onLeaseLost();
             LOG.warn(
-                    "the venue has order {}, but the log has none above {}: the log has lost its end, or another cell uses this cell number. See ops/docs/backup.md",
+                    "the venue has order {}, but the log has none above {}: the log has lost its end, or another cell uses this cell number. See ops/docs/operations/backup.md",
                     id,
                     highestIssuedId);
         }

@@ -89,7 +89,7 @@ final class Takeover {
             if (wasRateLimited) {
                 LOG.warn(
                         "could not reconcile an account's {} shards within the venue's rate limit; retrying. If this repeats,"
-                                + " trade fewer shards from this IP address (ops/docs/capacity.md#venue-rate-limits)",
+                                + " trade fewer shards from this IP address (ops/docs/operations/capacity.md#venue-rate-limits)",
                         shards.size());
                 beginRound(nowNs);
             } else {

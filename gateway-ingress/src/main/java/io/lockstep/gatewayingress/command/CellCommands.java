@@ -145,7 +145,7 @@ final class CellCommands {
         @Parameters(
                 index = "1",
                 paramLabel = "VALUE",
-                description = "The new size. Defaults and maximums: ops/docs/reference.md.")
+                description = "The new size. Defaults and maximums: ops/docs/reference/reference.md.")
         String value;
 
         @Override
@@ -158,7 +158,7 @@ final class CellCommands {
             name = "upgrade",
             description = {
                 "Raises the behaviour level, which enables the engine changes of a newer build.",
-                "Until then, a cell created by an older build keeps that build's behaviour. The level cannot be lowered. The levels are listed in ops/docs/reference.md."
+                "Until then, a cell created by an older build keeps that build's behaviour. The level cannot be lowered. The levels are listed in ops/docs/reference/reference.md."
             })
     static final class Upgrade extends Subcommand {
         @Parameters(

@@ -73,7 +73,7 @@ final class RiskCommands {
             name = "limit",
             description =
                     "Sets a risk limit of everything, an account, a strategy or a shard. Loosening one needs four-eyes"
-                            + " approval. A limit that cannot be evaluated is rejected. See ops/docs/risk.md.")
+                            + " approval. A limit that cannot be evaluated is rejected. See ops/docs/trading/risk.md.")
     static final class OneLimit extends Subcommand.Binding {
         @Parameters(
                 index = "0",

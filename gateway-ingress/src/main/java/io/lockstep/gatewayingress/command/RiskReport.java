@@ -111,7 +111,8 @@ final class RiskReport {
             case DIFFERENCE -> "resolve the ledger difference (ops/runbooks/ledger-difference.md), then ";
             case DAILY_LOSS -> "raise DAILY_LOSS_UNITS or wait until midnight UTC, then ";
             case DRAWDOWN -> "raise DRAWDOWN_UNITS, then ";
-            case LOG_LOSS, SEND_JOURNAL_LOSS -> "review the recovery (ops/docs/backup.md#resume-trading), then ";
+            case LOG_LOSS, SEND_JOURNAL_LOSS ->
+                "review the recovery (ops/docs/operations/backup.md#resume-trading), then ";
             case GATE_CLOSED -> "read the gateway's log and restart it, then ";
             default -> "";
         };

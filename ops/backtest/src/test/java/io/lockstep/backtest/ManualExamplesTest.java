@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The Java code of strategy.md compiles, passes the jar check, and trades. */
 final class ManualExamplesTest {
     private static final Path PAGE =
-            Path.of(System.getProperty("lockstep.root", "../.."), "ops", "docs", "strategy.md");
+            Path.of(System.getProperty("lockstep.root", "../.."), "ops", "docs", "strategies/strategy.md");
     private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern CLASS = Pattern.compile("public final class (\\w+)");
     private static final String IMPORTS =

@@ -33,8 +33,8 @@ final class WorkerBacktestTest {
     }
 
     private static String block(String language) throws IOException {
-        final String text =
-                Files.readString(Path.of(System.getProperty("lockstep.root", "."), "ops", "docs", "python-models.md"));
+        final String text = Files.readString(
+                Path.of(System.getProperty("lockstep.root", "."), "ops", "docs", "strategies/python-models.md"));
         return text.split("```" + language + "\n", -1)[1].split("```", -1)[0];
     }
 

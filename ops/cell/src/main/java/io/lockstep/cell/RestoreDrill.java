@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import picocli.CommandLine;
 
-/** Destroys parts of a trading cell, and restores them as ops/docs/backup.md describes. Each step returns its violations. */
+/** Destroys parts of a trading cell, and restores them as ops/docs/operations/backup.md describes. Each step returns its violations. */
 public final class RestoreDrill {
     private static final int LOST_ORDERS = 30;
 

@@ -59,13 +59,13 @@ final class AlertRulesTest {
     @Test
     void shouldUseOnlyDocumentedMetrics() throws IOException {
         final String manual = read(
-                "docs/monitoring.md",
-                "docs/connect.md",
-                "docs/backup.md",
-                "docs/disaster-recovery.md",
-                "docs/firm-risk.md",
-                "docs/notifications.md",
-                "docs/supervisor.md");
+                "docs/operations/monitoring.md",
+                "docs/integrations/connect.md",
+                "docs/operations/backup.md",
+                "docs/operations/disaster-recovery.md",
+                "docs/operations/firm-risk.md",
+                "docs/integrations/notifications.md",
+                "docs/strategies/supervisor.md");
 
         assertThat(find("(?<!:)(lockstep_(?!aeron_)\\w+)", rules))
                 .isNotEmpty()

@@ -79,11 +79,11 @@ final class GettingStartedTest {
             shell.run(command, 0);
         }
         shell.run("./lockstep strategy new rotation --template rotation && ./lockstep strategy build rotation", 0);
-        for (final String command : ManualShell.commands("demo.md")) {
+        for (final String command : ManualShell.commands("start/demo.md")) {
             runDemoCommand(command);
         }
         Files.copy(home.resolve("data/rotation/cell.conf"), home.resolve("my-cell.conf"));
-        for (final String command : ManualShell.commands("deploy.md")) {
+        for (final String command : ManualShell.commands("strategies/deploy.md")) {
             deploy(command + " --config data/rotation/operator.conf --offline");
         }
         Files.writeString(home.resolve("my-cell.conf"), ADDED_STRATEGY, StandardOpenOption.APPEND);
@@ -95,14 +95,14 @@ final class GettingStartedTest {
         }
         stopDemo();
         prepareBacktests();
-        for (final String command : ManualShell.commands("backtest.md")) {
+        for (final String command : ManualShell.commands("research/backtest.md")) {
             runBacktestCommand(command);
         }
         assertThat(home.resolve("result")).isNotEmptyDirectory();
     }
 
     private static List<String> strategyCommands(boolean needsCell) throws IOException {
-        return ManualShell.commands("strategy.md").stream()
+        return ManualShell.commands("strategies/strategy.md").stream()
                 .filter(command -> command.matches(".* (strategy deploy|command) .*") == needsCell)
                 .toList();
     }

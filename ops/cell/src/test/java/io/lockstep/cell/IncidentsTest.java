@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs each block of incidents.md as it stands there, and looks for what the page says that it prints. */
 @Tag("slow")
 final class IncidentsTest {
-    private static final Path PAGE = Path.of(System.getProperty("lockstep.root", "../.."), "ops/docs/incidents.md");
+    private static final Path PAGE =
+            Path.of(System.getProperty("lockstep.root", "../.."), "ops/docs/trading/incidents.md");
     private static final Map<String, String> PROGRAMS = Map.of(
             "demo", DemoMain.class.getName(),
             "archive", ArchiveMain.class.getName(),

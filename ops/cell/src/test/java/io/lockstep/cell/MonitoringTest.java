@@ -107,7 +107,7 @@ final class MonitoringTest extends CellOperator {
     void shouldDocumentExactlyTheMetricsThatExist() throws IOException {
         final String exported = page("node", "/metrics") + page("gateway", "/metrics") + page("feed", "/metrics");
 
-        assertThat(names(DOCUMENTED, Files.readString(Path.of("../docs/monitoring.md"))))
+        assertThat(names(DOCUMENTED, Files.readString(Path.of("../docs/operations/monitoring.md"))))
                 .containsExactlyInAnyOrderElementsOf(names(FAMILY, exported));
     }
 

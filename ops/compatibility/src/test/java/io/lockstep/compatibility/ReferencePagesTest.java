@@ -47,10 +47,10 @@ final class ReferencePagesTest {
     void shouldListEveryCommandAsItsHelpDoes() throws IOException {
         page.append("# Commands\n\nGenerated from `--help` by `ReferencePagesTest`. Do not edit it. ")
                 .append(
-                        "[Testing](testing.md) and [installing](install.md) describe `test`, `fuzz`, `build` and `package`.\n");
+                        "[Testing](../development/testing.md) and [installing](../start/install.md) describe `test`, `fuzz`, `build` and `package`.\n");
         usage(LockstepMain.tree().getCommandSpec());
         LauncherCommands.programs().forEach((name, spec) -> command("##", name, spec));
-        check("commands.md");
+        check("reference/commands.md");
     }
 
     @Test
@@ -59,17 +59,17 @@ final class ReferencePagesTest {
                 .append("Override a setting with `--config FILE` or `--set NAME=VALUE`.\n")
                 .append("A setting without a text is covered by the text above it. ")
                 .append(
-                        "Instruments, shards, limits and strategies are described in [cell.conf](../config/cell.conf).\n");
+                        "Instruments, shards, limits and strategies are described in [cell.conf](../../config/cell.conf).\n");
         for (final String name : SETTINGS) {
             final String file = name + ".conf";
             final ConfigObject root = ConfigFactory.parseFile(
                             OPS.resolve("config").resolve(file).toFile())
                     .root();
-            page.append("\n## [%s](../config/%s)\n\n| setting | default | meaning |\n|---|---|---|\n"
+            page.append("\n## [%s](../../config/%s)\n\n| setting | default | meaning |\n|---|---|---|\n"
                     .formatted(file, file));
             settings(file, "", root.get(name) instanceof ConfigObject own ? own : root);
         }
-        check("settings.md");
+        check("reference/settings.md");
     }
 
     private void command(String heading, String name, CommandSpec spec) {

@@ -58,7 +58,9 @@ final class ReleasedList {
             }
         }
         assertThat(broken)
-                .as("%s: what was released goes on working, under its old name too (ops/docs/compatibility.md)", file)
+                .as(
+                        "%s: what was released goes on working, under its old name too (ops/docs/reference/compatibility.md)",
+                        file)
                 .isEmpty();
         if (Boolean.getBoolean("rewrite")) {
             add(today);

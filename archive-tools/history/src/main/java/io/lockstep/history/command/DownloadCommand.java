@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
                 "Only periods that the cache lacks are requested, so the same command resumes or updates a download.",
         footer = {
             "",
-            "Examples and limits: ops/docs/history.md. Settings: ops/config/history.conf.",
+            "Examples and limits: ops/docs/research/history.md. Settings: ops/config/history.conf.",
             "",
             "Exit codes: 0 complete, 1 a period is missing, 2 invalid options or the cache cannot be written."
         })

@@ -17,7 +17,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {CheckCommand.class, ConvertCommand.class},
         modelTransformer = DataMain.AddCommands.class,
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Downloads and the cache: ops/docs/history.md. File formats: ops/docs/market-files.md."})
+        footer = {
+            "",
+            "Downloads and the cache: ops/docs/research/history.md. File formats: ops/docs/research/market-files.md."
+        })
 public final class DataMain {
     /** Adds the subcommands of other modules. */
     static final class AddCommands implements CommandLine.IModelTransformer {

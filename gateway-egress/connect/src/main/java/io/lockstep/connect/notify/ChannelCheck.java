@@ -73,7 +73,7 @@ final class ChannelCheck implements Callable<Integer> {
             final NotifySettings settings = NotifySettings.of(config, Secrets.of(config));
             if (settings == null) {
                 throw new IllegalArgumentException("no channel is enabled: set notify.email.to, notify.slack.url or"
-                        + " another recipient (see ops/docs/notifications.md)");
+                        + " another recipient (see ops/docs/integrations/notifications.md)");
             }
             final List<Destination> selected = select(settings);
             return () -> print(test(settings, selected));

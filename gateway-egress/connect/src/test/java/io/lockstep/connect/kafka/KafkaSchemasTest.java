@@ -116,7 +116,7 @@ final class KafkaSchemasTest {
         assertThat(Files.readString(file))
                 .as("out of date: run this test with -Drewrite=true")
                 .isEqualTo(generated);
-        assertThat(Files.readString(DOCS.resolve("kafka.md"))).contains(topics().keySet());
+        assertThat(Files.readString(DOCS.resolve("integrations/kafka.md"))).contains(topics().keySet());
     }
 
     @Test

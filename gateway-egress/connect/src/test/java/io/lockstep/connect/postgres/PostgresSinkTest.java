@@ -138,7 +138,7 @@ final class PostgresSinkTest {
         assertThat(query("SELECT state, ended_at IS NULL FROM strategy_runs ORDER BY started_at"))
                 .containsExactly("FAULTED f", "PAUSED t");
 
-        final Path manual = Path.of(System.getProperty("lockstep.root"), "ops/docs/postgres.md");
+        final Path manual = Path.of(System.getProperty("lockstep.root"), "ops/docs/integrations/postgres.md");
         final List<String> examples = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(manual))
                 .results()

@@ -8,7 +8,7 @@ import io.lockstep.gatewayegress.venue.contract.VenueContract;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A third exchange, written from {@code ops/docs/add-a-venue.md}. It shares no code with the adapters of Binance and OKX. */
+/** A third exchange, written from {@code ops/docs/development/add-a-venue.md}. It shares no code with the adapters of Binance and OKX. */
 final class AcmeContractTest extends VenueContract {
     /** A test cannot add a constant to the message schema, so Acme borrows that of another spot market. */
     private static final Venue MARKET = Venue.OKX_SPOT;

@@ -148,7 +148,7 @@ final class TableMarket implements PastMarket {
         }
         if (sample.hasCandles()) {
             notes.add(
-                    "fills on candles follow an assumed price path, adverse extreme first: see ops/docs/backtest-model.md");
+                    "fills on candles follow an assumed price path, adverse extreme first: see ops/docs/research/backtest-model.md");
         } else if (!sample.hasQuotes() && !sample.hasDepth()) {
             notes.add("bid and ask of " + source.symbol() + " are estimated from trades");
         }

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules of ops/docs/backtest-model.md, by example. */
+/** The rules of ops/docs/research/backtest-model.md, by example. */
 @Tag("slow")
 final class CandleModelTest {
     private static final String FLAT = "100 100 100 100";

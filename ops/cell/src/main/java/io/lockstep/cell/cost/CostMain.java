@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Exit codes: 0 within the budget or without one, 1 a category is over budget, 2 invalid profile or prices.",
-            "Assumptions and omissions: ops/docs/aws.md"
+            "Assumptions and omissions: ops/docs/operations/aws.md"
         })
 public final class CostMain implements Callable<Integer> {
     @Parameters(

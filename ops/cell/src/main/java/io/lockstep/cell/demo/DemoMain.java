@@ -83,7 +83,7 @@ public final class DemoMain implements Callable<Integer> {
     @Option(
             names = "--strategy-jar",
             paramLabel = "FILE",
-            description = "Run only the strategies of this jar: ops/docs/strategy.md.")
+            description = "Run only the strategies of this jar: ops/docs/strategies/strategy.md.")
     private @Nullable Path strategyJar;
 
     @Option(

@@ -38,7 +38,7 @@ record DemoPython(@Nullable Bot bot, @Nullable Path worker) {
         @Option(
                 names = "--bot",
                 paramLabel = "FILE.py",
-                description = "Run only this Python bot: ops/docs/python-live.md.")
+                description = "Run only this Python bot: ops/docs/strategies/python-live.md.")
         private @Nullable Path bot;
 
         @Option(

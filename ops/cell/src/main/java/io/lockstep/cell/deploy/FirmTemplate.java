@@ -39,7 +39,7 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
             sections.append(cell(cell.getKey(), cell.getValue(), index++).indent(2));
         }
         return """
-                # This file describes all cells of the firm, and is the same on every machine: ops/docs/several-cells.md.
+                # This file describes all cells of the firm, and is the same on every machine: ops/docs/operations/several-cells.md.
                 deployment {
                   name = %s
                   # Members on empty data directories may create their cell until this time, and refuse to start afterwards.
@@ -50,7 +50,7 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
                   zookeeper = %s
                 }
 
-                # Limits across all cells, in USDT: ops/docs/firm-risk.md.
+                # Limits across all cells, in USDT: ops/docs/operations/firm-risk.md.
                 risk.limits {
                   assets { BTC = 5000, ETH = 5000 }
                   venues { %s = 8000 }

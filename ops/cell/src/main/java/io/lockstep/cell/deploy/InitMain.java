@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "  ./lockstep init --cells majors,alts",
             "",
             "Exit codes: 0 created, 2 invalid options, or the files exist or cannot be written.",
-            "More: ops/docs/deployment.md"
+            "More: ops/docs/operations/deployment.md"
         })
 @SuppressWarnings("NullAway.Init")
 public final class InitMain implements Callable<Integer> {
@@ -211,7 +211,7 @@ public final class InitMain implements Callable<Integer> {
                   zookeeper = %s
                 }
 
-                # Any other setting goes into its process's section: ops/docs/settings.md.
+                # Any other setting goes into its process's section: ops/docs/reference/settings.md.
                 # node.durability = forced
 
                 %s""".formatted(

@@ -51,7 +51,7 @@ final class CostMainTest {
         final JsonNode total =
                 new ObjectMapper().readTree(cost(0, profile, "--json")).get("total");
 
-        assertThat(Files.readString(Path.of("../docs/aws.md")))
+        assertThat(Files.readString(Path.of("../docs/operations/aws.md")))
                 .containsPattern("\\| " + profile + " \\|.* "
                         + total.get("daily").decimalValue().setScale(2) + " \\|");
     }

@@ -111,7 +111,7 @@ final class Dashboard {
     void look(String name) throws IOException {
         if (Boolean.getBoolean("rewrite")) {
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2)); // until charts are drawn
-            page.screenshot(ROOT.resolve("ops/docs/dashboard-" + name + ".webp"));
+            page.screenshot(ROOT.resolve("ops/docs/images/dashboard-" + name + ".webp"));
         }
         if (!Files.exists(AXE)) {
             assertThat(System.getenv("CI")).as("check-web fetches axe-core").isNull();

@@ -34,8 +34,8 @@ import picocli.CommandLine;
 /** Runs the examples of the manual in the demo. The scenarios bot and worker of {@code lockstep chaos} add the faults. */
 @Tag("slow")
 final class PythonDemoTest {
-    private static final String BOTS = "python-live.md";
-    private static final String MODELS = "python-models.md";
+    private static final String BOTS = "strategies/python-live.md";
+    private static final String MODELS = "strategies/python-models.md";
 
     @TempDir
     Path folder;

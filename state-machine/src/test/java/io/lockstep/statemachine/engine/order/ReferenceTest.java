@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code ops/docs/reference.md} is written from the engine's own tables, so that it cannot be wrong. Run with
+ * {@code ops/docs/reference/reference.md} is written from the engine's own tables, so that it cannot be wrong. Run with
  * {@code -Drewrite=true} to accept a change, and read the difference.
  */
 final class ReferenceTest {
-    private static final Path REFERENCE = Path.of("../ops/docs/reference.md");
+    private static final Path REFERENCE = Path.of("../ops/docs/reference/reference.md");
     private static final List<OrderState> OF_ATTEMPTS = Arrays.stream(OrderState.values())
             .filter(state -> state != OrderState.WAITING)
             .toList();

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes: 0 stopped on request (143 or 130 by a signal), or with --systemd the services were started; 1 they"
                     + " could not be started; 2 invalid options or settings, or a failed check.",
-            "More: ops/docs/deployment.md"
+            "More: ops/docs/operations/deployment.md"
         })
 public final class UpMain extends DeploymentCommand {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
