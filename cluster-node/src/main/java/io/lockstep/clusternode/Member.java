@@ -76,7 +76,8 @@ public final class Member implements AutoCloseable {
                 counters,
                 reporter,
                 free,
-                new Retention(config, node.data(), node::connectToArchive));
+                new Retention(config, node.data(), node::connectToArchive),
+                stopped::countDown);
         node.peers().reportSnapshot(this::snapshotPosition);
         leftBehind = new LogGapDetector(config, node.data(), counters::takesPart, stopped::countDown);
         statusServer = new StatusServer(

@@ -159,7 +159,8 @@ public final class Node implements AutoCloseable {
                     data.archive(),
                     data.forcedLog(),
                     counters.reader(),
-                    config.durability() == NodeConfig.Durability.FORCED ? 0 : config.syncIntervalNs());
+                    config.durability() == NodeConfig.Durability.FORCED ? 0 : config.syncIntervalNs(),
+                    errors);
             deadLeader = guards.startDetector(config);
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietCloseAll(opened);

@@ -129,7 +129,7 @@ public final class Principals {
             lines.add(lineWithNewSecret(name, roleOf(name)));
         }
         SecretFiles.createPrivate(file);
-        Files.write(file, lines);
+        DurableFiles.forceCreated(Files.write(file, lines));
     }
 
     static String lineWithNewSecret(String name, Role role) {

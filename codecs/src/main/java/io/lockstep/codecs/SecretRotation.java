@@ -38,6 +38,6 @@ public final class SecretRotation {
         final Path next = target.resolveSibling(target.getFileName() + ".new");
         Files.copy(target, next, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
         Files.write(next, lines);
-        Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.move(next, target);
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.clusternode.access;
 
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.strategies.StrategyFolder;
@@ -8,8 +9,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -57,14 +56,7 @@ public final class CodeStore {
     private synchronized byte[] storePackage(byte[] zip, String sender) throws IOException {
         final String digest = MemberFiles.digest(zip);
         try {
-            final Path part = Files.createDirectories(packages).resolve("upload.part");
-            Files.write(
-                    part,
-                    zip,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
-            Files.move(part, packages.resolve(digest + ".zip"), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(packages.resolve(digest + ".zip"), zip);
         } catch (IOException e) {
             throw new IOException("cannot store the package in " + packages + ": " + e, e);
         }

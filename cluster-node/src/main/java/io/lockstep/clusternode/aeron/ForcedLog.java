@@ -1,12 +1,11 @@
 package io.lockstep.clusternode.aeron;
 
+import io.lockstep.codecs.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,23 +44,13 @@ public final class ForcedLog {
         }
         for (Map.Entry<Long, Path> full :
                 log.segments().headMap(growing, false).tailMap(forced, true).entrySet()) {
-            force(full.getValue());
+            DurableFiles.force(full.getValue());
         }
         write(file, log.id() + " " + growing);
     }
 
     /** A line that is there as a whole, or the one that was there before, also with a full disk. */
     public static void write(Path file, String line) throws IOException {
-        final Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(next, line + "\n");
-        force(next);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    /** What was written to a file, or which files a directory has, is on the disk when this returns. */
-    public static void force(Path written) throws IOException {
-        try (FileChannel channel = FileChannel.open(written, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DurableFiles.replace(file, (line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

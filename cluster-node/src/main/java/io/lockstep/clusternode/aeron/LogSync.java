@@ -1,12 +1,13 @@
 package io.lockstep.clusternode.aeron;
 
 import io.aeron.archive.status.RecordingPos;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.process.ErrorLines;
 import io.prometheus.client.Collector;
 import io.prometheus.client.GaugeMetricFamily;
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.io.SyncFailedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.status.CountersReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +34,7 @@ public final class LogSync extends Collector implements AutoCloseable {
     private final ForcedLog forcedLog;
     private final CountersReader counters;
     private final long intervalNs;
+    private final ErrorHandler onFatalError;
     private final ErrorLines errors = new ErrorLines(line -> LOG.warn("cannot fsync the log: {}", line));
     private final Thread thread = Thread.ofPlatform().daemon().name("log-sync").unstarted(this::run);
 
@@ -44,7 +48,9 @@ public final class LogSync extends Collector implements AutoCloseable {
     private record Pass(long startedNs, Map<Long, Long> positions) {}
 
     /** @param intervalNs between the starts of two passes; 0 disables them */
-    public LogSync(File archive, ForcedLog forcedLog, CountersReader counters, long intervalNs) {
+    public LogSync(
+            File archive, ForcedLog forcedLog, CountersReader counters, long intervalNs, ErrorHandler onFatalError) {
+        this.onFatalError = onFatalError;
         this.archive = archive;
         this.forcedLog = forcedLog;
         this.counters = counters;
@@ -55,15 +61,25 @@ public final class LogSync extends Collector implements AutoCloseable {
     }
 
     private void run() {
-        while (running) {
-            final long nextNs = System.nanoTime() + intervalNs;
+        try {
+            while (running) {
+                final long nextNs = System.nanoTime() + intervalNs;
+                sync();
+                LockSupport.parkNanos(nextNs - System.nanoTime());
+            }
             sync();
-            LockSupport.parkNanos(nextNs - System.nanoTime());
+        } catch (SyncFailedException e) {
+            onFatalError.onError(new AgentTerminationException(failure(e), e));
         }
-        sync();
     }
 
-    private void sync() {
+    /** Why the member stops, with the remedy. */
+    public static String failure(SyncFailedException error) {
+        return error.getMessage()
+                + ". The member stops, because the disk may have lost writes: see ops/runbooks/damaged-log.md";
+    }
+
+    private void sync() throws SyncFailedException {
         final Pass pass = new Pass(System.nanoTime(), recordedPositions());
         try {
             for (long id : lastPass.positions.keySet()) {
@@ -81,6 +97,8 @@ public final class LogSync extends Collector implements AutoCloseable {
             lastPass = pass;
         } catch (NoSuchFileException e) {
             firstDirtySegment.clear(); // truncated or purged meanwhile: the next pass lists the segments again
+        } catch (SyncFailedException e) {
+            throw e;
         } catch (IOException | RuntimeException e) {
             errors.onError(e);
         }
@@ -111,9 +129,7 @@ public final class LogSync extends Collector implements AutoCloseable {
             final Path segment = Recording.segment(archive, id, start);
             final long next = start + Files.size(segment);
             final boolean isFull = next > start && Files.exists(Recording.segment(archive, id, next));
-            try (FileChannel channel = FileChannel.open(segment)) {
-                channel.force(false);
-            }
+            DurableFiles.forceData(segment);
             if (!isFull) {
                 break;
             }
@@ -121,7 +137,7 @@ public final class LogSync extends Collector implements AutoCloseable {
             hasNewFile = true;
         }
         if (hasNewFile) {
-            ForcedLog.force(archive.toPath());
+            DurableFiles.force(archive.toPath());
         }
         firstDirtySegment.put(id, start);
     }

@@ -1,11 +1,11 @@
 package io.lockstep.clusternode.aeron;
 
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.codecs.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.agrona.IoUtil;
 
@@ -37,12 +37,7 @@ final class LostTerms {
             }
         }
         final Path written = next.resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
-        ForcedLog.force(written);
-        Files.move(
-                written,
-                cluster.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
-                StandardCopyOption.ATOMIC_MOVE);
-        ForcedLog.force(cluster.toPath());
+        DurableFiles.move(written, cluster.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
         IoUtil.delete(next.toFile(), true);
     }
 

@@ -2,13 +2,13 @@ package io.lockstep.clusternode.backup;
 
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.aeron.AfterPowerCut;
-import io.lockstep.clusternode.aeron.ForcedLog;
 import io.lockstep.clusternode.config.MemberAddresses;
 import io.lockstep.clusternode.maintenance.Retention;
 import io.lockstep.clusternode.maintenance.Snapshots;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.DataSwap;
 import io.lockstep.clusternode.storage.LogEndMarkers;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.StatusServer;
 import io.lockstep.process.status.BackupStatus;
@@ -80,7 +80,7 @@ public final class Backup implements AutoCloseable {
         }
         if (DataSwap.content(data.path()).isEmpty()) {
             Files.createFile(unfinished);
-            ForcedLog.force(data.path());
+            DurableFiles.force(data.path());
             return false;
         }
         data.checkWhole();
@@ -99,7 +99,7 @@ public final class Backup implements AutoCloseable {
     public void attend() throws IOException {
         watch.mustGoOn();
         if (watch.isWhole() && Files.deleteIfExists(unfinished)) {
-            ForcedLog.force(data.path());
+            DurableFiles.force(data.path());
         }
         say();
         if (watch.isWhole() && snapshotPosition() != tidiedAt) {

@@ -2,17 +2,16 @@ package io.lockstep.clusternode.backup;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
-import io.lockstep.clusternode.aeron.ForcedLog;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.DataSwap;
 import io.lockstep.clusternode.storage.LogEndMarkers;
+import io.lockstep.codecs.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -62,8 +61,7 @@ public final class MemberCopy {
                 if (isCopied(from, next, free.applyAsLong(next))) {
                     new LogEndMarkers(next).markAsBackup();
                     force(next);
-                    Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
-                    ForcedLog.force(parent);
+                    DurableFiles.move(next, target);
                     return;
                 }
             } finally {
@@ -141,7 +139,7 @@ public final class MemberCopy {
     private static void force(Path copy) throws IOException {
         try (Stream<Path> all = Files.walk(copy)) {
             for (Path file : all.toList()) {
-                ForcedLog.force(file);
+                DurableFiles.force(file);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.lockstep.clusternode.maintenance;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.lockstep.clusternode.aeron.ForcedLog;
 import io.lockstep.clusternode.storage.LockedFile;
+import io.lockstep.codecs.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,7 +12,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -88,8 +88,7 @@ public final class ColdStorage {
                 Files.deleteIfExists(next);
                 sum = null;
             } else {
-                Files.move(next, copy, StandardCopyOption.ATOMIC_MOVE);
-                ForcedLog.force(directory);
+                DurableFiles.move(next, copy);
             }
             list(copy, sum, index.channel());
         }
@@ -102,7 +101,7 @@ public final class ColdStorage {
                 OutputStream out = Files.newOutputStream(next)) {
             in.transferTo(out);
         }
-        ForcedLog.force(next);
+        DurableFiles.force(next);
         final String sum = text(written);
         if (!sum.equals(sum(next))) {
             throw new IOException(next + " does not match its checksum: the disk may be faulty");

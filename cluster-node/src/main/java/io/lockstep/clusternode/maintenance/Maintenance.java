@@ -6,15 +6,17 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.NodeState;
-import io.lockstep.clusternode.aeron.ForcedLog;
+import io.lockstep.clusternode.aeron.LogSync;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.monitoring.NodeCounters;
 import io.lockstep.clusternode.service.HashReporter;
 import io.lockstep.clusternode.storage.DataDirectory;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.IOException;
+import java.io.SyncFailedException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -47,6 +49,7 @@ public final class Maintenance implements AutoCloseable {
     private final int retainedSnapshots;
     private final ReaderPositions readers;
     private final Thread thread;
+    private final Runnable stopMember;
 
     /** Lets old log go. The place for it may not answer for hours: meanwhile the member must know how full its disk is. */
     private final ExecutorService tidying = Executors.newSingleThreadExecutor(work -> daemon("retention", work));
@@ -68,7 +71,9 @@ public final class Maintenance implements AutoCloseable {
             NodeCounters counters,
             HashReporter reporter,
             FreeSpace free,
-            Retention retention) {
+            Retention retention,
+            Runnable stopMember) {
+        this.stopMember = stopMember;
         this.reporter = reporter;
         this.retention = retention;
         disk = new DiskMonitor(free, config.upkeep());
@@ -125,6 +130,10 @@ public final class Maintenance implements AutoCloseable {
             if (running) {
                 step.take();
             }
+        } catch (SyncFailedException e) {
+            LOG.error("{}", LogSync.failure(e));
+            running = false;
+            stopMember.run();
         } catch (IOException | RuntimeException e) {
             warn(e.toString());
         }
@@ -164,6 +173,8 @@ public final class Maintenance implements AutoCloseable {
             if (retention.tidy(old)) {
                 tidyAtNextTurn();
             }
+        } catch (SyncFailedException e) { // of a copy in cold storage: the original is kept
+            warn(e.toString());
         } finally {
             isTidying = false;
         }
@@ -179,18 +190,18 @@ public final class Maintenance implements AutoCloseable {
         final Recording log = recordings.get(snapshots.logRecording());
         if (log != null) {
             data.forcedLog().force(log);
-            ForcedLog.force(log.segments().lastEntry().getValue());
+            DurableFiles.force(log.segments().lastEntry().getValue());
         }
         for (final long id : snapshots.recordings().toArray()) {
             final Recording recording = recordings.get(id);
             if (recording != null) {
                 for (Path segment : recording.segments().values()) {
-                    ForcedLog.force(segment);
+                    DurableFiles.force(segment);
                 }
             }
         }
-        ForcedLog.force(data.archive().toPath().resolve("archive.catalog"));
-        ForcedLog.force(data.cluster().toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
+        DurableFiles.force(data.archive().toPath().resolve("archive.catalog"));
+        DurableFiles.force(data.cluster().toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
     }
 
     private void forceLog() throws IOException {

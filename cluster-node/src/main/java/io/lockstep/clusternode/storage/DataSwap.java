@@ -1,6 +1,6 @@
 package io.lockstep.clusternode.storage;
 
-import io.lockstep.clusternode.aeron.ForcedLog;
+import io.lockstep.codecs.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,14 +52,14 @@ public final class DataSwap implements AutoCloseable {
     /** @return where the old data is, if there was any */
     public Optional<Path> carryOut() throws IOException {
         final Path mark = Files.writeString(directory.resolve(UNDER_WAY), "");
-        ForcedLog.force(directory);
+        DurableFiles.force(directory);
         final Optional<Path> kept = content(directory).isEmpty() ? Optional.empty() : Optional.of(placeToKeep());
         if (kept.isPresent()) {
             move(directory, kept.get());
         }
         move(next(), directory);
         Files.delete(mark);
-        ForcedLog.force(directory);
+        DurableFiles.force(directory);
         return kept;
     }
 
@@ -75,7 +75,7 @@ public final class DataSwap implements AutoCloseable {
         for (Path file : content(from)) {
             Files.move(file, to.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
         }
-        ForcedLog.force(to);
+        DurableFiles.force(to);
     }
 
     @Override

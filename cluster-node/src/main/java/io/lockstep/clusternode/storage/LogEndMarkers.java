@@ -2,6 +2,7 @@ package io.lockstep.clusternode.storage;
 
 import io.lockstep.clusternode.aeron.ForcedLog;
 import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.codecs.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,8 +63,8 @@ public final class LogEndMarkers {
         final Recording log = data.log();
         if (log != null) {
             data.forcedLog().force(log);
-            ForcedLog.force(log.segments().lastEntry().getValue());
-            ForcedLog.force(data.archive().toPath());
+            DurableFiles.force(log.segments().lastEntry().getValue());
+            DurableFiles.force(data.archive().toPath());
         }
         delete(UNSYNCED);
     }
@@ -86,13 +87,12 @@ public final class LogEndMarkers {
     private void write(String name, String line) throws IOException {
         if (!read(name).equals(Optional.of(line))) { // a restart must also work on a full disk
             ForcedLog.write(directory.resolve(name), line);
-            ForcedLog.force(directory);
         }
     }
 
     private void delete(String name) throws IOException {
         if (Files.deleteIfExists(directory.resolve(name))) {
-            ForcedLog.force(directory);
+            DurableFiles.force(directory);
         }
     }
 }

@@ -75,7 +75,8 @@ final class MaintenanceTest {
                     counters,
                     new HashReporter(config, state),
                     new FreeSpace(directory, 0, looks::incrementAndGet),
-                    retention)) {
+                    retention,
+                    () -> {})) {
                 assertThat(isAsked.await(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
                 final int before = looks.get();
                 final long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.process.GatewayAnnouncement;
 import io.lockstep.process.RuntimeDirectory;
 import java.io.IOException;
@@ -83,6 +84,7 @@ final class LocalGateways {
         final Path file = announcement.killDirectory().resolve(killFileName);
         Files.write(file, new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         killFiles.add(file);
+        DurableFiles.forceCreated(file);
         if (isRunning) {
             stopped.add(gateway + ": " + file);
         } else {

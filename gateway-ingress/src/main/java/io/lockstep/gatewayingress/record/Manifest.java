@@ -1,12 +1,12 @@
 package io.lockstep.gatewayingress.record;
 
+import io.lockstep.codecs.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Collection;
@@ -89,11 +89,7 @@ final class Manifest implements AutoCloseable {
                 .collect(Collectors.joining(",\n  ", "{\"files\":[\n  ", "\n]}\n"));
         final Path draft = directory.resolve(FILE_NAME + ".new");
         Files.writeString(draft, text);
-        Files.move(
-                draft,
-                directory.resolve(FILE_NAME),
-                StandardCopyOption.REPLACE_EXISTING,
-                StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.move(draft, directory.resolve(FILE_NAME));
     }
 
     private static String entry(Written written) {

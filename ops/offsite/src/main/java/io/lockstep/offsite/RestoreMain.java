@@ -1,12 +1,12 @@
 package io.lockstep.offsite;
 
 import io.lockstep.clusternode.NodeConfig;
-import io.lockstep.clusternode.aeron.ForcedLog;
 import io.lockstep.clusternode.backup.CopyVerifier;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.DataSwap;
 import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.codecs.CellIdentity;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.SettingsFile;
@@ -161,8 +161,8 @@ public final class RestoreMain implements Callable<Integer> {
             new Downloader(new Chunks(bucket)).download(manifest.filesFrom(manifest.logBegin()), swap.next());
             new LogEndMarkers(swap.next()).markAsBackup();
             CopyVerifier.check(swap.next());
-            ForcedLog.force(swap.next().resolve("archive"));
-            ForcedLog.force(swap.next().resolve("cluster"));
+            DurableFiles.force(swap.next().resolve("archive"));
+            DurableFiles.force(swap.next().resolve("cluster"));
             swap.carryOut();
         }
     }

@@ -1,5 +1,6 @@
 package io.lockstep.strategies;
 
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -7,7 +8,6 @@ import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,10 +69,10 @@ public final class KeptStrategies implements StrategyFactory {
     void keep(StrategyKind kind) {
         final Path file = file(kind.id());
         try {
-            Files.createDirectories(folder);
+            DurableFiles.createDirectories(folder);
             final Path half = folder.resolve(kind.id() + ".part");
             kind.write(half);
-            Files.move(half, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(half, file);
         } catch (IOException e) {
             throw new MissingStrategyError("the strategy " + kind.id() + " cannot be saved as " + file + ": " + e);
         }

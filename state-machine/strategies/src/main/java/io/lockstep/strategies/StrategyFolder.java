@@ -1,5 +1,6 @@
 package io.lockstep.strategies;
 
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -10,7 +11,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
@@ -89,17 +89,16 @@ public final class StrategyFolder implements StrategyFactory {
      * @throws StrategyJarException if the jar is invalid; nothing is stored then
      */
     public List<String> add(byte[] content) throws IOException {
-        final Path part = Files.createDirectories(folder).resolve("upload-" + UUID.randomUUID() + ".part");
+        final Path part = DurableFiles.createDirectories(folder).resolve("upload-" + UUID.randomUUID() + ".part");
         try {
-            Files.write(
-                    part, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.write(part, content, StandardOpenOption.CREATE_NEW);
             final List<StrategyKind> kinds = StrategyJar.read(part).kinds();
             final Path file = folder.resolve(kinds.getFirst().id() + JAR);
             if (!wanted.matches(file.getFileName())) {
                 throw new IOException(file.getFileName() + " does not match the setting strategies = " + where
                         + ": set it to a folder");
             }
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(part, file);
             return kinds.stream().map(StrategyKind::id).toList();
         } finally {
             Files.deleteIfExists(part);

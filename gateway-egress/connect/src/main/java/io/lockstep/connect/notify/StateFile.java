@@ -1,8 +1,8 @@
 package io.lockstep.connect.notify;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.events.EventJson;
-import io.lockstep.process.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ final class StateFile {
 
     synchronized void save(NotifierState state) {
         try {
-            AtomicFile.write(file, JSON.writeValueAsBytes(state));
+            DurableFiles.replacePrivate(file, JSON.writeValueAsBytes(state));
             saved = state;
             error = "";
         } catch (IOException e) {

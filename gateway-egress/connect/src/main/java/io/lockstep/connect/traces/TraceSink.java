@@ -2,6 +2,7 @@ package io.lockstep.connect.traces;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.connect.runtime.Connector;
 import io.lockstep.connect.runtime.EventSink;
 import io.lockstep.connect.runtime.EventSource;
@@ -10,7 +11,6 @@ import io.lockstep.connect.runtime.StoredCursor;
 import io.lockstep.events.EventJson;
 import io.lockstep.events.stream.EventPoller;
 import io.lockstep.events.stream.StreamStart;
-import io.lockstep.process.AtomicFile;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +102,7 @@ public final class TraceSink implements EventSink {
         saveAtNs = System.nanoTime() + SAVE_INTERVAL.toNanos();
         if (!exported.equals(saved)) {
             try {
-                AtomicFile.write(file, JSON.writeValueAsBytes(exported));
+                DurableFiles.replacePrivate(file, JSON.writeValueAsBytes(exported));
             } catch (IOException e) {
                 throw new IOException("cannot save " + file + "; data-dir must be a writable directory", e);
             }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.connect.endpoint.DeliveryException;
 import io.lockstep.events.alerts.Notification;
-import io.lockstep.process.AtomicFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -120,9 +120,9 @@ final class HostedChannelsTest {
         assertThatThrownBy(() -> Samples.send(settings, Samples.halt("a")))
                 .hasMessageContaining("notify.ntfy.token: cannot read the secret file");
 
-        AtomicFile.write(file, "tk_old".getBytes(UTF_8));
+        DurableFiles.replacePrivate(file, "tk_old".getBytes(UTF_8));
         assertThatThrownBy(() -> Samples.send(settings, Samples.halt("a"))).hasMessageContaining("HTTP 403");
-        AtomicFile.write(file, (HostedServices.NTFY_TOKEN + "\n").getBytes(UTF_8));
+        DurableFiles.replacePrivate(file, (HostedServices.NTFY_TOKEN + "\n").getBytes(UTF_8));
         Samples.send(settings, Samples.halt("rotated"));
         Files.delete(file);
         Samples.send(settings, Samples.halt("cached"));

@@ -3,12 +3,12 @@ package io.lockstep.connect.notify;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.connect.runtime.ConnectorStatus;
 import io.lockstep.connect.runtime.ConnectorThread;
 import io.lockstep.events.Cursor;
 import io.lockstep.events.alerts.MonitorState;
 import io.lockstep.events.alerts.Notification;
-import io.lockstep.process.AtomicFile;
 import io.lockstep.process.StatusServer;
 import io.lockstep.services.Await;
 import io.lockstep.services.Server;
@@ -190,7 +190,7 @@ final class NotifyConnectorTest {
 
     @Test
     void shouldStartDespiteADamagedStateFile() throws Exception {
-        AtomicFile.write(directory.resolve("a/notify/state.json"), "{\"term\": 3".getBytes(UTF_8));
+        DurableFiles.replacePrivate(directory.resolve("a/notify/state.json"), "{\"term\": 3".getBytes(UTF_8));
         final Instance instance = new Instance("a", 0);
         haltAndAwait("halt");
         Await.until("the metric", () -> instance.metric("lockstep_notify_sent_total") == 1);

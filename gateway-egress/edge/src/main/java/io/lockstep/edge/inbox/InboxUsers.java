@@ -2,8 +2,8 @@ package io.lockstep.edge.inbox;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.edge.model.Json;
-import io.lockstep.process.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -68,7 +68,7 @@ public final class InboxUsers {
             final Map<String, User> changed = new TreeMap<>(byName);
             changed.put(name, user);
             try {
-                AtomicFile.write(file, Json.bytes(changed));
+                DurableFiles.replacePrivate(file, Json.bytes(changed));
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot save the notification preferences to " + file, e);
             }

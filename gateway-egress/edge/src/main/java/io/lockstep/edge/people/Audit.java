@@ -1,5 +1,6 @@
 package io.lockstep.edge.people;
 
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.edge.model.AuditEntry;
 import io.lockstep.edge.model.Json;
 import io.lockstep.process.ProcessClock;
@@ -91,11 +92,8 @@ public final class Audit {
                 if (Files.exists(file) && Files.size(file) >= fileBytes) {
                     rotate(file);
                 }
-                Files.writeString(
-                        file,
-                        new String(line, StandardCharsets.UTF_8) + "\n",
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.APPEND);
+                DurableFiles.append(
+                        file, (new String(line, StandardCharsets.UTF_8) + "\n").getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 LOG.error("cannot write the audit log {}: {}", file, e.toString());
             }

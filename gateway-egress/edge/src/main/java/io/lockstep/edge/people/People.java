@@ -1,8 +1,10 @@
 package io.lockstep.edge.people;
 
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.edge.people.PeopleFile.StoredSession;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -44,7 +46,7 @@ public final class People {
     private void save() {
         try {
             if (file != null) {
-                PrivateFiles.replace(file, content.text());
+                DurableFiles.replacePrivate(file, content.text().getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot save the users to " + file, e);

@@ -5,9 +5,11 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.process.secrets.Secret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
@@ -61,7 +63,7 @@ public final class SigningKey {
                     .keyIDFromThumbprint(true)
                     .generate();
             if (file != null) {
-                PrivateFiles.replace(file, generated.toJSONString());
+                DurableFiles.replacePrivate(file, generated.toJSONString().getBytes(StandardCharsets.UTF_8));
             }
             key = generated;
             return generated;

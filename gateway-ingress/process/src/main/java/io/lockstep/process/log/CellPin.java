@@ -1,11 +1,11 @@
 package io.lockstep.process.log;
 
 import io.lockstep.codecs.CellIdentity;
+import io.lockstep.codecs.DurableFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,14 +81,7 @@ public final class CellPin {
 
     private void store(Path target) {
         try {
-            final Path next = target.resolveSibling(FILE_NAME + ".new");
-            Files.writeString(
-                    next,
-                    CellIdentity.format(identity) + "\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.SYNC);
-            Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(target, (CellIdentity.format(identity) + "\n").getBytes(StandardCharsets.UTF_8));
             isStored = true;
         } catch (IOException e) { // a full disk must not stop trading; the next check tries again
             LOG.warn("cannot store the cell's identity in {}: {}", target, e.toString());

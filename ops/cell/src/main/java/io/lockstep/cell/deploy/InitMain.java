@@ -3,6 +3,7 @@ package io.lockstep.cell.deploy;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
 import io.lockstep.codecs.CellIdentity;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.Release;
@@ -144,8 +145,8 @@ public final class InitMain implements Callable<Integer> {
         final String text = cells.isEmpty()
                 ? text()
                 : new FirmTemplate(name, FirmTemplate.sideBySide(cells, hosts, basePort), dataDir, zookeeper).text();
-        Files.createDirectories(directory.toAbsolutePath());
-        Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
+        DurableFiles.createDirectories(directory.toAbsolutePath());
+        DurableFiles.forceCreated(Files.writeString(file, text, StandardOpenOption.CREATE_NEW));
         final Firm firm;
         try {
             firm = Firm.load(file);
