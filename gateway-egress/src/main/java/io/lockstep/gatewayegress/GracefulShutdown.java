@@ -21,7 +21,7 @@ public final class GracefulShutdown {
 
     private enum Plan {
         HAND_OVER("for the standby gateway"),
-        KEEP("without a gateway, because on-shutdown is KEEP"),
+        KEEP("without a gateway, because on-shutdown is KEEP or this is a planned restart"),
         CANCEL("without a gateway, because the venue did not confirm their cancellation in time");
 
         private final String why;

@@ -15,6 +15,7 @@ import io.lockstep.gatewayegress.risk.KillFiles;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.wire.WireRecording;
 import io.lockstep.process.FreeSpace;
+import io.lockstep.process.PlannedRestart;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.Pulse;
 import io.lockstep.process.RuntimeDirectory;
@@ -36,6 +37,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -88,7 +90,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private final ClusterLink link;
     private final Pulse pulse = new Pulse();
     private final StatusServer statusServer;
-    private final GracefulShutdown shutdown;
+    private final Supplier<GracefulShutdown.Policy> shutdownPolicy;
     private boolean isClosing;
     private long statusNs;
     private volatile GatewayStatus status = GatewayStatus.STARTING;
@@ -102,7 +104,9 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         disk = new GatewayDisk(free);
         runtime = new RuntimeDirectory("gateway-" + config.id());
         KillFiles.announce(runtime, config.cluster().members(), config.killFile(), config.principal());
-        shutdown = new GracefulShutdown(config.onShutdown());
+        final PlannedRestart restart = new PlannedRestart(config.dataDir());
+        restart.consume();
+        shutdownPolicy = () -> restart.consume() ? GracefulShutdown.Policy.KEEP : config.onShutdown();
         driver = LoopDriver.launch(runtime, bell);
         group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         writer = new LogWriter(config.sourceId(), WriterId.draw(), WINDOW);
@@ -232,6 +236,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
 
     /** A gateway that lost its lease together with the cluster is still responsible for its orders. */
     private void settleOpenOrders() {
+        final GracefulShutdown shutdown = new GracefulShutdown(shutdownPolicy.get());
         for (Account account : accounts) {
             final OutboxReader outbox = account.outbox();
             final boolean hasStandby = account.election().hasStandby();

@@ -6,6 +6,7 @@ import io.lockstep.archivetools.range.LogPointParser;
 import io.lockstep.archivetools.range.LogRange;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -24,15 +25,18 @@ final class LogRangeOptions {
     private @Nullable LogPoint from;
 
     @Option(
-            names = "--to",
+            names = {"--through", "--to"},
             paramLabel = "POINT",
             converter = LogPointParser.class,
             preprocessor = DateAndTime.class,
             description = "End, inclusive of the whole day, minute or second given. Default: the end of the log.")
     private @Nullable LogPoint to;
 
+    @Option(names = "--before", paramLabel = "DAY", description = "End before this day (UTC), such as 2026-02-01.")
+    private @Nullable LocalDate before;
+
     boolean isAll() {
-        return from == null && to == null;
+        return from == null && to == null && before == null;
     }
 
     /** Where it is in the log, as far as that can be read. */
@@ -42,7 +46,12 @@ final class LogRangeOptions {
 
     /** @param end up to where the log can be read */
     LogRange of(Path archive, long end) throws IOException {
-        final LogRange range = LogRange.find(from, to, archive, end);
+        if (before != null && to != null) {
+            throw new IllegalArgumentException("give only one of --before, --through and --to");
+        }
+        final LogPoint last =
+                before == null ? to : LogPointParser.parse(before.minusDays(1).toString());
+        final LogRange range = LogRange.find(from, last, archive, end);
         return new LogRange(range.from(), Math.min(range.to(), end));
     }
 }

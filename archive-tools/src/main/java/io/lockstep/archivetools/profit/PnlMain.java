@@ -58,8 +58,14 @@ public final class PnlMain implements Callable<Integer> {
     @Option(names = "--from", paramLabel = "DAY", description = "First day, such as 2026-11-21 (UTC).")
     private @Nullable LocalDate from;
 
-    @Option(names = "--to", paramLabel = "DAY", description = "Last day, inclusive.")
+    @Option(
+            names = {"--through", "--to"},
+            paramLabel = "DAY",
+            description = "Last day, inclusive.")
     private @Nullable LocalDate to;
+
+    @Option(names = "--before", paramLabel = "DAY", description = "End before this day (UTC), such as 2026-02-01.")
+    private @Nullable LocalDate before;
 
     @Option(names = "--json", description = "Print one JSON object, for scripts.")
     private boolean isJson;
@@ -95,6 +101,10 @@ public final class PnlMain implements Callable<Integer> {
     }
 
     private void print() throws IOException {
+        if (before != null && to != null) {
+            throw new IllegalArgumentException("give only one of --before, --through and --to");
+        }
+        to = before == null ? to : before.minusDays(1);
         final CellLogs cell = new CellLogs(MemberDirectories.find(dataDir));
         final MemberLog log = cell.require(null);
         final History history = new History(log.directory().resolve("archive"), cell.readableEnd(log));

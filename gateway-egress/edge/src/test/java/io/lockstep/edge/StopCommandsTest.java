@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.gatewayingress.command.CancelConfirmation;
 import io.lockstep.gatewayingress.command.CellApply;
+import io.lockstep.gatewayingress.command.CellChanges;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
 import java.io.IOException;
@@ -34,13 +35,37 @@ final class StopCommandsTest {
                             line -> assertThat(line).contains(running, "still RUNNING", "--prune"),
                             line -> assertThat(line).contains(paused, "still PAUSED"));
         }
-        assertThat(new CellApply(desk, fewer, TIMEOUT_NS).apply(true).lines().skip(1))
+        assertThat(new CellApply(desk, fewer, TIMEOUT_NS)
+                        .apply(true, false)
+                        .lines()
+                        .skip(1))
                 .satisfiesExactly(
                         line -> assertThat(line).contains(running, "was stopped"),
                         line -> assertThat(line).contains(paused, "was stopped"));
         assertThat(new CellApply(desk, fewer, TIMEOUT_NS).apply())
                 .hasLineCount(1)
                 .contains("0 of them started now");
+    }
+
+    @Test
+    void shouldListChangesAndKeepAnOperatorsStop() throws IOException {
+        final PlayDesk desk = new PlayDesk(new PlayCell(1_700_000_000_000_000_000L, 1));
+        new Commands(desk, TIMEOUT_NS).tell("maker-btc-spot", StrategyAction.STOP);
+        new Commands(desk, TIMEOUT_NS).tell("maker-btc-usdm", StrategyAction.PAUSE);
+        new Commands(desk, TIMEOUT_NS).tell("maker-eth-spot", StrategyAction.FORCE_EXIT);
+        final CellConfig edited =
+                CellConfig.load(null, List.of("btc.max-position=0.25", "taker-btc.quantityLots=0.02"));
+        final CellChanges changes = new CellChanges(new Commands(desk, TIMEOUT_NS), edited);
+
+        assertThat(changes.plan(false, false))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("BTCUSDT.spot#0: MAX_POSITION_LOTS 0.5", "→ 0.25"),
+                        line -> assertThat(line).contains("BTCUSDT.usdm#1: MAX_POSITION_LOTS 0.5", "→ 0.25"),
+                        line -> assertThat(line).contains("taker-btc-usdm: quantityLots 0.01", "→ 0.02"));
+        assertThat(new CellApply(desk, edited, TIMEOUT_NS).apply())
+                .contains("0 of them started now", "maker-btc-spot stays stopped");
+        assertThat(changes.plan(false, true)).containsExactly("maker-btc-spot: start", "maker-eth-spot: start");
+        assertThat(new CellApply(desk, edited, TIMEOUT_NS).apply(false, true)).contains("2 of them started now");
     }
 
     @Test

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigParseable;
 import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigResolveOptions;
 import io.lockstep.process.deployment.Deployment;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -70,8 +72,13 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
 
     /** The given file, or else the deployment file that the launcher has found; null if there is neither. */
     public static @Nullable Path orDefault(@Nullable Path given) {
+        return given != null ? given : ifDeployment(defaultFile());
+    }
+
+    /** The file that the launcher has found, unread; null if there is none. */
+    public static @Nullable Path defaultFile() {
         final String found = System.getProperty(DEFAULT_FILE_PROPERTY, "");
-        return given != null || found.isEmpty() ? given : ifDeployment(Path.of(found));
+        return found.isEmpty() ? null : Path.of(found);
     }
 
     /** The file if it is a deployment file, otherwise null. */
@@ -107,18 +114,27 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
         return own;
     }
 
-    /** A checksum of each section, which ignores comments, layout and order. */
+    /** A checksum of each section with the values that it refers to, which ignores comments, layout and order. */
     public Map<String, String> checksums() {
         final Map<String, String> checksums = new TreeMap<>();
+        final Config resolved = resolvedWithinFile();
         for (final String section : sections()) {
             final CRC32C checksum = new CRC32C();
-            checksum.update(content.root()
-                    .withOnlyKey(section)
-                    .render(ConfigRenderOptions.concise())
-                    .getBytes(StandardCharsets.UTF_8));
+            Stream.of(content, resolved)
+                    .map(each -> each.root().withOnlyKey(section).render(ConfigRenderOptions.concise()))
+                    .distinct()
+                    .forEach(text -> checksum.update(text.getBytes(StandardCharsets.UTF_8)));
             checksums.put(section, HexFormat.of().toHexDigits((int) checksum.getValue()));
         }
         return checksums;
+    }
+
+    private Config resolvedWithinFile() {
+        try {
+            return content.resolve(ConfigResolveOptions.noSystem().setAllowUnresolved(true));
+        } catch (ConfigException _) {
+            return content; // the process that loads the invalid section reports it
+        }
     }
 
     /** HOCON skips a missing include silently. */

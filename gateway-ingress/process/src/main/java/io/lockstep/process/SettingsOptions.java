@@ -74,13 +74,20 @@ public final class SettingsOptions {
         return process.getAsInt();
     }
 
-    /** As {@link #run}, and keeps the process registered for service discovery. */
+    /** As {@link #run}, and keeps the process registered for service discovery and announced for {@code kill}. */
     public int runRegistered(ServiceKind kind, Preparation preparation) {
-        return run((chosen, all) -> Registration.during(
-                kind,
-                chosen != null && kind.isFirmWide() ? Firm.homeOf(chosen) : chosen,
-                all,
-                preparation.prepare(chosen, all)));
+        return run((chosen, all) -> {
+            final IntSupplier process = Registration.during(
+                    kind,
+                    chosen != null && kind.isFirmWide() ? Firm.homeOf(chosen) : chosen,
+                    all,
+                    preparation.prepare(chosen, all));
+            return () -> {
+                try (RuntimeDirectory _ = RunningDeployment.announce(chosen)) {
+                    return process.getAsInt();
+                }
+            };
+        });
     }
 
     private static void inspect(Path chosen) {

@@ -10,6 +10,7 @@ import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +50,7 @@ public final class CellApply {
 
     /** Applies the file, and leaves strategies running that it no longer lists. */
     public String apply() throws IOException {
-        return apply(false);
+        return apply(false, false);
     }
 
     /**
@@ -57,11 +58,12 @@ public final class CellApply {
      * feed has defined, such as a delisted one, is skipped together with its shards and strategies.
      *
      * @param prune whether to stop the strategies that the file no longer lists, rather than report them
+     * @param startsStopped whether {@code start = true} also applies to strategies that are defined and stopped
      * @return a summary for the user
      * @throws IOException before any change, if the file describes another cell; at the first rejection; or at the end, if an
      *     instrument was skipped
      */
-    public String apply(boolean prune) throws IOException {
+    public String apply(boolean prune, boolean startsStopped) throws IOException {
         final Directory before = commands.directory();
         awaitInstruments();
         for (CellConfig.Shard shard : known()) {
@@ -84,7 +86,9 @@ public final class CellApply {
         for (CellConfig.Strategy strategy : cell.strategies()) {
             if (isKnown(strategy)) {
                 strategies++;
-                started += define(strategy, kinds.getOrDefault(strategy.name(), strategy.kind())) ? 1 : 0;
+                define(strategy, kinds.getOrDefault(strategy.name(), strategy.kind()));
+                started +=
+                        strategy.start() && start(strategy, before.findStrategy(strategy.id()), startsStopped) ? 1 : 0;
             }
         }
         final String applied = "applied: " + known().size() + " shards, " + strategies + " strategies, " + started
@@ -125,7 +129,7 @@ public final class CellApply {
                     && !commands.query(queries -> queries.isPortfolio(known));
             if (known != null && keepsVersion) {
                 notes.add("\n" + strategy.name() + " still runs " + known.kind() + ", not " + newest
-                        + ": to change that, stop it and apply again");
+                        + ": to change that, stop it, apply again and start it");
             }
             if (known != null
                     && !keepsVersion
@@ -203,7 +207,6 @@ public final class CellApply {
 
     private void define(CellConfig.Shard shard) throws IOException {
         final String id = Integer.toString(shard.id());
-        final CellConfig.Limits limits = shard.limits();
         execute(
                 "shard " + id,
                 new DefineShard(
@@ -211,22 +214,24 @@ public final class CellApply {
                         Integer.toString(shard.accountId()),
                         Integer.toString(shard.instrumentId()),
                         shard.positionSide()));
-        execute(
-                "limits of shard " + id,
-                new SetShardLimits(
-                        id,
-                        limits.maxOrder(),
-                        limits.maxOrderNotional(),
-                        Unit.PPM.format(limits.priceCollarPpm()),
-                        limits.maxPosition(),
-                        Long.toString(limits.maxOrders()),
-                        Unit.NANOSECONDS.format(limits.windowNs()),
-                        Unit.NANOSECONDS.format(limits.staleAfterNs()),
-                        Unit.NANOSECONDS.format(limits.placeWithinNs())));
+        execute("limits of shard " + id, limitsOf(shard));
     }
 
-    /** @return whether it was started, and was not running already */
-    private boolean define(CellConfig.Strategy strategy, String kind) throws IOException {
+    static SetShardLimits limitsOf(CellConfig.Shard shard) {
+        final CellConfig.Limits limits = shard.limits();
+        return new SetShardLimits(
+                Integer.toString(shard.id()),
+                limits.maxOrder(),
+                limits.maxOrderNotional(),
+                Unit.PPM.format(limits.priceCollarPpm()),
+                limits.maxPosition(),
+                Long.toString(limits.maxOrders()),
+                Unit.NANOSECONDS.format(limits.windowNs()),
+                Unit.NANOSECONDS.format(limits.staleAfterNs()),
+                Unit.NANOSECONDS.format(limits.placeWithinNs()));
+    }
+
+    private void define(CellConfig.Strategy strategy, String kind) throws IOException {
         final String place = "strategy " + strategy.name();
         execute(
                 place,
@@ -245,7 +250,23 @@ public final class CellApply {
             execute(place, new SetParameter(reference, parameter.getKey(), parameter.getValue()));
         }
         notes.addAll(warmUp.supply(strategy));
-        return strategy.start() && commands.executeIfApplicable(new ControlStrategy(reference, StrategyAction.START));
+    }
+
+    /** An operator's stop, pause or exit lasts until an explicit start. */
+    static boolean mayStart(Directory.@Nullable Strategy known, boolean startsStopped) {
+        return known == null || known.state() == StrategyState.FAULTED || (startsStopped && known.isStopped());
+    }
+
+    /** @return whether it was started */
+    private boolean start(CellConfig.Strategy strategy, Directory.@Nullable Strategy known, boolean startsStopped)
+            throws IOException {
+        if (mayStart(known, startsStopped)) {
+            return commands.executeIfApplicable(
+                    new ControlStrategy(commands.directory().strategyReference(strategy.id()), StrategyAction.START));
+        } else if (known != null && known.isStopped()) {
+            notes.add("\n" + known.name() + " stays stopped. To start it: ./lockstep strategy start " + known.name());
+        }
+        return false;
     }
 
     /** A feed defines all instruments of its venue at once, so they share one timeout. */

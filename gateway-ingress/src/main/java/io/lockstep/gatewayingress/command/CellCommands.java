@@ -4,6 +4,8 @@ import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.RaiseCapacity;
 import io.lockstep.commands.RequestCheckpoint;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import java.io.IOException;
@@ -23,13 +25,22 @@ final class CellCommands {
 
     @Command(
             name = "apply",
-            description = "Applies cell.conf: defines its shards, limits and strategies, and starts the strategies.")
+            description =
+                    "Applies cell.conf: defines its shards, limits and strategies, and starts new strategies. Prints each change.")
     static final class Apply extends Subcommand {
         @Option(names = "--prune", description = "Also stop the strategies that the file no longer lists.")
         boolean prune;
 
         @Option(names = "--if-new", description = "Do nothing if the cell already has shards.")
         boolean ifNew;
+
+        @Option(
+                names = "--dry-run",
+                description = "Print the changes, and apply nothing. New versions of jars are not listed.")
+        boolean isDryRun;
+
+        @Option(names = "--start", description = "Also start the stopped strategies that have start = true.")
+        boolean startsStopped;
 
         @Option(
                 names = "--cache",
@@ -82,7 +93,23 @@ final class CellCommands {
                     call,
                     commands -> ifNew && !commands.directory().shards().isEmpty()
                             ? "the cell already has shards: nothing was applied"
-                            : new CellApply(commands.desk(), cell, commands.timeoutNs(), history).apply(prune));
+                            : apply(call, commands, cell, history));
+        }
+
+        private String apply(Dispatch.Call call, Commands commands, CellConfig cell, HistorySource history)
+                throws IOException {
+            final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
+            plan.forEach(line -> call.out().println("to change: " + line));
+            final Path file = call.cell().deploymentFile();
+            if (file != null && !Deployment.load(file).all(ProcessKind.RISK).isEmpty()) {
+                call.out()
+                        .println(
+                                "firm-wide limits are not applied by this command: after changing them, run ./lockstep upgrade --config "
+                                        + file);
+            }
+            return isDryRun
+                    ? "dry run: " + plan.size() + " change(s), nothing was applied"
+                    : new CellApply(commands.desk(), cell, commands.timeoutNs(), history).apply(prune, startsStopped);
         }
     }
 

@@ -1,11 +1,14 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.process.RunningDeployment;
+import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -109,6 +112,7 @@ public final class CommandMain {
     private CommandSpec spec;
 
     private final Connector connector;
+    private final List<Path> runtimeParents;
 
     /** Connects to the cluster that the settings name. */
     public CommandMain() {
@@ -116,11 +120,17 @@ public final class CommandMain {
     }
 
     public CommandMain(Connector connector) {
+        this(connector, List.of());
+    }
+
+    /** @param runtimeParents where {@code kill} looks for running deployments */
+    public CommandMain(Connector connector, List<Path> runtimeParents) {
         this.connector = connector;
+        this.runtimeParents = runtimeParents;
     }
 
     public static void main(String[] args) {
-        System.exit(new CommandLine(new CommandMain())
+        System.exit(new CommandLine(new CommandMain(OperatorDesk::new, RuntimeDirectory.parents()))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .execute(args));
     }
@@ -145,6 +155,10 @@ public final class CommandMain {
     }
 
     int dispatch(Routing routing, Dispatch.Task task) {
+        return dispatch(() -> Recipient.find(SettingsFile.orDefault(config), settings, cellName, routing), task);
+    }
+
+    private int dispatch(Supplier<List<Recipient>> recipients, Dispatch.Task task) {
         if ("".equals(cellName) || "".equals(firm)) { // an undefined shell variable must not select the default cell
             return fail(
                     2,
@@ -154,12 +168,25 @@ public final class CommandMain {
         }
         final List<Recipient> cells;
         try {
-            cells = Recipient.find(SettingsFile.orDefault(config), settings, cellName, routing);
+            cells = recipients.get();
         } catch (RuntimeException e) {
             return fail(2, e);
         }
         return Dispatch.run(
                 cells, task, spec.commandLine().getOut(), spec.commandLine().getErr());
+    }
+
+    int dispatchKill(Routing routing, Dispatch.Task task) {
+        final KillRecipients recipients = new KillRecipients(
+                RunningDeployment.find(runtimeParents),
+                settings,
+                cellName,
+                spec.commandLine().getErr());
+        final int exitCode = dispatch(() -> recipients.find(config, routing), task);
+        if (exitCode != 0) {
+            recipients.explainFailure(exitCode);
+        }
+        return exitCode;
     }
 
     int run(Routing routing, Action action) {

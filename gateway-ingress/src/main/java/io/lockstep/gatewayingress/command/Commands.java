@@ -95,6 +95,10 @@ public final class Commands {
         return desk;
     }
 
+    CommandValidator validator() {
+        return validator;
+    }
+
     long timeoutNs() {
         return timeoutNs;
     }

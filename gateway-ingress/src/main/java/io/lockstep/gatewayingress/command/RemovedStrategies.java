@@ -18,6 +18,10 @@ final class RemovedStrategies {
                 .toList();
     }
 
+    List<String> names() {
+        return strategies.stream().map(Directory.Strategy::name).toList();
+    }
+
     /** One line for each. */
     List<String> report() {
         return strategies.stream()

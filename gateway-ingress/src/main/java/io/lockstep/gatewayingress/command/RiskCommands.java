@@ -35,7 +35,7 @@ final class RiskCommands {
         @Override
         public Integer call() {
             final HaltTrading halt = new HaltTrading(scope.shard, scope.account(), scope.strategy);
-            return parent.dispatch(
+            return parent.dispatchKill(
                     Routing.of(halt),
                     call -> new Kill(call.config(), parent.connector(), call.out(), call.err())
                             .withDeployment(call.cell().deploymentFile())

@@ -1,5 +1,6 @@
 package io.lockstep.backtest;
 
+import io.lockstep.process.LastDayOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,6 +55,9 @@ final class Arguments {
     @Option(names = "--to", paramLabel = "TIME", description = "End of the test, exclusive.")
     @Nullable
     String to;
+
+    @Mixin
+    LastDayOptions lastDay = new LastDayOptions();
 
     @Option(
             names = "--warm-up",

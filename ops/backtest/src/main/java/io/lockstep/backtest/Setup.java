@@ -33,9 +33,10 @@ final class Setup {
 
     static Backtest.Span span(Arguments options) {
         final long fromNs = options.from == null ? Backtest.Span.ALL.fromNs() : OptionText.moment(options.from);
-        final long toNs = options.to == null ? Backtest.Span.ALL.toNs() : OptionText.moment(options.to);
+        final String to = options.lastDay.orExclusive(options.to);
+        final long toNs = to == null ? Backtest.Span.ALL.toNs() : OptionText.moment(to);
         if (fromNs >= toNs) {
-            throw new IllegalArgumentException("--from " + options.from + " must be before --to " + options.to);
+            throw new IllegalArgumentException("--from " + options.from + " must be before --to " + to);
         }
         final long warmUpNs = options.warmUp == null ? 0 : OptionText.duration(options.warmUp);
         if (warmUpNs > TimeUnit.DAYS.toNanos(MAX_WARM_UP_DAYS)) {

@@ -2,11 +2,13 @@ package io.lockstep.cli;
 
 import io.lockstep.codecs.Release;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -19,13 +21,28 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "A deterministic, replicated trading engine.",
         synopsisSubcommandLabel = "COMMAND [OPTIONS]",
         commandListHeading = "",
-        footer = {"", "Run lockstep COMMAND --help for the options of a command."})
+        footer = {
+            "",
+            "Run lockstep COMMAND --help for the options of a command,",
+            "and lockstep help --all for all commands."
+        })
 public final class LockstepMain implements Runnable {
+    private static final List<Map.Entry<String, List<String>>> EVERYDAY = List.of(
+            Map.entry("Develop a strategy", List.of("demo", "data", "strategy", "backtest", "bot")),
+            Map.entry("Run a cell", List.of("init", "up", "status", "doctor", "upgrade")),
+            Map.entry("Control trading", List.of("kill", "close", "command")),
+            Map.entry("Review results", List.of("pnl", "report")));
+
+    @Option(names = "--all", description = "List all commands.")
+    private boolean listsAll;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    private LockstepMain() {}
+    private LockstepMain(boolean listsAll) {
+        this.listsAll = listsAll;
+    }
 
     public static void main(String[] args) throws Throwable {
         for (final Subcommand each : Subcommand.all()) {
@@ -39,18 +56,19 @@ public final class LockstepMain implements Runnable {
 
     /** The root with the names and summaries of its subcommands, none of which is loaded. */
     static CommandLine commandLine() {
-        return root(LockstepMain::summary);
+        return root(LockstepMain::summary, new LockstepMain(false));
     }
 
     /** The whole command tree with all options, for completion and the reference. Commands that are not installed are summaries. */
     public static CommandLine tree() {
-        return root(LockstepMain::load);
+        return root(LockstepMain::load, new LockstepMain(true));
     }
 
-    private static CommandLine root(Function<Subcommand, CommandLine> describe) {
-        final CommandLine root = new CommandLine(new LockstepMain());
+    private static CommandLine root(Function<Subcommand, CommandLine> describe, LockstepMain main) {
+        final CommandLine root = new CommandLine(main);
         Subcommand.all().forEach(each -> root.addSubcommand(each.name(), describe.apply(each)));
-        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> commandList());
+        root.getHelpSectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> main.listsAll ? commandList() : everydayList());
         return root.setParameterExceptionHandler(LockstepMain::onWrongArgument);
     }
 
@@ -72,6 +90,21 @@ public final class LockstepMain implements Runnable {
         }
     }
 
+    private static String line(Subcommand command) {
+        return "  %-17s%s%n".formatted(command.name(), command.summary());
+    }
+
+    private static String everydayList() {
+        final StringBuilder list = new StringBuilder();
+        for (final Map.Entry<String, List<String>> task : EVERYDAY) {
+            list.append("%n%s:%n".formatted(task.getKey()));
+            Subcommand.all().stream()
+                    .filter(each -> task.getValue().contains(each.name()))
+                    .forEach(each -> list.append(line(each)));
+        }
+        return list.toString();
+    }
+
     private static String commandList() {
         final StringBuilder list = new StringBuilder();
         String group = "";
@@ -80,7 +113,7 @@ public final class LockstepMain implements Runnable {
                 group = each.group();
                 list.append("%n%s:%n".formatted(group));
             }
-            list.append("  %-17s%s%n".formatted(each.name(), each.summary()));
+            list.append(line(each));
         }
         return list.toString();
     }

@@ -125,6 +125,20 @@ final class LauncherTest {
     }
 
     @Test
+    void shouldExpandShortcuts() throws Exception {
+        installPackage();
+
+        assertThat(lockstep(0, "kill", "--strategy", "a", "--config", "b c"))
+                .contains("[ aeron.jar cli.jar ]", "Main command --config b c kill --strategy a");
+        assertThat(lockstep(0, "close", "0", "--set=timeout=1s")).contains("Main command --set=timeout=1s close 0");
+        assertThat(lockstep(0, "strategy", "stop", "exit")).contains("Main command strategy stop exit");
+        assertThat(lockstep(0, "strategy", "exit", "a", "--force")).contains("Main command exit a --force");
+        assertThat(lockstep(0, "strategy", "new", "stop")).contains("Main strategy new stop");
+        assertThat(lockstep(0, "help", "kill")).contains("Main command kill --help");
+        assertThat(lockstep(2, "close", "--config")).contains("--config needs a value");
+    }
+
+    @Test
     void shouldSelectTheAotCacheOfTheClassPath() throws Exception {
         installPackage();
         assertThat(lockstep(0, "node")).doesNotContain("AOTCache");

@@ -22,9 +22,15 @@ final class LockstepMainTest {
     }
 
     @Test
-    void shouldListEveryCommandWithinEightyColumns() {
+    void shouldListFifteenEverydayCommands() {
         final String help = run(0, "--help");
-        assertThat(run(0)).isEqualTo(help);
+        assertThat(run(0)).isEqualTo(help).contains("  kill ", "help --all");
+        assertThat(help.lines().filter(line -> line.matches("  [a-z].*"))).hasSize(15);
+    }
+
+    @Test
+    void shouldListEveryCommandWithinEightyColumns() {
+        final String help = run(0, "--all", "--help");
         assertThat(Subcommand.all())
                 .allSatisfy(each -> assertThat(help).contains("  " + each.name() + " ", each.summary()));
         assertThat(help.lines()).allMatch(line -> line.length() <= 80);

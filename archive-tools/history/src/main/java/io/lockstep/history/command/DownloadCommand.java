@@ -14,6 +14,7 @@ import io.lockstep.history.download.Downloader;
 import io.lockstep.history.download.HistorySettings;
 import io.lockstep.marketfiles.command.ReadArguments;
 import io.lockstep.marketfiles.events.Market;
+import io.lockstep.process.LastDayOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ./lockstep data download}. */
@@ -98,6 +100,9 @@ final class DownloadCommand extends CacheCommand {
     @Option(names = "--to", paramLabel = "TIME", description = "End, exclusive (default: now).")
     private @Nullable String to;
 
+    @Mixin
+    private LastDayOptions lastDay = new LastDayOptions();
+
     @Option(
             names = "--config",
             paramLabel = "FILE",
@@ -143,10 +148,11 @@ final class DownloadCommand extends CacheCommand {
 
     private TimeRange period() {
         final long nowMs = clock.nowMs();
-        final TimeRange period = new TimeRange(timeMs(from), to == null ? nowMs : timeMs(to));
+        final String end = lastDay.orExclusive(to);
+        final TimeRange period = new TimeRange(timeMs(from), end == null ? nowMs : timeMs(end));
         if (period.endingBy(nowMs).isEmpty()) {
             throw new IllegalArgumentException(
-                    "--from " + from + " must be " + (period.fromMs() >= nowMs ? "in the past" : "before --to " + to));
+                    "--from " + from + " must be " + (period.fromMs() >= nowMs ? "in the past" : "before --to " + end));
         }
         return period;
     }

@@ -12,6 +12,7 @@ import io.lockstep.history.cache.Series;
 import io.lockstep.history.cache.Symbol;
 import io.lockstep.history.cache.TimeRange;
 import io.lockstep.marketfiles.MarketFiles;
+import io.lockstep.process.LastDayOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -71,6 +72,9 @@ final class ExportCommand implements Callable<Integer> {
     @Option(names = "--to", paramLabel = "TIME", description = "End, exclusive.")
     private @Nullable String to;
 
+    @Mixin
+    private LastDayOptions lastDay = new LastDayOptions();
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -91,9 +95,10 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private TimeRange period() {
-        final TimeRange period = new TimeRange(timeMs(from, TimeRange.ALL.fromMs()), timeMs(to, TimeRange.ALL.toMs()));
+        final String end = lastDay.orExclusive(to);
+        final TimeRange period = new TimeRange(timeMs(from, TimeRange.ALL.fromMs()), timeMs(end, TimeRange.ALL.toMs()));
         if (period.isEmpty()) {
-            throw new IllegalArgumentException("--from " + from + " must be before --to " + to);
+            throw new IllegalArgumentException("--from " + from + " must be before --to " + end);
         }
         return period;
     }

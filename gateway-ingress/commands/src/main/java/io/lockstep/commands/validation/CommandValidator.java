@@ -126,4 +126,9 @@ public final class CommandValidator {
                 (isApproved ? "approval of change " : "dropping change ") + decide.change(),
                 "change " + decide.change() + ": " + (isApproved ? "approved and applied" : "dropped"));
     }
+
+    /** A line for each limit that the command would change, with both values. */
+    public List<String> changes(SetShardLimits command) {
+        return new LimitValidator(cell, new Arguments(conventions)).changes(command);
+    }
 }

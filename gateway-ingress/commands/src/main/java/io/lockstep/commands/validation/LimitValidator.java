@@ -14,6 +14,7 @@ import io.lockstep.commands.input.LogInput;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.Scope;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -89,6 +90,28 @@ final class LimitValidator {
 
     ValidCommand shardLimits(SetShardLimits set) {
         final Target shard = Target.of(cell.directory().shard(set.shard()));
+        return ValidCommand.of(
+                CommandEncoder.shardLimits(shard, limits(shard, set)),
+                "change of the limits of " + shard.name(),
+                shard.name() + ": limits are set");
+    }
+
+    List<String> changes(SetShardLimits set) {
+        final Target shard = Target.of(cell.directory().shard(set.shard()));
+        final Map<RiskLimit, Long> current = cell.limits(shard);
+        final List<String> changes = new ArrayList<>();
+        limits(shard, set).forEach((limit, wanted) -> {
+            final Long value = current.get(limit);
+            if (!wanted.equals(value)) {
+                final Unit unit = unit(limit, shard);
+                changes.add(shard.name() + ": " + limit + " " + (value == null ? "none" : unit.format(value)) + " → "
+                        + unit.format(wanted));
+            }
+        });
+        return changes;
+    }
+
+    private Map<RiskLimit, Long> limits(Target shard, SetShardLimits set) {
         final Map<RiskLimit, Long> limits = new EnumMap<>(RiskLimit.class);
         put(limits, shard, RiskLimit.MAX_ORDER_LOTS, "maxOrder", set.maxOrder());
         put(limits, shard, RiskLimit.MAX_ORDER_NOTIONAL_UNITS, "maxOrderNotional", set.maxOrderNotional());
@@ -98,10 +121,7 @@ final class LimitValidator {
         put(limits, shard, RiskLimit.WINDOW_NS, "window", set.window());
         put(limits, shard, RiskLimit.STALE_AFTER_NS, "staleAfter", set.staleAfter());
         put(limits, shard, RiskLimit.PLACE_WITHIN_NS, "placeWithin", set.placeWithin());
-        return ValidCommand.of(
-                CommandEncoder.shardLimits(shard, limits),
-                "change of the limits of " + shard.name(),
-                shard.name() + ": limits are set");
+        return limits;
     }
 
     private void put(Map<RiskLimit, Long> limits, Target shard, RiskLimit limit, String field, String text) {

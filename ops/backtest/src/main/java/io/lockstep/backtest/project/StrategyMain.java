@@ -24,6 +24,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
+            "In a running cell: lockstep strategy start | stop | pause | resume | exit NAME",
+            "",
             "Exit codes: 0 success, 1 the strategy failed a build or check, 2 invalid options or unreadable files."
         })
 public final class StrategyMain {

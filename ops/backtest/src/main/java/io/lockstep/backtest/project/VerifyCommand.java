@@ -2,6 +2,7 @@ package io.lockstep.backtest.project;
 
 import io.lockstep.backtest.BacktestMain;
 import io.lockstep.codecs.Release;
+import io.lockstep.process.LastDayOptions;
 import io.lockstep.strategies.StrategyJar;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -15,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -67,6 +69,9 @@ final class VerifyCommand implements Callable<Integer> {
 
     @Option(names = "--to", paramLabel = "TIME", description = "End of the test, exclusive.")
     private @Nullable String to;
+
+    @Mixin
+    private LastDayOptions lastDay = new LastDayOptions();
 
     @Option(names = "--warm-up", paramLabel = "DURATION", description = "Data to feed before --from without trading.")
     private @Nullable String warmUp;
@@ -124,7 +129,7 @@ final class VerifyCommand implements Callable<Integer> {
         add(words, "--cache", cache);
         add(words, "--symbol", symbol);
         add(words, "--from", from);
-        add(words, "--to", to);
+        add(words, "--to", lastDay.orExclusive(to));
         add(words, "--warm-up", warmUp);
         add(words, "--cell", cell);
         parameters.forEach((name, value) -> add(words, "--set", name + "=" + value));

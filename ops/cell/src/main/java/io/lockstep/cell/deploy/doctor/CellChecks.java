@@ -8,6 +8,11 @@ import io.lockstep.clusternode.peers.Profile;
 import io.lockstep.clusternode.peers.ProfilePort;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
+import io.lockstep.gatewayingress.command.CellChanges;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.Commands;
+import io.lockstep.gatewayingress.command.OperatorConfig;
+import io.lockstep.gatewayingress.command.OperatorDesk;
 import io.lockstep.process.SettingsFile;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -29,6 +34,7 @@ final class CellChecks {
     private static final String CLOCKS = "clocks";
     private static final String PROCESSES = "processes";
     private static final String MISMATCH = "consistency";
+    private static final String LIMITS = "limits";
 
     /** An order's deadline is one second after its commit, by the leader's clock. */
     private static final long WARN_OFFSET_MS = 100;
@@ -158,6 +164,34 @@ final class CellChecks {
         } catch (IOException _) {
             return false;
         }
+    }
+
+    /** Compares the section {@code cell} with what the engine enforces. */
+    void engine() {
+        if (observations.stream()
+                .noneMatch(seen -> seen.process().kind() == ProcessKind.MEMBER
+                        && seen.health().state() == Health.State.READY)) {
+            return;
+        }
+        try {
+            final OperatorConfig operator = OperatorConfig.load(deployment.file(), List.of());
+            if (operator.principals().isMissingFile()) {
+                findings.otherwiseOk(LIMITS, "not compared, because this machine has no operator's secret");
+                return;
+            }
+            try (OperatorDesk desk = new OperatorDesk(operator)) {
+                new CellChanges(new Commands(desk, operator.timeoutNs()), CellConfig.load(deployment.file(), List.of()))
+                        .differences()
+                        .forEach(line -> findings.warn(
+                                LIMITS, "not applied: " + line, "run ./lockstep command apply, or correct the file"));
+            }
+        } catch (IOException | RuntimeException e) {
+            findings.warn(
+                    LIMITS,
+                    "cannot compare the file with the engine: " + e.getMessage(),
+                    "correct that, and run ./lockstep doctor again");
+        }
+        findings.otherwiseOk(LIMITS, "the engine has the file's shards, limits, strategies and parameters");
     }
 
     void consistency(List<Principals.Principal> secrets) {

@@ -53,6 +53,7 @@ public final class Doctor {
             final CellChecks cell = new CellChecks(deployment, observations, findings);
             cell.processes();
             cell.clocks(Shell.withTimeout(Duration.ofSeconds(5)));
+            cell.engine();
             cell.consistency(secrets);
         }
         return findings;

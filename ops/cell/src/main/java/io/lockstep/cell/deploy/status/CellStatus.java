@@ -1,5 +1,6 @@
 package io.lockstep.cell.deploy.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.archivetools.text.TextTable;
@@ -69,6 +70,12 @@ public record CellStatus(
                 rows);
     }
 
+    /** Whether the cell can trade although a process is down or not ready. */
+    @JsonProperty
+    public boolean degraded() {
+        return !ready && leader != null && obstacles.isEmpty();
+    }
+
     /** False once the cell is known to have shards. */
     public boolean mayBeNew() {
         return obstacles.contains(TradingState.NO_ACCOUNTS) || obstacles.contains(TradingState.NO_METRICS);
@@ -136,7 +143,8 @@ public record CellStatus(
 
     public void print(Consumer<String> lines) {
         lines.accept("cell " + name + (cellIdentity.isEmpty() ? "" : " (" + cellIdentity + ")") + ": "
-                + (ready ? "ready" : "NOT READY") + (leader == null ? ", no leader" : ", " + leader + " leads"));
+                + (ready ? "ready" : degraded() ? "DEGRADED, but able to trade" : "NOT READY")
+                + (leader == null ? ", no leader" : ", " + leader + " leads"));
         final List<List<String>> table = new ArrayList<>(List.of(List.of("PROCESS", "ADDRESS", "STATE", "DETAILS")));
         processes.forEach(row -> table.add(List.of(
                 row.name(),

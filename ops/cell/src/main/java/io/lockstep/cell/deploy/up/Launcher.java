@@ -47,6 +47,10 @@ public record Launcher(Deployment deployment) {
         return arguments;
     }
 
+    public List<String> restart(DeployedProcess process) {
+        return lockstep(List.of("process", "--config", deployment.file().toString(), "restart", process.name()));
+    }
+
     List<String> applyIfNew() {
         return lockstep(List.of("command", "--config", deployment.file().toString(), "apply", "--if-new"));
     }

@@ -21,6 +21,11 @@ public record PidFile(Path path) {
         return deployment.dataDir().resolve("run");
     }
 
+    /** While this file exists, {@code up} does not start the process. */
+    Path stopMarker() {
+        return path.resolveSibling(path.getFileName() + ".stopped");
+    }
+
     void write(ProcessHandle process) throws IOException {
         Files.writeString(path, process.pid() + " " + startMs(process) + "\n");
     }

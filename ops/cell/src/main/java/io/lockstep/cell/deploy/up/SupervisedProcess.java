@@ -2,6 +2,7 @@ package io.lockstep.cell.deploy.up;
 
 import io.lockstep.codecs.FileErrors;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -38,6 +39,7 @@ final class SupervisedProcess {
         this.pidFile = pidFile;
         this.log = log;
         this.lines = lines;
+        Files.deleteIfExists(pidFile.stopMarker());
         handle = pidFile.running().orElse(null);
         if (handle != null) {
             lines.accept("is already running, pid " + handle.pid());
@@ -50,7 +52,8 @@ final class SupervisedProcess {
             if (handle != null && !(child == null ? handle.isAlive() : child.isAlive())) {
                 onExit(nowNs);
             }
-            if (handle == null && !hasGivenUp && nowNs - startNs >= 0) {
+            if (handle == null && nowNs - startNs >= 0 && !Files.exists(pidFile.stopMarker())) {
+                hasGivenUp = false;
                 startNs = nowNs + MAX_DELAY.toNanos(); // in case the start fails
                 start(nowNs);
             }
@@ -79,9 +82,14 @@ final class SupervisedProcess {
         }
         hasGivenUp = code == INVALID_SETTINGS;
         startNs = nowNs + delay.toNanos();
+        if (hasGivenUp) {
+            Files.writeString(pidFile.stopMarker(), "");
+        }
         final String next = hasGivenUp
-                ? ", and is not restarted: correct its settings, then restart ./lockstep up"
-                : ", and restarts in " + delay.toSeconds() + " s";
+                ? ", and is not restarted: correct its settings, then run ./lockstep process start or up"
+                : Files.exists(pidFile.stopMarker())
+                        ? ", and stays stopped until ./lockstep process start"
+                        : ", and restarts in " + delay.toSeconds() + " s";
         delay = Collections.min(List.of(delay.multipliedBy(2), MAX_DELAY));
         log.echo(lines);
         lines.accept("exited" + (code < 0 ? "" : " with code " + code) + next);

@@ -20,6 +20,8 @@ import java.util.function.Predicate;
 
 /** Runs this machine's processes as children, and stops them in an order that lets gateways cancel their orders. */
 final class Supervisor implements AutoCloseable {
+    static final String LOCK = "up.lock";
+
     private static final long MAX_LOG_LENGTH = 64 << 20;
 
     /** In its own session, a child does not receive the terminal's Ctrl-C before its turn. */
@@ -34,7 +36,7 @@ final class Supervisor implements AutoCloseable {
         final Path logs = Files.createDirectories(deployment.dataDir().resolve("logs"));
         Files.setPosixFilePermissions(
                 logs, PosixFilePermissions.fromString("rwx------")); // the edge logs sign-in links
-        lock = FileChannel.open(run.resolve("up.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        lock = FileChannel.open(run.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (lock.tryLock() == null) {
             lock.close();
             throw new IOException(

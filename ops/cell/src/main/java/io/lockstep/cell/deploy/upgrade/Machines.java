@@ -2,34 +2,48 @@ package io.lockstep.cell.deploy.upgrade;
 
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.StatusClient;
-import io.lockstep.cell.deploy.up.PidFile;
-import io.lockstep.cell.deploy.up.SystemdUnits;
+import io.lockstep.cell.deploy.up.Launcher;
+import io.lockstep.cell.deploy.up.LocalProcess;
+import io.lockstep.codecs.Release;
 import io.lockstep.codecs.Unit;
+import io.lockstep.process.FirmFile;
+import io.lockstep.process.SettingsFile;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.ProcessInfo;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The processes of a deployment file, under systemd, {@code up}, or a supervisor for which the user supplies a command. */
 final class Machines implements Platform {
+    /** Sections that only their own processes read. A change in any other may concern every process. */
+    private static final Set<String> PRIVATE_SECTIONS =
+            Set.of("node", "feed", "gateway", "edge", "risk", "connect", "offsite", "operator");
+
     private final Deployment deployment;
     private final StatusClient client;
     private final Shell shell;
     private final @Nullable String restartCommand;
     private final Map<Unit, DeployedProcess> processes = new LinkedHashMap<>();
     private final Map<Unit, Optional<String>> previousInstances = new HashMap<>();
-    private final Map<Unit, ProcessHandle> signalled = new HashMap<>();
 
     /** @param restartCommand a shell command that reads {@code $HOST} and {@code $NAME}; null for systemd or {@code up} */
-    Machines(Deployment deployment, StatusClient client, Shell shell, @Nullable String restartCommand) {
+    Machines(
+            Deployment deployment,
+            StatusClient client,
+            Shell shell,
+            @Nullable String restartCommand,
+            boolean restartsAll) {
         this.deployment = deployment;
         this.client = client;
         this.shell = shell;
@@ -41,8 +55,38 @@ final class Machines implements Platform {
                 case FEED -> Group.FEED;
                 default -> Group.OTHER;
             };
-            processes.put(new Unit(process.name(), group, true), process);
+            processes.put(
+                    new Unit(
+                            process.name(),
+                            group,
+                            restartsAll
+                                    || client.info(process)
+                                            .map(info -> isOutdated(deployment, process, info))
+                                            .orElse(true)),
+                    process);
         }
+    }
+
+    static boolean isOutdated(Deployment deployment, DeployedProcess process, ProcessInfo running) {
+        final ProcessKind kind = process.kind();
+        if (!running.version().equals(Release.VERSION)) {
+            return true;
+        }
+        if (kind.isFirmWide() && FirmFile.cellOf(deployment.file()) != null) {
+            return true; // it reads all cells, but reports the checksums of only the first
+        }
+        final Map<String, String> wanted = SettingsFile.read(deployment.file()).checksums();
+        return Stream.concat(wanted.keySet().stream(), running.settings().keySet().stream())
+                .filter(section -> reads(kind, section))
+                .anyMatch(section ->
+                        !Objects.equals(wanted.get(section), running.settings().get(section)));
+    }
+
+    private static boolean reads(ProcessKind kind, String section) {
+        return section.equals(kind.section())
+                || section.equals(Deployment.SECTION)
+                || kind.isFirmWide()
+                || (kind != ProcessKind.MEMBER && !PRIVATE_SECTIONS.contains(section));
     }
 
     private DeployedProcess process(Unit unit) {
@@ -63,49 +107,46 @@ final class Machines implements Platform {
     public void restart(Unit unit) throws IOException {
         final DeployedProcess process = process(unit);
         previousInstances.put(unit, client.info(process).map(ProcessInfo::instance));
-        final ProcessHandle child =
-                process.isLocal() ? PidFile.of(deployment, process).running().orElse(null) : null;
+        final LocalProcess local = new LocalProcess(deployment, process, shell);
         if (restartCommand != null) {
+            if (process.isLocal()) {
+                local.announceRestart();
+            }
             shell.require(
                     List.of("env", "HOST=" + process.host(), "NAME=" + process.name(), "sh", "-c", restartCommand));
-        } else if (child != null) {
-            if (!child.destroy()) {
-                throw new IOException(
-                        "cannot signal " + unit.name() + " (pid " + child.pid() + "): run this command as its user");
-            }
-            signalled.put(unit, child); // `up` starts it again
-        } else {
-            restartService(process);
+            return;
         }
-    }
-
-    private void restartService(DeployedProcess process) throws IOException {
-        final List<String> command = new ArrayList<>();
-        if (!process.isLocal()) {
-            command.addAll(
-                    List.of("ssh", "-o", "BatchMode=yes", "--", process.host().replaceAll("[\\[\\]]", "")));
-        }
-        if (!process.isLocal() || !"root".equals(System.getProperty("user.name"))) {
-            command.addAll(List.of("sudo", "-n"));
-        }
-        command.addAll(List.of("systemctl", "restart", SystemdUnits.name(deployment, process)));
         try {
-            shell.require(command);
+            if (process.isLocal()) {
+                local.restart(client);
+            } else {
+                shell.require(List.of(
+                        "ssh",
+                        "-o",
+                        "BatchMode=yes",
+                        "--",
+                        process.host().replaceAll("[\\[\\]]", ""),
+                        remoteCommand(deployment, process)));
+            }
         } catch (IOException e) {
             throw new IOException(
                     "cannot restart " + process.name() + ": " + e.getMessage()
-                            + ". This needs the services of ./lockstep up --systemd,"
-                            + " and ssh and sudo without a password. For any other set-up, pass --restart-command",
+                            + ". Other machines need ssh without a password and the same paths, and systemd needs sudo."
+                            + " For any other set-up, pass --restart-command",
                     e);
         }
     }
 
+    /** For the shell of the process's machine. */
+    static String remoteCommand(Deployment deployment, DeployedProcess process) {
+        return new Launcher(deployment)
+                .restart(process).stream()
+                        .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                        .collect(Collectors.joining(" "));
+    }
+
     @Override
     public boolean isBack(Unit unit) {
-        final ProcessHandle previous = signalled.get(unit);
-        if (previous != null && previous.isAlive()) {
-            return false;
-        }
         final Optional<String> instance = client.info(process(unit)).map(ProcessInfo::instance);
         return (instance.isEmpty() || !instance.equals(previousInstances.get(unit)))
                 && !client.health(process(unit)).state().isFaulty();

@@ -23,10 +23,10 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Restarts a cell's processes one at a time, so that they run the installed version and the current settings:"
+            "Restarts a cell's outdated processes one at a time, so that they run the installed version and the current settings:"
                     + " followers, the leader, standby gateways, trading gateways, then all others. It stops at the first"
                     + " process that does not come back.",
-            "On this machine it restarts through ./lockstep up or systemctl, and on others through ssh and sudo systemctl."
+            "It uses ./lockstep process restart, on other machines through ssh. Gateways keep their open orders."
         },
         footer = {
             "",
@@ -38,6 +38,12 @@ public final class UpgradeMain extends DeploymentCommand {
 
     @Option(names = "--dry-run", description = "Print the order of restarts, and restart nothing.")
     private boolean isDryRun;
+
+    @Option(
+            names = "--all",
+            description =
+                    "Also restart processes whose build and deployment file are unchanged, as after replacing a key.")
+    private boolean restartsAll;
 
     @Option(
             names = "--timeout",
@@ -90,12 +96,14 @@ public final class UpgradeMain extends DeploymentCommand {
             throw new IllegalArgumentException("nothing was restarted, because the settings are invalid");
         }
         try (StatusClient client = new StatusClient(deployment)) {
-            return upgrade(new Machines(deployment, client, shell, restartCommand));
+            return upgrade(new Machines(deployment, client, shell, restartCommand, restartsAll));
         }
     }
 
     private Platform kubernetes(Shell shell) {
-        if (restartCommand != null) {
+        if (restartsAll) {
+            throw new IllegalArgumentException("--all and --kubernetes cannot be combined");
+        } else if (restartCommand != null) {
             throw new IllegalArgumentException("--restart-command and --kubernetes cannot be combined");
         }
         final List<String> kubectl = new ArrayList<>(List.of("kubectl"));

@@ -53,6 +53,12 @@ final class SupervisedProcessTest {
         pollUntil(process, "is not restarted");
 
         assertThat(process.hasGivenUp()).isTrue();
+        lines.clear();
+        process.poll(System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+        assertThat(lines).isEmpty();
+
+        Files.delete(new PidFile(directory.resolve("pid")).stopMarker());
+        pollUntil(process, "started, pid");
     }
 
     @Test

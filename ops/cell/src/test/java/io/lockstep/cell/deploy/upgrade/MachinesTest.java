@@ -6,11 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lockstep.cell.deploy.Cli;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.process.SettingsFile;
+import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.status.ProcessInfo;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +35,7 @@ final class MachinesTest {
             return result;
         };
         try (StatusClient client = new StatusClient(deployment)) {
-            final Machines machines = new Machines(deployment, client, recorder, restartCommand);
+            final Machines machines = new Machines(deployment, client, recorder, restartCommand, false);
             final Platform.Unit first = machines.units().getFirst();
             machines.restart(first);
             assertThat(machines.isBack(first)).isFalse();
@@ -51,6 +57,31 @@ final class MachinesTest {
         restartFirst("restart $NAME", new Shell.Result(0, ""));
 
         assertThat(commands).containsExactly("env HOST=127.0.0.1 NAME=member-0 sh -c restart $NAME");
+    }
+
+    @Test
+    void shouldRestartOnlyTheProcessesThatAChangeConcerns() throws IOException {
+        final Deployment deployment = Cli.init(directory);
+
+        assertThat(outdatedBy(deployment, "# a comment")).isEmpty();
+        assertThat(outdatedBy(deployment, "policy = KEEP, gateway.on-shutdown = ${policy}"))
+                .containsExactly("gateway-1", "edge");
+        assertThat(outdatedBy(deployment, "policy = CANCEL")).containsExactly("gateway-1", "edge");
+        assertThat(outdatedBy(deployment, "cell.btc.max-position = 1"))
+                .contains("feed-1")
+                .doesNotContain("member-0");
+        assertThat(outdatedBy(deployment, "deployment.name = other")).hasSameSizeAs(deployment.processes());
+    }
+
+    private static List<String> outdatedBy(Deployment deployment, String line) throws IOException {
+        ProcessInfo.startedWith(SettingsFile.read(deployment.file()).checksums());
+        final ProcessInfo running = ProcessInfo.now();
+        ProcessInfo.startedWith(Map.of());
+        Files.writeString(deployment.file(), line + "\n", StandardOpenOption.APPEND);
+        return deployment.processes().stream()
+                .filter(each -> Machines.isOutdated(deployment, each, running))
+                .map(DeployedProcess::name)
+                .toList();
     }
 
     @Test

@@ -1,0 +1,125 @@
+package io.lockstep.cell.deploy.up;
+
+import io.lockstep.cell.deploy.Shell;
+import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.process.PlannedRestart;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Stops, starts and restarts one process of this machine, under {@code up} or systemd. */
+public record LocalProcess(Deployment deployment, DeployedProcess process, Shell shell) {
+    private static final int EXIT_TIMEOUT_SECONDS = 60;
+
+    /** Gateways of this version cancel their orders at every SIGTERM. SIGKILL leaves the orders to the successor, as any crash does. */
+    private static final String WITHOUT_PLANNED_RESTART = "0.1.0";
+
+    void stop() throws IOException {
+        new PlannedRestart(deployment.dataDirOf(process)).consume();
+        if (isUnderUp()) {
+            Files.writeString(pidFile().stopMarker(), "");
+            terminate(false);
+        } else {
+            systemctl("stop");
+        }
+    }
+
+    void start() throws IOException {
+        if (isUnderUp()) {
+            Files.deleteIfExists(pidFile().stopMarker());
+        } else {
+            systemctl("start");
+        }
+    }
+
+    /** A gateway keeps its open orders. */
+    public void restart(StatusClient client) throws IOException {
+        final boolean mustKill = process.kind() == ProcessKind.GATEWAY
+                && client.info(process)
+                        .filter(info -> info.version().equals(WITHOUT_PLANNED_RESTART))
+                        .isPresent();
+        announceRestart();
+        if (isUnderUp()) {
+            terminate(mustKill);
+            start();
+        } else {
+            if (mustKill) {
+                systemctl("kill", "--signal=KILL");
+            }
+            systemctl("restart");
+        }
+    }
+
+    /** Makes a gateway keep its open orders at its next shutdown. */
+    public void announceRestart() throws IOException {
+        if (process.kind() != ProcessKind.GATEWAY || Files.notExists(deployment.dataDirOf(process))) {
+            return;
+        }
+        final Path marker = new PlannedRestart(deployment.dataDirOf(process)).marker();
+        try {
+            Files.deleteIfExists(marker);
+            Files.createDirectory(marker);
+        } catch (AccessDeniedException _) {
+            shell.require(asRoot("rm", "-df", marker.toString()));
+            shell.require(asRoot("mkdir", marker.toString()));
+        }
+    }
+
+    private PidFile pidFile() {
+        return PidFile.of(deployment, process);
+    }
+
+    private boolean isUnderUp() throws IOException {
+        final Path lock = PidFile.directory(deployment).resolve(Supervisor.LOCK);
+        if (!Files.exists(lock)) {
+            return false;
+        }
+        try (FileChannel channel = FileChannel.open(lock)) {
+            return channel.tryLock(0, Long.MAX_VALUE, true) == null;
+        }
+    }
+
+    private void terminate(boolean isForced) throws IOException {
+        final ProcessHandle child = pidFile().running().orElse(null);
+        if (child == null) {
+            return;
+        }
+        final String name = process.name() + " (pid " + child.pid() + ")";
+        if (!(isForced ? child.destroyForcibly() : child.destroy())) {
+            throw new IOException("cannot signal " + name + ": run this command as its user");
+        }
+        if (child.onExit()
+                .completeOnTimeout(child, EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join()
+                .isAlive()) {
+            throw new IOException(name + " did not exit within " + EXIT_TIMEOUT_SECONDS + " s: check its log");
+        }
+    }
+
+    private void systemctl(String... arguments) throws IOException {
+        final List<String> command = asRoot("systemctl");
+        command.addAll(List.of(arguments));
+        command.add(SystemdUnits.name(deployment, process));
+        try {
+            shell.require(command);
+        } catch (IOException e) {
+            throw new IOException("./lockstep up is not running, and " + e.getMessage(), e);
+        }
+    }
+
+    private static List<String> asRoot(String... words) {
+        final List<String> command = new ArrayList<>(List.of(words));
+        if (!"root".equals(System.getProperty("user.name"))) {
+            command.addAll(0, List.of("sudo", "-n"));
+        }
+        return command;
+    }
+}
