@@ -138,7 +138,7 @@ final class Machines implements Platform {
     }
 
     /** For the shell of the process's machine. */
-    static String remoteCommand(Deployment deployment, DeployedProcess process) {
+    private static String remoteCommand(Deployment deployment, DeployedProcess process) {
         return new Launcher(deployment)
                 .restart(process).stream()
                         .map(word -> "'" + word.replace("'", "'\\''") + "'")

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gatewayegress.GatewayStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +39,19 @@ final class TradingStateTest {
                 "",
                 List.of(),
                 new ObjectMapper().valueToTree(status));
+    }
+
+    @Test
+    void shouldTellDegradedFromDown() {
+        assertThat(headline("member-0", List.of())).contains("DEGRADED");
+        assertThat(headline("member-0", List.of("no market data"))).contains("NOT READY");
+        assertThat(headline(null, List.of())).contains("NOT READY");
+    }
+
+    private static String headline(@Nullable String leader, List<String> obstacles) {
+        final List<String> lines = new ArrayList<>();
+        new CellStatus("a", "", false, false, obstacles, leader, List.of(), List.of()).print(lines::add);
+        return lines.getFirst();
     }
 
     @Test
