@@ -91,7 +91,7 @@ final class Sender {
 
     /** Nothing leaves any more. */
     void stop(String why) {
-        LOG.error("the pre-trade check has stopped all orders: {}", gate.trip(why));
+        LOG.error("the pre-trade check has stopped all orders except closing ones: {}", gate.trip(why));
         tellIfClosed();
     }
 

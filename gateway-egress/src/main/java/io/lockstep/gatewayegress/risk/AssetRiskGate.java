@@ -19,9 +19,8 @@ import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last check before an order leaves, independent of the engine: in time, not killed by hand, not sent before, not too
- * many and not too much, and not more than the account can pay by the venue's own word. A breach of what the engine promises trips it: nothing leaves then until the gateway is started
- * anew.
+ * The last check before an order is sent, independent of the engine: deadline, kill files, duplicates, rates and available funds. A
+ * duplicate or an exceeded rate closes the gate until the gateway restarts. Orders that only close a position still pass then.
  */
 public final class AssetRiskGate {
     /** Why an order must not be sent: the cause for the log, and the details for the gateway's own log lines. */
@@ -68,7 +67,8 @@ public final class AssetRiskGate {
 
     /** @return why the order must not leave; null where it may */
     public @Nullable Refusal refusal(long nowNs, PlaceRequest request, VenueShard shard) {
-        if (tripped != null) {
+        final boolean closes = onlyCloses(request, shard);
+        if (tripped != null && !closes) {
             return breach(tripped);
         }
         // Before every cause that allows a retry: this attempt has been sent.
@@ -92,6 +92,11 @@ public final class AssetRiskGate {
         if (overBudget != null) {
             return new Refusal(NotSentCause.FIRM_BUDGET, overBudget);
         }
+        final Refusal overRate = closes ? null : checkRates(nowNs, request, shard);
+        return overRate == null ? checkFunds(request, shard) : overRate;
+    }
+
+    private @Nullable Refusal checkRates(long nowNs, PlaceRequest request, VenueShard shard) {
         if (ordersInSecond.sum(nowNs) >= limits.ordersPerSecond()) {
             return breach("more than " + limits.ordersPerSecond() + " orders in a second");
         }
@@ -102,12 +107,30 @@ public final class AssetRiskGate {
             return breach("more than " + Decimals.text(limits.notionalPerMinuteUnits(), UNIT_EXPONENT)
                     + " of notional in a minute");
         }
-        if (!funds.has(asset(request, shard), neededUnits(request, shard))) {
-            final String why =
-                    request.id() + " needs more " + asset(request, shard) + " than the venue reports as available";
-            return request.committedTimeNs() < balancesKnownNs ? new Refusal(NotSentCause.NOT_READY, why) : breach(why);
-        }
         return null;
+    }
+
+    private @Nullable Refusal checkFunds(PlaceRequest request, VenueShard shard) {
+        final String asset = asset(request, shard);
+        if (funds.has(asset, neededUnits(request, shard))) {
+            return null;
+        }
+        final long lockedUnits = funds.lockedUnits(asset);
+        return new Refusal(
+                request.committedTimeNs() < balancesKnownNs ? NotSentCause.NOT_READY : NotSentCause.FUNDS,
+                request.id() + " needs more " + asset + " than the venue reports as available"
+                        + (lockedUnits > 0
+                                ? "; " + Decimals.text(lockedUnits, UNIT_EXPONENT) + " " + asset + " is locked there"
+                                : ""));
+    }
+
+    private boolean onlyCloses(PlaceRequest request, VenueShard shard) {
+        if (shard.isSpot()) {
+            return request.side() == Side.SELL;
+        }
+        return request.reduceOnly()
+                || (reduces(request, shard)
+                        && request.quantityLots() <= Math.abs(positionLots.getOrDefault(shard.shardId(), 0L)));
     }
 
     private Refusal breach(String why) {
@@ -143,8 +166,10 @@ public final class AssetRiskGate {
                     ? 0
                     : notionalUnits(request, shard) / limits.maxLeverage();
         }
+        // The gateway's last price may be days old, so the cost of a market purchase is left to the engine and the
+        // venue.
         return request.side() == Side.BUY
-                ? notionalUnits(request, shard)
+                ? notionalUnits(shard, request.priceTicks(), request.quantityLots())
                 : quantityUnits(shard, request.quantityLots());
     }
 
@@ -167,7 +192,7 @@ public final class AssetRiskGate {
         budget.onBalance(balance);
     }
 
-    /** The engine learns an account's first balances only now, so an earlier order without funds does not close the gate. */
+    /** The engine learns an account's first balances only now, so an earlier order without funds may be retried. */
     public void onReconciled(long nowNs) {
         balancesKnownNs = nowNs + BALANCES_REACH_ENGINE_NS;
     }

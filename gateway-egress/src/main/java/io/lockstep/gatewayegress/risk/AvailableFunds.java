@@ -79,4 +79,10 @@ final class AvailableFunds {
             }
         }
     }
+
+    /** The part of the wallet that orders or margin held at the venue's last report. */
+    long lockedUnits(String name) {
+        final Asset asset = assets.get(name);
+        return asset == null ? 0 : asset.walletUnits - asset.availableUnits;
+    }
 }

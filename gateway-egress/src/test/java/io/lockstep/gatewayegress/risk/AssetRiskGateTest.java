@@ -201,19 +201,19 @@ final class AssetRiskGateTest {
 
     /** Seven are wanted at 100, and there are 699.99, or 700. */
     @Test
-    void shouldCloseWhereSpotCannotPay() {
+    void shouldRejectAnUnaffordablePurchaseAlone() {
         gate.onBalance(balance("USDT", "700", 1));
         assertThat(send(100_00, 7_00)).isNull();
         gate.onBalance(balance("USDT", "0", 2));
         assertThat(send(1, 1)).contains("needs more USDT than the venue reports as available");
-        assertThat(gate.isClosed()).isTrue();
+        assertThat(gate.isClosed()).isFalse();
         open();
         gate.onBalance(balance("USDT", "699.99", 1));
         assertThat(send(100_00, 7_00)).contains("needs more USDT");
     }
 
     @Test
-    void shouldCloseWhereThereIsNotEnoughToSell() {
+    void shouldRejectASaleOfMissingCoins() {
         gate.onBalance(balance("BTC", "0.05", 1));
         assertThat(send(sale(1, 5))).isNull();
         gate.onEnded(new AttemptId(0, 1, 1));
@@ -273,7 +273,7 @@ final class AssetRiskGateTest {
 
     /** Ten times what is available, and not a cent more; but a position may always be made smaller. */
     @Test
-    void shouldCloseWhereThereIsNoMargin() {
+    void shouldRejectAnOrderWithoutMargin() {
         gate.onBalance(balance("USDT", "10", 1));
         assertThat(refusal(nowNs, order(1, 100_00, 1_00), PERPETUAL)).isNull();
         gate.onPosition(PERPETUAL, -1);
@@ -295,5 +295,33 @@ final class AssetRiskGateTest {
         assertThat(gate.refusal(order.deadlineNs() + 1, order, SHARD))
                 .extracting(AssetRiskGate.Refusal::cause)
                 .isEqualTo(NotSentCause.GATE_CLOSED);
+    }
+
+    @Test
+    void shouldNameFundsThatAreLockedAtTheVenue() {
+        gate.onBalance(new VenueBalance("BTC", 100_000_000, 0, 1));
+        assertThat(send(sale(1, 100))).endsWith("1.00000000 BTC is locked there");
+        assertThat(gate.isClosed()).isFalse();
+    }
+
+    @Test
+    void shouldNotPriceAMarketPurchaseAtAnOldTrade() {
+        gate.onTrade(SHARD, trade(io.lockstep.codecs.log.Side.SELL));
+        gate.onBalance(balance("USDT", "90", 8));
+        assertThat(send(0, 1_00)).isNull();
+    }
+
+    @Test
+    void shouldPassClosingOrdersBeyondTheRatesAndThroughAClosedGate() {
+        for (int id = 100; id < 110; id++) {
+            assertThat(send(sale(id, 1))).isNull();
+        }
+        assertThat(send(100, 1)).contains("orders in a second");
+        assertThat(send(sale(110, 1))).isNull();
+        assertThat(send(sale(110, 1))).contains("a second time");
+        assertThat(refusal(nowNs, closing(Side.BUY, true), PERPETUAL)).isNull();
+        gate.onPosition(PERPETUAL, 5);
+        assertThat(refusal(nowNs, sale(111, 5), PERPETUAL)).isNull();
+        assertThat(refusal(nowNs, sale(112, 6), PERPETUAL)).as("through zero").isNotNull();
     }
 }

@@ -59,7 +59,7 @@ final class ThinBalanceTest {
         gate.onEnded(new AttemptId(0, 1, 1));
 
         assertThat(sell(2, 1, NOW_NS)).isNull();
-        assertThat(sell(3, 1, NOW_NS)).as("more than the wallet").isEqualTo(NotSentCause.GATE_CLOSED);
+        assertThat(sell(3, 1, NOW_NS)).as("more than the wallet").isEqualTo(NotSentCause.FUNDS);
     }
 
     @Test
@@ -67,7 +67,7 @@ final class ThinBalanceTest {
         gate.onEnded(new AttemptId(0, 1, 1));
         gate.onBalance(new VenueBalance("BTC", ONE, 0, 1));
 
-        assertThat(sell(2, 1, NOW_NS)).isEqualTo(NotSentCause.GATE_CLOSED);
+        assertThat(sell(2, 1, NOW_NS)).isEqualTo(NotSentCause.FUNDS);
     }
 
     @Test
@@ -76,6 +76,6 @@ final class ThinBalanceTest {
         gate.onReconciled(NOW_NS);
 
         assertThat(sell(1, 1, NOW_NS)).isEqualTo(NotSentCause.NOT_READY);
-        assertThat(sell(2, 1, NOW_NS + 2_000_000_000L)).isEqualTo(NotSentCause.GATE_CLOSED);
+        assertThat(sell(2, 1, NOW_NS + 2_000_000_000L)).isEqualTo(NotSentCause.FUNDS);
     }
 }

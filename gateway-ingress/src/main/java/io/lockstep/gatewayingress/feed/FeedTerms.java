@@ -48,6 +48,20 @@ public record FeedTerms(
                 expiryNs);
     }
 
+    public FeedTerms withTakerFee(long newTakerFeePpm) {
+        return new FeedTerms(
+                status,
+                settleAsset,
+                maxNotionalUnits,
+                contractUnits,
+                bandUpPpm,
+                bandDownPpm,
+                makerFeePpm,
+                newTakerFeePpm,
+                fundingIntervalNs,
+                expiryNs);
+    }
+
     /** The same with another status. */
     public FeedTerms withStatus(InstrumentStatus newStatus) {
         return new FeedTerms(

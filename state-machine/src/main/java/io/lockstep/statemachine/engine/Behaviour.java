@@ -170,7 +170,23 @@ public enum Behaviour {
     FIRM_BUDGETS(
             7,
             "With the limit BUDGET_LIFETIME_NS, new risk needs an unexpired budget from the firm's risk service, and must fit into it.",
-            "Limits across several cells must hold without a service on the order's path.");
+            "Limits across several cells must hold without a service on the order's path."),
+    SHARED_WALLETS(
+            8,
+            "A spot order must fit into its wallet together with the open orders of all the account's shards, including fees. An order for which the gateway finds no funds ends with BALANCE.",
+            "One unaffordable order halted the whole account."),
+    STUCK_LEGS(
+            8,
+            "A portfolio's purchases wait at most 10 s for the order that reduces another leg.",
+            "A sale that could not execute blocked every purchase."),
+    PROPOSALS_PER_STRATEGY(
+            8,
+            "PROPOSALS_PER_INPUT applies to each strategy separately.",
+            "One strategy's flood of orders faulted the others."),
+    LATE_REDUCTIONS(
+            8,
+            "A bot's stale target still applies as far as it reduces the position.",
+            "A close that a restart had delayed was dropped.");
 
     private final int level;
     private final String what;

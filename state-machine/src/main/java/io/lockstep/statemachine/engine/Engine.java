@@ -71,7 +71,7 @@ public final class Engine implements Inputs {
     private final Disks disks = new Disks(levels, scopes);
     private final SyntheticOrders orders = new SyntheticOrders(limits);
     private final Triggers triggers = new Triggers();
-    private final Proposals proposals = new Proposals(limits, orders);
+    private final Proposals proposals = new Proposals(limits, orders, levels);
     private final RecoveryState recoveryState = new RecoveryState();
     private final Deployments deployments = new Deployments();
     private final StrategyRuntime strategies;
@@ -97,7 +97,7 @@ public final class Engine implements Inputs {
         outbox = new Outbox(clock, out, levels);
         final Portfolio portfolio = new Portfolio(shards, strategies, valuation, valuation.sums());
         final Margins margins = new Margins(valuation, valuation.sums());
-        risk = new RiskEngine(clock, scopes, portfolio, margins, levels);
+        risk = new RiskEngine(clock, scopes, portfolio, margins, levels, orders);
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
         rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk);

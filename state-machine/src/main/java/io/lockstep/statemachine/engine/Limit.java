@@ -20,7 +20,7 @@ public enum Limit {
             65_536,
             "trades remembered for each shard, and transactions for each account, to recognise repeated ones"),
     TIMERS(65_536, 16_777_216, "timers running at once"),
-    PROPOSALS_PER_INPUT(1_024, 65_536, "proposals that one input may lead to"),
+    PROPOSALS_PER_INPUT(1_024, 65_536, "proposals of one strategy for one input"),
     ASSETS(2_048, 65_000, "assets in the ledger"),
     LEDGER_ACCOUNTS(65_536, 1_048_576, "accounts in the ledger"),
     PENDING_CHANGES(64, 4_096, "changes waiting for a second person at once");

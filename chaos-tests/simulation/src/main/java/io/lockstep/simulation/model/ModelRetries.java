@@ -10,7 +10,7 @@ final class ModelRetries {
     static final long WINDOW_NS = 30_000_000_000L;
 
     private static final long PAUSE_NS = 500_000_000;
-    private static final Set<Integer> PERMANENT_CAUSES = Set.of(16, 17, 18);
+    private static final Set<Integer> PERMANENT_CAUSES = Set.of(16, 17, 18, 20);
     private static final Set<RejectReason> WORTH_WAITING = EnumSet.of(
             RejectReason.NO_GATEWAY,
             RejectReason.STALE_BOOK,
@@ -81,6 +81,7 @@ final class ModelRetries {
             case 12, 13, 15 -> RejectReason.GATEWAY_FAILOVER;
             case 16, 17, 18 -> RejectReason.GATEWAY_BLOCKED;
             case 19 -> RejectReason.FIRM_EXPOSURE;
+            case 20 -> RejectReason.BALANCE;
             default -> RejectReason.NONE;
         };
     }

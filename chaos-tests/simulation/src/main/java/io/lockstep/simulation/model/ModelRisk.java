@@ -5,7 +5,6 @@ import static io.lockstep.simulation.model.Amounts.fits;
 import static io.lockstep.simulation.model.Amounts.whole;
 
 import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
@@ -287,7 +286,7 @@ final class ModelRisk {
         if (reduces) {
             return RejectReason.NONE;
         }
-        return shard.instrument.isSpot() ? balance(wish) : margin(wish);
+        return shard.instrument.isSpot() ? ModelWallets.check(world, wish) : margin(wish);
     }
 
     /** An order is no duplicate of itself. */
@@ -339,22 +338,6 @@ final class ModelRisk {
             return RejectReason.STALE_VALUATION;
         }
         return value.compareTo(most) <= 0 ? RejectReason.NONE : reason;
-    }
-
-    /** Of spot, once the venue has told what is in the wallet. */
-    private RejectReason balance(Wish wish) {
-        final ModelInstrument instrument = wish.shard.instrument;
-        final boolean isBuy = wish.side() == Side.BUY;
-        final String asset = isBuy ? instrument.settleAsset() : instrument.quantityAsset();
-        final int account = wish.shard.account.id;
-        if (!world.ledger.isOpened(account, asset)) {
-            return RejectReason.NONE;
-        }
-        final BigInteger lots = whole(world.working(wish.shard, wish.side())).add(whole(wish.additional()));
-        final BigInteger pays = isBuy ? instrument.notional(wish.valuedAt(), lots) : instrument.units(lots);
-        return fits(pays) && pays.compareTo(world.ledger.balance(LedgerKind.WALLET, account, asset)) <= 0
-                ? RejectReason.NONE
-                : RejectReason.BALANCE;
     }
 
     /** Of a derivative. Without a limit only a leverage that an operator set is checked, once the wallet is known. */

@@ -8,7 +8,9 @@ import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,7 @@ public final class ModelStrategies {
     private final Deque<Proposal> proposals = new ArrayDeque<>();
     private final List<ModelProber> faulted = new ArrayList<>();
     private final List<Refusal> refusals = new ArrayList<>();
-    private int made;
+    private final Map<Integer, Integer> made = new HashMap<>();
 
     ModelStrategies(ModelWorld world, ModelOrders orders) {
         this.world = world;
@@ -178,11 +180,11 @@ public final class ModelStrategies {
 
     /** The first one too many is still refused by its name, and the next ones are not heard. */
     private void propose(ModelProber by, long order, Supplier<RejectReason> deed) {
-        if (made <= MOST_PROPOSALS) {
+        if (made.getOrDefault(by.id, 0) <= MOST_PROPOSALS) {
             proposals.add(new Proposal(by, order, deed));
-            made++;
+            made.merge(by.id, 1, Integer::sum);
         }
-        if (made > MOST_PROPOSALS) {
+        if (made.getOrDefault(by.id, 0) > MOST_PROPOSALS) {
             throw new Fault();
         }
     }
@@ -198,14 +200,16 @@ public final class ModelStrategies {
                 refusals.add(new Refusal(proposal.by.id, proposal.order, reason));
             }
         }
-        made = 0;
+        made.clear();
     }
 
     private RejectReason decide(Proposal proposal) {
         if (proposal.by.isActive()) {
             return proposal.deed.get();
         }
-        return made > MOST_PROPOSALS ? RejectReason.TOO_MANY_PROPOSALS : RejectReason.WRONG_STATE;
+        return made.getOrDefault(proposal.by.id, 0) > MOST_PROPOSALS
+                ? RejectReason.TOO_MANY_PROPOSALS
+                : RejectReason.WRONG_STATE;
     }
 
     private void cancelAll(ModelProber strategy) {

@@ -119,7 +119,13 @@ final class OrderPreview {
 
     private static RiskEngine risk(EngineHost host) {
         final EngineState state = host.state();
-        return new RiskEngine(state.clock(), state.scopes(), new Portfolio(state), new Margins(state), state.levels());
+        return new RiskEngine(
+                state.clock(),
+                state.scopes(),
+                new Portfolio(state),
+                new Margins(state),
+                state.levels(),
+                state.orders());
     }
 
     /** Empty where the number is only a yes or no. */

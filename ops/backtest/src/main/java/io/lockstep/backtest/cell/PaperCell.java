@@ -77,7 +77,7 @@ public final class PaperCell implements Cell {
         venueDesk = venue.backtestControls();
         margins = new MarginMonitor(venueDesk);
         feed = new VirtualFeed(log, venue.marketData(), instruments);
-        venue.listings().all().forEach(this::define);
+        venue.listings().all().forEach(listing -> define(listing, settings));
         deferred = new DeferredOrders(log.state(), instruments, venueDesk);
         candles = new CandleFeed(log, venueDesk, settings.latency, instruments, deferred, () -> runUntil(log.nowNs()));
         closes = new ClosePublisher(log, instruments);
@@ -102,8 +102,23 @@ public final class PaperCell implements Cell {
         closes.start();
     }
 
-    private void define(Listing listing) {
-        feed.define(listing.rules());
+    /**
+     * Lists the fee that a spot purchase pays from its cash, so that the engine reserves it. Not for {@code spot-perp}, whose signal
+     * reads the listed fee and must equal the live one.
+     */
+    private static FeedInstrument withFee(Listing listing, Settings settings) {
+        final FeedInstrument rules = listing.rules();
+        if (listing.market() != Market.SPOT
+                || settings.fees.isSpotBuyFeeInBase()
+                || settings.cell.strategies().stream()
+                        .anyMatch(each -> each.kind().equals("spot-perp"))) {
+            return rules;
+        }
+        return rules.withTerms(rules.terms().withTakerFee(Math.max(0, settings.fees.spotTakerPpm())));
+    }
+
+    private void define(Listing listing, Settings settings) {
+        feed.define(withFee(listing, settings));
         final Book book = log.state().books().find(listing.instrumentId());
         if (book != null) {
             instruments.put(

@@ -249,6 +249,7 @@ final class Run {
                     + UnitWords.duration(longestGapNs)
                     + ", during which positions stay open at the last price: select a period with --from and --to");
         }
+        noteEndedData();
         if (cell.ambiguousCandles() > 0) {
             notes.add(
                     "ambiguous candles: " + cell.ambiguousCandles() + ". Each reached both the stop and the target of a"
@@ -260,5 +261,18 @@ final class Run {
         }
         cell.closedGates().forEach(why -> notes.add("the order gateway stopped sending: " + why));
         return measurements.finish(nowNs, parameters.now(), notes);
+    }
+
+    private void noteEndedData() {
+        for (int id = 0; id < cell.engine().shards().end(); id++) {
+            final Shard shard = cell.engine().shards().find(id);
+            if (shard != null
+                    && shard.position().lots() != 0
+                    && nowNs - shard.book().updatedNs() >= longGapNs) {
+                notes.add(
+                        "the data of " + shard.instrument().symbol()
+                                + " ends early, while a position is open: it cannot be closed, and is valued at its last price");
+            }
+        }
     }
 }

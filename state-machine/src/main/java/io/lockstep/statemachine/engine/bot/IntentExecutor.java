@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.bot;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Side;
@@ -21,6 +22,8 @@ final class IntentExecutor {
     private final StagedDecision decision;
     private final OrderKeys keys;
     private final StrategyContext context;
+    /** For each intent of the current decision. */
+    private final boolean[] isDropped = new boolean[DecisionPart.MAX_INTENTS];
 
     IntentExecutor(BotStrategy bot, StagedDecision decision, OrderKeys keys, StrategyContext context) {
         this.bot = bot;
@@ -64,12 +67,15 @@ final class IntentExecutor {
     }
 
     /**
-     * Of a stale decision, only cancels and exits are executed, because they protect. An exit is dropped with the signal that it
-     * belongs to.
+     * Of a stale decision, only cancels, exits and reductions are executed, because they protect. An exit is dropped with the
+     * signal that it belongs to.
      *
      * @return whether a stale signal was dropped
      */
     boolean execute(boolean isStale) {
+        for (int i = 0; i < decision.size(); i++) {
+            isDropped[i] = isStale && decision.kind(i).trades() && !isReduction(i);
+        }
         boolean hasDropped = false;
         for (int i = 0; i < decision.size(); i++) {
             final IntentKind kind = decision.kind(i);
@@ -78,14 +84,57 @@ final class IntentExecutor {
                 continue;
             }
             final PortfolioLeg leg = bot.leg(decision.shardId(i));
-            if (isStale && kind.trades()) {
+            if (isDropped[i]) {
+                if (isLateTarget(i) && Long.signum(decision.value(i)) * leg.lots() < 0) {
+                    leg.requestTarget(Target.Kind.LOTS, 0); // the closing half of a reversal
+                }
                 hasDropped = true;
                 bot.reject(leg, decision.key(i), "STALE_SIGNAL", "signal not traded: it is older than maxSignalAgeNs");
-            } else if (!isStale || kind == IntentKind.CANCEL_ALL || !decision.trades(decision.shardId(i))) {
+            } else if (!isStale
+                    || kind == IntentKind.CANCEL_ALL
+                    || kind.trades()
+                    || !dropsSignalOn(decision.shardId(i))) {
                 execute(i, leg);
             }
         }
         return hasDropped;
+    }
+
+    private boolean isLateTarget(int intent) {
+        final IntentKind kind = decision.kind(intent);
+        return (kind == IntentKind.TARGET_LOTS || kind == IntentKind.TARGET_WEIGHT)
+                && context.has(Behaviour.LATE_REDUCTIONS);
+    }
+
+    /** Whether a target lies between zero and the position, also after an earlier target has been reached. */
+    private boolean isReduction(int intent) {
+        if (!isLateTarget(intent)) {
+            return false;
+        }
+        final PortfolioLeg leg = bot.leg(decision.shardId(intent));
+        final long value = decision.value(intent);
+        final long lots = decision.kind(intent) == IntentKind.TARGET_LOTS
+                ? value
+                : bot.portfolio().funds().lotsOfWeight(leg, value);
+        final long plannedLots = switch (leg.target().kind()) {
+            case NONE -> leg.isInvested() ? leg.lots() : 0;
+            case WEIGHT -> 0;
+            case LOTS, WEIGHTED_LOTS -> leg.target().value();
+        };
+        return value == 0 || (isTowardZero(lots, leg.lots()) && isTowardZero(lots, plannedLots));
+    }
+
+    private static boolean isTowardZero(long lots, long fromLots) {
+        return isWithin(lots, Math.min(0, fromLots), Math.max(0, fromLots));
+    }
+
+    private boolean dropsSignalOn(int shardId) {
+        for (int i = 0; i < decision.size(); i++) {
+            if (isDropped[i] && decision.shardId(i) == shardId) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void execute(int intent, PortfolioLeg leg) {

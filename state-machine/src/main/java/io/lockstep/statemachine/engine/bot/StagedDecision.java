@@ -93,14 +93,4 @@ final class StagedDecision {
     long key(int intent) {
         return intents[FIELDS * intent + KEY];
     }
-
-    /** Whether one of the intents is a signal to trade on this shard. */
-    boolean trades(int shardId) {
-        for (int i = 0; i < size(); i++) {
-            if (kind(i).trades() && shardId(i) == shardId) {
-                return true;
-            }
-        }
-        return false;
-    }
 }

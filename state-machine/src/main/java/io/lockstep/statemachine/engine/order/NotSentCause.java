@@ -19,7 +19,8 @@ public enum NotSentCause {
     KILL_FILE(16, "a kill file stopped it"),
     GATE_CLOSED(17, "the gateway's last check was breached"),
     DISK_FULL(18, "the gateway's disk was nearly full"),
-    FIRM_BUDGET(19, "the gateway found the firm's budget expired or used up");
+    FIRM_BUDGET(19, "the gateway found the firm's budget expired or used up"),
+    FUNDS(20, "the venue reports too little available balance; other orders there may lock it");
 
     private static final NotSentCause[] ALL = values();
 
@@ -51,7 +52,7 @@ public enum NotSentCause {
 
     /** Whether a later attempt can succeed without an operator's action. */
     boolean isTransient() {
-        return reason() != RejectReason.GATEWAY_BLOCKED;
+        return reason() != RejectReason.GATEWAY_BLOCKED && this != FUNDS;
     }
 
     /** The reason of an order that waits or ends for this cause. */
@@ -63,6 +64,7 @@ public enum NotSentCause {
             case DEADLINE_PASSED -> RejectReason.SEND_DEADLINE;
             case LEASE_CHANGED, SHUTDOWN, NOT_READY -> RejectReason.GATEWAY_FAILOVER;
             case KILL_FILE, GATE_CLOSED, DISK_FULL -> RejectReason.GATEWAY_BLOCKED;
+            case FUNDS -> RejectReason.BALANCE;
             case FIRM_BUDGET -> RejectReason.FIRM_EXPOSURE;
         };
     }

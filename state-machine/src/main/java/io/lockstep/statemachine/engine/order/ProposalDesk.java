@@ -142,7 +142,9 @@ public final class ProposalDesk {
 
     private RejectReason carryOut(Proposal proposal) {
         if (!strategies.mayPropose(proposal.strategyId())) {
-            return proposals.areTooMany() ? RejectReason.TOO_MANY_PROPOSALS : RejectReason.WRONG_STATE;
+            return proposals.areTooMany(proposal.strategyId())
+                    ? RejectReason.TOO_MANY_PROPOSALS
+                    : RejectReason.WRONG_STATE;
         }
         moveToSteps(proposal);
         if (proposal.kind() == Proposal.Kind.SUBMIT) {

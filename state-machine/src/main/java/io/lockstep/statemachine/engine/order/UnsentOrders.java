@@ -49,7 +49,7 @@ final class UnsentOrders {
         return order.attempt.state == OrderState.NOT_SENT
                 && order.attempt.filledLots == 0
                 && clock.nowNs() < order.retryUntilNs
-                && NotSentCause.of(order.attempt.venueCode).isTransient();
+                && reportedCause(order).isTransient();
     }
 
     /** Pauses first, so that a gateway without a connection is not flooded with attempts. */
@@ -91,7 +91,12 @@ final class UnsentOrders {
     /** Why the order's latest attempt was not sent; NONE if it was, or if the gateway reported no cause. */
     RejectReason cause(SyntheticOrder order) {
         return order.attempt.state == OrderState.NOT_SENT && levels.has(Behaviour.UNSENT_ORDERS)
-                ? NotSentCause.of(order.attempt.venueCode).reason()
+                ? reportedCause(order).reason()
                 : RejectReason.NONE;
+    }
+
+    private NotSentCause reportedCause(SyntheticOrder order) {
+        final NotSentCause cause = NotSentCause.of(order.attempt.venueCode);
+        return cause == NotSentCause.FUNDS && !levels.has(Behaviour.SHARED_WALLETS) ? NotSentCause.UNKNOWN : cause;
     }
 }

@@ -7,12 +7,15 @@ import io.lockstep.statemachine.engine.ledger.ShardAccounts;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.risk.SpotFunds;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 
 /** A portfolio's equity and cash, in 10^-8 of its settlement asset; {@link Money#OVERFLOW} while a balance is not known. */
 public final class PortfolioFunds {
     /** Left unspent by a spot purchase, besides the fee, in case the price moves before the order arrives. */
     private static final long HEADROOM_PPM = 1_000;
+
+    private static final long PPB = 1_000_000_000L;
 
     private final StrategyPortfolio portfolio;
     private final Parameter capital;
@@ -78,17 +81,47 @@ public final class PortfolioFunds {
         return cash;
     }
 
-    /** The largest market purchase on a spot shard that the wallet and the allocation can pay for. */
-    long affordableLots(Shard shard) {
-        long free = shard.accounts().isWalletKnown() ? freeInWallet(shard) : Long.MAX_VALUE / 4;
+    /**
+     * The largest market purchase on a spot shard that the wallet and the allocation can pay for.
+     *
+     * @param reservesCosts whether open purchases also reserve their fees and headroom, as they do from behaviour level 8
+     */
+    long affordableLots(Shard shard, boolean reservesCosts) {
+        long free = Long.MAX_VALUE / 4;
+        if (shard.accounts().isWalletKnown()) {
+            free = reservesCosts
+                    ? Money.sum(
+                            shard.accounts().walletUnits(),
+                            -SpotFunds.reservedUnits(portfolio.orders(), shard, Side.BUY, HEADROOM_PPM))
+                    : freeInWallet(shard);
+        }
         if (capital.get() > 0) {
-            free = Math.min(free, cashUnits());
+            free = Math.min(free, cashUnits() - (reservesCosts ? costsOfOpenPurchases() : 0));
         }
         final long costPpm = Money.PPM + shard.instrument().takerFeePpm() + HEADROOM_PPM;
         return OrderSizes.lotsWorth(
                 shard,
                 Money.multiplyDivide(Math.max(0, free), Money.PPM, costPpm),
                 shard.book().askTicks());
+    }
+
+    private long costsOfOpenPurchases() {
+        long sum = 0;
+        final SyntheticOrders orders = portfolio.orders();
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            final long units = order.strategyId() == portfolio.strategyId() ? reservedUnits(order) : 0;
+            sum += units == 0 ? 0 : Math.max(units, SpotFunds.reservedUnits(order, HEADROOM_PPM)) - units;
+        }
+        return sum;
+    }
+
+    /** The position that has a weight, in parts per billion of equity; {@link Money#OVERFLOW} without a price or balance. */
+    public long lotsOfWeight(PortfolioLeg leg, long weightPpb) {
+        final long equityUnits = equityUnits();
+        final long amountUnits = Money.multiplyDivide(Math.max(0, equityUnits), weightPpb, PPB);
+        return equityUnits != Money.OVERFLOW && amountUnits != Money.OVERFLOW && leg.priceTicks() > 0
+                ? OrderSizes.lotsWorth(leg.shard(), amountUnits, leg.priceTicks())
+                : Money.OVERFLOW;
     }
 
     private long freeInWallet(Shard shard) {

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
@@ -27,7 +28,8 @@ public final class Rebalancer {
     private static final int MAX_DOUBLINGS = 6;
 
     private static final int MAX_PASSES = 1_000;
-    private static final long PPB = 1_000_000_000L;
+    /** How long increases wait for the order that reduces another leg. */
+    private static final long REDUCTION_TIMEOUT_NS = 10 * RETRY_NS;
 
     private final SyntheticOrders orders;
     private final StrategyRuntime strategies;
@@ -86,10 +88,16 @@ public final class Rebalancer {
             leg.needsWork = false;
             if (leg.isInPass) {
                 settleOrder(leg);
+                final long orderId = leg.target().orderId();
                 exits.review(leg);
                 cancelSuperseded(leg);
                 convertWeight(leg);
                 reduce(leg);
+                if (orderId == SyntheticOrder.NONE
+                        && leg.target().orderId() != orderId
+                        && has(leg, Behaviour.STUCK_LEGS)) {
+                    leg.target().setRetryNs(proposer.wakeAfter(leg, REDUCTION_TIMEOUT_NS));
+                }
             }
             isReducing |= isReducing(leg);
         }
@@ -123,6 +131,9 @@ public final class Rebalancer {
                 desk.cancel(order); // it has not reached the venue, and is out of date
             }
             return;
+        }
+        if (target.orderId() != SyntheticOrder.NONE && has(leg, Behaviour.STUCK_LEGS)) {
+            target.setRetryNs(0);
         }
         final boolean wasLast = target.isLastOrder();
         target.setOrder(SyntheticOrder.NONE, false);
@@ -162,10 +173,9 @@ public final class Rebalancer {
         if (target.kind() != Target.Kind.WEIGHT) {
             return;
         }
-        final long equityUnits = leg.portfolio().funds().equityUnits();
-        final long amountUnits = Money.multiplyDivide(Math.max(0, equityUnits), target.value(), PPB);
-        if (equityUnits != Money.OVERFLOW && amountUnits != Money.OVERFLOW && leg.priceTicks() > 0) {
-            target.convertWeight(OrderSizes.lotsWorth(leg.shard(), amountUnits, leg.priceTicks()));
+        final long lots = leg.portfolio().funds().lotsOfWeight(leg, target.value());
+        if (lots != Money.OVERFLOW) {
+            target.convertWeight(lots);
         } else if (target.isExpired(leg.portfolio().nowNs())) {
             giveUp(leg, "target dropped: the price or the account's balance was unknown for a minute");
         } else if (target.retryNs() == 0) {
@@ -191,9 +201,13 @@ public final class Rebalancer {
         return OrderSizes.isTradable(leg.shard(), change) ? change : 0;
     }
 
-    /** Whether increases should wait for this leg. One that is failing, or whose outcome is in doubt, does not hold up the others. */
-    private static boolean isReducing(PortfolioLeg leg) {
+    /** Whether increases should wait for this leg. One that is failing, overdue or in doubt does not hold up the others. */
+    private boolean isReducing(PortfolioLeg leg) {
+        final boolean isOverdue = leg.target().orderId() != SyntheticOrder.NONE
+                && leg.target().retryNs() == 0
+                && has(leg, Behaviour.STUCK_LEGS);
         return reductionLots(leg) != 0
+                && !isOverdue
                 && leg.target().failures() == 0
                 && leg.shard().inDoubt() == 0;
     }
@@ -249,12 +263,14 @@ public final class Rebalancer {
         }
     }
 
-    private static long affordableLots(PortfolioLeg leg, long lots) {
+    private long affordableLots(PortfolioLeg leg, long lots) {
         final Shard shard = leg.shard();
         final boolean isLimited = leg.target().kind() == Target.Kind.WEIGHTED_LOTS
                 && shard.instrument().kind().isSpot()
                 && shard.book().askTicks() > 0;
-        return isLimited ? Math.min(lots, leg.portfolio().funds().affordableLots(shard)) : lots;
+        return isLimited
+                ? Math.min(lots, leg.portfolio().funds().affordableLots(shard, has(leg, Behaviour.SHARED_WALLETS)))
+                : lots;
     }
 
     private void send(PortfolioLeg leg, long lots, boolean isLast, boolean isReduction) {
@@ -313,5 +329,10 @@ public final class Rebalancer {
             }
             order = next;
         }
+    }
+
+    private boolean has(PortfolioLeg leg, Behaviour behaviour) {
+        final StrategySlot slot = strategies.find(leg.portfolio().strategyId());
+        return slot != null && slot.context().has(behaviour);
     }
 }

@@ -110,7 +110,7 @@ public final class Target {
         return state[IS_LAST_ORDER] != 0;
     }
 
-    /** No market order is proposed before this time; 0 if none waits. */
+    /** No market order is proposed before this time; 0 if none waits. While a reduction is open, the time at which it is overdue. */
     long retryNs() {
         return state[RETRY_NS];
     }

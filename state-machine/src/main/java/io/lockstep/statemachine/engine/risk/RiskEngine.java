@@ -14,6 +14,7 @@ import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /**
@@ -30,14 +31,20 @@ public final class RiskEngine {
     private final BudgetChecks budgetChecks;
     private final CheckedOrder order = new CheckedOrder();
 
-    public RiskEngine(EngineClock clock, RiskScopes scopes, Portfolio portfolio, Margins margins, Levels levels) {
+    public RiskEngine(
+            EngineClock clock,
+            RiskScopes scopes,
+            Portfolio portfolio,
+            Margins margins,
+            Levels levels,
+            SyntheticOrders orders) {
         this.clock = clock;
         this.scopes = scopes;
         this.levels = levels;
         checks = new Checks();
         venueFilters = new VenueFilters(levels, checks);
         budgetChecks = new BudgetChecks(clock, scopes.budget(), portfolio.useOf(scopes.budget()), checks);
-        scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, checks);
+        scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, orders, checks);
     }
 
     /** From now on every check is shown. */

@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /**
@@ -19,10 +20,18 @@ final class ScopeChecks {
     private final Portfolio portfolio;
     private final MarginChecks marginChecks;
     private final Levels levels;
+    private final SyntheticOrders orders;
     private final Checks checks;
 
     ScopeChecks(
-            EngineClock clock, RiskScopes scopes, Portfolio portfolio, Margins margins, Levels levels, Checks checks) {
+            EngineClock clock,
+            RiskScopes scopes,
+            Portfolio portfolio,
+            Margins margins,
+            Levels levels,
+            SyntheticOrders orders,
+            Checks checks) {
+        this.orders = orders;
         this.clock = clock;
         this.scopes = scopes;
         this.portfolio = portfolio;
@@ -122,7 +131,6 @@ final class ScopeChecks {
         return order.shard().instrument().kind().isSpot() ? balance(order) : marginChecks.check(order);
     }
 
-    /** Orders of other shards that pay with the same asset are not counted: the venue would refuse, and nothing is lost. */
     private RejectReason balance(CheckedOrder order) {
         final Shard shard = order.shard();
         final Instrument instrument = shard.instrument();
@@ -130,14 +138,24 @@ final class ScopeChecks {
         if (!(isBuy ? shard.accounts().isWalletKnown() : shard.accounts().isHeldKnown())) {
             return RejectReason.NONE;
         }
-        final long lots = shard.exposure().workingLots(order.side()) + order.additionalLots();
-        final long pays = isBuy
-                ? instrument.notionalUnits(order.valuedTicks(), lots)
-                : Money.multiply(lots, instrument.unitsPerLot());
+        final long pays = levels.has(Behaviour.SHARED_WALLETS)
+                ? Money.sum(
+                        SpotFunds.reservedUnits(orders, shard, order.side(), 0),
+                        SpotFunds.neededUnits(instrument, order.side(), order.valuedTicks(), order.additionalLots(), 0))
+                : neededByShard(order);
         final long has =
                 isBuy ? shard.accounts().walletUnits() : shard.accounts().heldUnits();
         return checks.show(Check.BALANCE, pays, has, pays != Money.OVERFLOW && pays <= has)
                 ? RejectReason.NONE
                 : RejectReason.BALANCE;
+    }
+
+    /** Before {@link Behaviour#SHARED_WALLETS}: without fees and other shards. */
+    private static long neededByShard(CheckedOrder order) {
+        final Instrument instrument = order.shard().instrument();
+        final long lots = order.shard().exposure().workingLots(order.side()) + order.additionalLots();
+        return order.side() == Side.BUY
+                ? instrument.notionalUnits(order.valuedTicks(), lots)
+                : Money.multiply(lots, instrument.unitsPerLot());
     }
 }

@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.strategy;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Shard;
@@ -15,8 +17,19 @@ public final class Proposals {
     private @Nullable Proposal[] rows = new @Nullable Proposal[16];
     private int taken;
     private int made;
+    // Of the first "counted" rows, "own" belong to this strategy.
+    private int countedStrategyId;
+    private int counted;
+    private int own;
+    private final Levels levels;
 
+    /** For an owner that makes one proposal at a time, so that the behaviour level does not matter. */
     public Proposals(Limits limits, SyntheticOrders orders) {
+        this(limits, orders, new Levels());
+    }
+
+    public Proposals(Limits limits, SyntheticOrders orders, Levels levels) {
+        this.levels = levels;
         this.limits = limits;
         this.orders = orders;
     }
@@ -44,13 +57,27 @@ public final class Proposals {
 
     /** All of them. */
     public void forget() {
+        counted = 0;
         taken = 0;
         made = 0;
     }
 
-    /** Whether one input led to more of them than {@link Limit#PROPOSALS_PER_INPUT} allows. */
-    public boolean areTooMany() {
-        return made > limits.of(Limit.PROPOSALS_PER_INPUT);
+    /** Whether a strategy has exceeded {@link Limit#PROPOSALS_PER_INPUT}. They are counted only once all together exceed it. */
+    public boolean areTooMany(int strategyId) {
+        final long max = limits.of(Limit.PROPOSALS_PER_INPUT);
+        if (made <= max || !levels.has(Behaviour.PROPOSALS_PER_STRATEGY)) {
+            return made > max;
+        }
+        if (countedStrategyId != strategyId || counted == 0) {
+            countedStrategyId = strategyId;
+            counted = 0;
+            own = 0;
+        }
+        for (; counted < made; counted++) {
+            final Proposal row = rows[counted];
+            own += row != null && row.strategyId() == strategyId ? 1 : 0;
+        }
+        return own > max;
     }
 
     /**
@@ -60,7 +87,7 @@ public final class Proposals {
      *     first one too many is refused with those of it that were not taken yet
      */
     Proposal next(Proposal.Kind kind, int strategyId, long orderId, Shard shard, Side side, long quantityLots) {
-        if (areTooMany()) {
+        if (areTooMany(strategyId)) {
             throw new IllegalStateException("too many proposals");
         }
         if (made == rows.length) {
@@ -75,7 +102,7 @@ public final class Proposals {
         }
         row.begin(kind, strategyId, orderId).on(shard, side, quantityLots);
         made++;
-        if (areTooMany()) {
+        if (areTooMany(strategyId)) {
             throw new IllegalStateException("too many proposals");
         }
         return row;
@@ -84,8 +111,7 @@ public final class Proposals {
     /** The oldest one not yet taken; null when there is none, and the next input starts afresh. */
     public @Nullable Proposal take() {
         if (taken == made) {
-            taken = 0;
-            made = 0;
+            forget();
             return null;
         }
         return rows[taken++];
