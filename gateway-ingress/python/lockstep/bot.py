@@ -4,18 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import Any
 
 from lockstep.amounts import Amount, Number
 from lockstep.bars import History
+from lockstep.bridge.context import Context
+from lockstep.bridge.intents import Reasons
 from lockstep.events import Bar, Fill, Order, Position, Quote, Rejection, Timer, Trade, time_of
 from lockstep.instrument import Instrument
 from lockstep.timers import duration_ns, next_scheduled_ns
-
-if TYPE_CHECKING:
-    from lockstep.runtime.session import Session
-
-Reasons: TypeAlias = Mapping[str, object] | str | None
 
 
 class Bot:
@@ -41,7 +38,7 @@ class Bot:
     state: dict[str, Any]
     """Saved with each decision, and restored after a restart. Other attributes are lost."""
 
-    _lockstep: Session
+    _lockstep: Context
 
     def on_start(self) -> None:
         """Called when the bot is started and at least one instrument is warm, but not again after a crash."""

@@ -7,8 +7,8 @@ import struct
 import pytest
 
 from lockstep import Bar, Bot
-from lockstep.runtime import protocol
-from lockstep.runtime.protocol import Channel, text, words
+from lockstep.bridge import protocol
+from lockstep.bridge.protocol import Channel, text, words
 from lockstep.runtime.session import Session
 from lockstep.runtime.spec import Spec
 from lockstep.runtime.watchdog import Watchdog

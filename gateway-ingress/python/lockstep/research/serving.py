@@ -8,8 +8,8 @@ import subprocess
 from pathlib import Path
 from typing import BinaryIO, cast
 
+from lockstep.bridge.protocol import Channel, Closed
 from lockstep.runtime.child import greet
-from lockstep.runtime.protocol import Channel, Closed
 from lockstep.runtime.session import Session
 from lockstep.runtime.spec import Spec
 from lockstep.runtime.watchdog import Watchdog

@@ -8,9 +8,9 @@ from typing import NamedTuple
 import numpy as np
 
 from lockstep.bars import MAX_STAGED_BARS, BarBuffer
+from lockstep.bridge import protocol
+from lockstep.bridge.market import Market
 from lockstep.events import Bar
-from lockstep.runtime import protocol
-from lockstep.runtime.market import Market
 
 # The record BAR: type, period, leg, whether it has a callback, and six values.
 _BAR_HEADER = 4

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from lockstep.amounts import Amount
-from lockstep.runtime.protocol import MAX_CHECKPOINT_BYTES
+from lockstep.bridge.protocol import MAX_CHECKPOINT_BYTES
 
 _FORMAT = 1
 _MAX_DEPTH = 50

@@ -7,10 +7,10 @@ import signal
 import sys
 from typing import NoReturn
 
-from lockstep.runtime import protocol
+from lockstep.bridge import protocol
+from lockstep.bridge.protocol import Channel, text, words
 from lockstep.runtime.errors import describe
 from lockstep.runtime.loading import load_bot, locate
-from lockstep.runtime.protocol import Channel, text, words
 from lockstep.runtime.session import Session
 from lockstep.runtime.spec import Spec
 from lockstep.runtime.watchdog import Watchdog

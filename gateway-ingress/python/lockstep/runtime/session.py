@@ -6,16 +6,16 @@ import copy
 from collections.abc import Callable
 
 from lockstep.bot import Bot
+from lockstep.bridge import protocol
+from lockstep.bridge.intents import Intents
+from lockstep.bridge.market import Leg, Market
+from lockstep.bridge.portfolio import LEG_FIELDS, Portfolio, known_price, quote_of
+from lockstep.bridge.protocol import Channel, read_text, text, words
 from lockstep.errors import DefinitionError
 from lockstep.events import Bar, Cause, Fill, Order, Rejection, Side, Trade, time_of
-from lockstep.runtime import protocol
 from lockstep.runtime.bar_runs import stage_bar_run
 from lockstep.runtime.checkpoint import Checkpoint
-from lockstep.runtime.intents import Intents
 from lockstep.runtime.loading import locate
-from lockstep.runtime.market import Leg, Market
-from lockstep.runtime.portfolio import LEG_FIELDS, Portfolio, known_price, quote_of
-from lockstep.runtime.protocol import Channel, read_text, text, words
 from lockstep.runtime.spec import Spec
 from lockstep.runtime.watchdog import Watchdog
 from lockstep.timers import NEVER, Timers
@@ -149,7 +149,7 @@ class Session:
                 names.append(name)
             legs.append(Leg(names, frame[at : at + _RULES]))
             at += _RULES
-        self.market = Market(self._spec, legs)
+        self.market = Market(self._spec.symbols, self._spec.timeframes, legs)
         self.intents = Intents(self.market, self._response)
         self._portfolio = Portfolio(count)
         self._bot._lockstep = self

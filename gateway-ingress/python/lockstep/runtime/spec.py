@@ -6,13 +6,14 @@ import inspect
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import Any, NamedTuple
+from typing import Any
 
 from lockstep.bot import Bot
+from lockstep.bridge.market import Timeframe
+from lockstep.bridge.protocol import text, words
 from lockstep.errors import DefinitionError
 from lockstep.params import Param
 from lockstep.runtime.loading import locate
-from lockstep.runtime.protocol import text, words
 from lockstep.timers import SECOND_NS, duration_ns
 from lockstep.version import __version__
 
@@ -31,13 +32,6 @@ _EVENTS = (
     ("on_timer",),
 )
 _CALLBACKS = ("on_start", *(name for names in _EVENTS for name in names))
-
-
-class Timeframe(NamedTuple):
-    name: str
-    length_ns: int
-    warmup: int
-    keep: int
 
 
 class Spec:

@@ -1,7 +1,7 @@
 package io.lockstep.python;
 
 /**
- * The messages between a host and its bot; {@code lockstep/runtime/protocol.py} is the other end.
+ * The messages between a host and its bot; {@code lockstep/bridge/protocol.py} is the other end.
  *
  * <p>The bot first sends its {@link BotSpec}, and then one response for each request. A frame is a 32-bit length in bytes, a 32-bit
  * status, and records. A record is its type and its fields, each a little-endian 64-bit word; a text is its length and its UTF-8

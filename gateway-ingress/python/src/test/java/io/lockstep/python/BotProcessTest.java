@@ -66,8 +66,8 @@ final class BotProcessTest {
 
     @Test
     void shouldReportAnotherVersionOfThePackageAtItsImport() throws IOException {
-        final Path file = write("# Pretends to be a later release.\nimport lockstep.runtime.protocol\n"
-                + "lockstep.runtime.protocol.VERSION = 99\n" + BOT);
+        final Path file = write("# Pretends to be a later release.\nimport lockstep.bridge.protocol\n"
+                + "lockstep.bridge.protocol.VERSION = 99\n" + BOT);
 
         assertThatThrownBy(() -> BotProcess.start(file))
                 .hasMessageStartingWith(file + ":2: version mismatch: the Python package in ")

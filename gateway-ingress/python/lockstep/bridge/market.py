@@ -7,7 +7,13 @@ from typing import NamedTuple
 
 from lockstep.bars import BarBuffer
 from lockstep.instrument import Instrument
-from lockstep.runtime.spec import Spec
+
+
+class Timeframe(NamedTuple):
+    name: str
+    length_ns: int
+    warmup: int
+    keep: int
 
 
 class Leg(NamedTuple):
@@ -22,20 +28,20 @@ def _normalised(symbol: str) -> str:
 
 
 class Market:
-    def __init__(self, spec: Spec, legs: list[Leg]) -> None:
-        self._timeframes = spec.timeframes
+    def __init__(self, symbols: list[str], timeframes: list[Timeframe], legs: list[Leg]) -> None:
+        self._timeframes = timeframes
         self._legs_by_name: dict[str, int] = {}
         # A plain symbol means spot, if the bot also trades the perpetual.
         for leg in sorted(range(len(legs)), key=lambda each: legs[each].rules[-1]):
             for name in legs[leg].names:
                 self._legs_by_name.setdefault(_normalised(name), leg)
         self.instruments = [
-            Instrument(leg, self._name(leg, [*spec.symbols, *each.names]), each.rules) for leg, each in enumerate(legs)
+            Instrument(leg, self._name(leg, [*symbols, *each.names]), each.rules) for leg, each in enumerate(legs)
         ]
         self.by_symbol = {each.symbol: each for each in self.instruments}
         self.buffers = [
             [BarBuffer(instrument, frame.name, frame.length_ns, frame.keep) for instrument in self.instruments]
-            for frame in spec.timeframes
+            for frame in timeframes
         ]
         self.shortest = {each.instrument.symbol: each for buffers in self.buffers[-1:] for each in buffers}
 

@@ -7,17 +7,18 @@ import struct
 from collections.abc import Mapping
 from decimal import Decimal
 from functools import lru_cache
-from typing import Literal
+from typing import Literal, TypeAlias
 
 import numpy as np
 
 from lockstep.amounts import Amount, Number, exact
-from lockstep.bot import Reasons
+from lockstep.bridge import protocol
+from lockstep.bridge.market import Market
+from lockstep.bridge.protocol import text, words
 from lockstep.events import Side
 from lockstep.instrument import Instrument
-from lockstep.runtime import protocol
-from lockstep.runtime.market import Market
-from lockstep.runtime.protocol import text, words
+
+Reasons: TypeAlias = Mapping[str, object] | str | None
 
 MAX_RESPONSE_BYTES = 16 << 20
 MAX_TEXT_LENGTH = 1000

@@ -7,9 +7,9 @@ from datetime import datetime
 from typing import NamedTuple
 
 from lockstep.amounts import Amount, amount
+from lockstep.bridge.protocol import UNKNOWN_AMOUNT
 from lockstep.events import Position, Quote
 from lockstep.instrument import Instrument
-from lockstep.runtime.protocol import UNKNOWN_AMOUNT
 
 
 class LegView(NamedTuple):

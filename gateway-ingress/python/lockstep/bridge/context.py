@@ -1,0 +1,20 @@
+"""The interface between a bot and the session that runs it."""
+
+from __future__ import annotations
+
+from typing import Protocol
+
+from lockstep.bridge.intents import Intents
+from lockstep.bridge.market import Market
+from lockstep.bridge.portfolio import Portfolio
+from lockstep.timers import Timers
+
+
+class Context(Protocol):
+    now_ns: int
+    market: Market
+    intents: Intents
+
+    def portfolio(self) -> Portfolio: ...
+
+    def timers(self) -> Timers: ...
