@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from lockstep.amounts import Amount
 from lockstep.bars import History
 from lockstep.bot import Bot
-from lockstep.errors import LockstepError
+from lockstep.errors import BotWarning, LockstepError, LookAheadError
 from lockstep.events import Bar, Fill, Order, Position, Quote, Rejection, Timer, Trade
 from lockstep.instrument import Instrument
 from lockstep.params import Param
@@ -23,11 +23,13 @@ __all__ = [
     "BacktestResult",
     "Bar",
     "Bot",
+    "BotWarning",
     "Client",
     "Fill",
     "History",
     "Instrument",
     "LockstepError",
+    "LookAheadError",
     "Order",
     "Param",
     "Position",

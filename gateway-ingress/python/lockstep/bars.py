@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import numbers
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -17,18 +17,41 @@ FIELDS = ("open", "high", "low", "close", "volume")
 MAX_STAGED_BARS = 1024
 
 
+class Columns(NamedTuple):
+    """The signal columns of an instrument. In a backtest they include later rows, which callbacks must not see."""
+
+    close_ns: NDArray[np.int64]
+    values: dict[str, NDArray[Any]]
+
+    def row(self, time_ns: int) -> int:
+        """The last row that had closed by a time."""
+        return int(self.close_ns.searchsorted(time_ns, "right")) - 1
+
+    def until(self, name: str, time_ns: int) -> NDArray[Any]:
+        if name not in self.values:
+            known = ", ".join(map(str, self.values)) or "none"
+            raise KeyError(f"no column {name!r} (available: {known}): add it in signals, and read it after the warm-up")
+        return self.values[name][: self.row(time_ns) + 1]
+
+
 class History:
     """The latest bars, oldest first, as read-only float arrays. Later bars do not change it."""
 
     # `BarBuffer.latest` sets them. A constructor would double the cost of `Bot.history`.
-    __slots__ = ("_close_ns", "_columns", "_length_ns", "_rows")
+    __slots__ = ("_close_ns", "_columns", "_length_ns", "_rows", "_signals")
     _columns: list[NDArray[np.float64]]
     _rows: slice
+    _signals: Columns
     _close_ns: int
     _length_ns: int
 
     def __len__(self) -> int:
         return int(self._rows.stop - self._rows.start)
+
+    def __getitem__(self, name: str) -> NDArray[Any]:
+        """Returns a signal column. Only the shortest time frame has them."""
+        values = self._signals.until(name, self._close_ns)
+        return values[max(0, len(values) - len(self)) :]
 
     @property
     def open(self) -> NDArray[np.float64]:
@@ -55,6 +78,11 @@ class History:
         """The closing times, in UTC."""
         return (self._close_ns - self._length_ns * np.arange(len(self) - 1, -1, -1)).astype("datetime64[ns]")
 
+    @property
+    def open_time(self) -> NDArray[np.datetime64]:
+        """The open times, by which `lockstep.history` and `Bot.signals` index candles."""
+        return self.time - np.timedelta64(self._length_ns, "ns")
+
     def to_pandas(self) -> pd.DataFrame:
         """Returns a copy, indexed by closing time."""
         import pandas as pd
@@ -76,6 +104,8 @@ class BarBuffer:
         self.keep = keep
         self.close_ns = 0
         self.size = 0
+        self.signals = Columns(np.empty(0, np.int64), {})
+        self.shortest = self
         self._capacity = 2 * keep + MAX_STAGED_BARS
         # As ratios of whole numbers, so that each value is rounded once.
         self._tick_ratio = tuple(map(float, instrument.price(1).as_integer_ratio()))
@@ -107,6 +137,7 @@ class BarBuffer:
         history._rows = slice(size - bars if size > bars else 0, size)
         history._close_ns = self.close_ns
         history._length_ns = self.length_ns
+        history._signals = self.signals
         return history
 
     def append(self, values: list[int]) -> None:
@@ -128,8 +159,13 @@ class BarBuffer:
         """Stores bars as `append` does, but beyond `size`: each becomes visible when the caller increments that."""
         if self.size + len(rows) > self._capacity:
             self._allocate(self.keep)
-        for field, (multiplier, divisor) in enumerate([*4 * [self._tick_ratio], self._lot_ratio]):
-            self._storage[field][self.size : self.size + len(rows)] = multiplier * rows[:, field + 1] / divisor
+        for field, values in enumerate(self.floats(rows)):
+            self._storage[field][self.size : self.size + len(rows)] = values
+
+    def floats(self, rows: NDArray[np.int64]) -> list[NDArray[Any]]:
+        """Converts the engine's bars to an array for each field."""
+        ratios = [*4 * [self._tick_ratio], self._lot_ratio]
+        return [multiplier * rows[:, field] / divisor for field, (multiplier, divisor) in enumerate(ratios, 1)]
 
 
 def _count(bars: object, keep: int) -> int:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import Any
+from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from lockstep.amounts import Amount, Number
 from lockstep.bars import History
@@ -13,6 +13,11 @@ from lockstep.bridge.intents import Reasons
 from lockstep.events import Bar, Fill, Order, Position, Quote, Rejection, Timer, Trade, time_of
 from lockstep.instrument import Instrument
 from lockstep.timers import duration_ns, next_scheduled_ns
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+T = TypeVar("T")
 
 
 class Bot:
@@ -35,10 +40,28 @@ class Bot:
     """The seconds after which a callback counts as an endless loop."""
     requires: str | None = None
     """The oldest version of Lockstep that can run the bot."""
+    allow_look_ahead: bool = False
+    """Whether a signal column that depends on the future is only a warning."""
     state: dict[str, Any]
     """Saved with each decision, and restored after a restart. Other attributes are lost."""
 
     _lockstep: Context
+
+    def signals(self, frame: pd.DataFrame) -> pd.DataFrame | None:
+        """Adds columns to one instrument's candles of the shortest time frame, which are indexed by open time.
+
+        Callbacks read them as `bar["name"]`. The columns enter_long, exit_long, enter_short, exit_short, weight,
+        stop_loss, take_profit and trailing_stop trade at the candle's close.
+        """
+        return frame
+
+    def candles(self, symbol: str | None = None, timeframe: str | None = None) -> pd.DataFrame:
+        """Within `signals`, returns the candles of another of the bot's instruments or time frames."""
+        return cast("pd.DataFrame", self._lockstep.candles(symbol, timeframe))
+
+    def align(self, values: T, timeframe: str) -> T:
+        """Within `signals`, gives each row the latest closed row of a Series or DataFrame in another time frame."""
+        return cast(T, self._lockstep.align(values, timeframe))
 
     def on_start(self) -> None:
         """Called when the bot is started and at least one instrument is warm, but not again after a crash."""

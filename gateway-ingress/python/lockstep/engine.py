@@ -56,11 +56,13 @@ def run(
     arguments: Sequence[str],
     success: Sequence[int] = (0,),
     meanwhile: Callable[[subprocess.Popen[bytes]], None] | None = None,
+    variables: dict[str, str] | None = None,
 ) -> str:
     """Runs a command and returns its output. Its messages are printed afterwards, or raised if it fails."""
     with tempfile.TemporaryFile() as out, tempfile.TemporaryFile() as err:
         command = [str(launcher()), *arguments]
-        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=out, stderr=err, env=_environment()) as process:
+        environment = _environment() | (variables or {})
+        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=out, stderr=err, env=environment) as process:
             try:
                 if meanwhile:
                     meanwhile(process)

@@ -1,5 +1,7 @@
 """The package's own exceptions."""
 
+import warnings
+
 
 class LockstepError(Exception):
     """The engine could not carry out a request. The message names the cause."""
@@ -7,3 +9,16 @@ class LockstepError(Exception):
 
 class DefinitionError(LockstepError):
     """A user's file is invalid. The message starts with the file and line."""
+
+
+class LookAheadError(DefinitionError):
+    """A signal column depends on later bars."""
+
+
+class BotWarning(UserWarning):
+    """A bot has a likely mistake."""
+
+
+def warn(message: str) -> None:
+    """Unlike `warnings.warn`, it repeats the warning in each backtest, and shows no line of this package."""
+    warnings.warn_explicit(message, BotWarning, "lockstep", 0)

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
-from typing import Literal, TypeAlias
+from typing import Any, Literal, TypeAlias
 
 from lockstep.amounts import Amount, amount
-from lockstep.instrument import Instrument
+from lockstep.bars import BarBuffer
 
 Side: TypeAlias = Literal["buy", "sell"]
 Cause: TypeAlias = Literal["target", "limit", "stop_loss", "take_profit", "trailing_stop"]
@@ -23,15 +23,25 @@ def time_of(time_ns: int) -> datetime:
 class Bar:
     """A closed bar. Its amounts are created when they are read, because most callbacks read only a few."""
 
-    __slots__ = ("_at", "_instrument", "_values", "symbol", "timeframe")
+    __slots__ = ("_at", "_buffer", "_instrument", "_values", "symbol", "timeframe")
 
-    def __init__(self, instrument: Instrument, timeframe: str, values: Sequence[int], at: int = 0) -> None:
+    def __init__(self, buffer: BarBuffer, values: Sequence[int], at: int = 0) -> None:
         """From `at` on, `values` has the closing time, four prices in ticks, and the volume in lots."""
         self._at = at
-        self._instrument = instrument
+        self._buffer = buffer
+        self._instrument = instrument = buffer.instrument
         self._values = values
         self.symbol = instrument.symbol
-        self.timeframe = timeframe
+        self.timeframe = buffer.timeframe
+
+    def __getitem__(self, name: str) -> Any:
+        """Returns the value of a signal column at the bar's close."""
+        return self._buffer.shortest.signals.until(name, self._values[self._at]).item(-1)
+
+    @property
+    def open_time(self) -> datetime:
+        """The time by which `lockstep.history` and `Bot.signals` index this candle."""
+        return time_of(self._values[self._at] - self._buffer.length_ns)
 
     @property
     def time(self) -> datetime:

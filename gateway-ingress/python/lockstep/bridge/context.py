@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Protocol
+from typing import Any, Protocol
 
 from lockstep.bridge.intents import Intents
 from lockstep.bridge.market import Market
@@ -16,5 +16,9 @@ class Context(Protocol):
     intents: Intents
 
     def portfolio(self) -> Portfolio: ...
+
+    def candles(self, symbol: str | None, timeframe: str | None) -> Any: ...
+
+    def align(self, values: Any, timeframe: str) -> Any: ...
 
     def timers(self) -> Timers: ...

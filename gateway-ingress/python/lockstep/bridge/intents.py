@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import numbers
 import struct
-from collections.abc import Mapping
+from collections import deque
+from collections.abc import Callable, Mapping
 from decimal import Decimal
 from functools import lru_cache
 from typing import Literal, TypeAlias
@@ -14,6 +15,7 @@ import numpy as np
 from lockstep.amounts import Amount, Number, exact
 from lockstep.bridge import protocol
 from lockstep.bridge.market import Market
+from lockstep.bridge.mistakes import Mistakes
 from lockstep.bridge.protocol import text, words
 from lockstep.events import Side
 from lockstep.instrument import Instrument
@@ -28,11 +30,19 @@ _EXITS = ("stop_loss", "trailing_stop", "take_profit")
 _TARGET = struct.Struct("<qqq").pack
 _BECAUSE = struct.Struct("<qqd").pack
 _COMMON_NUMBERS = (Amount, float, np.float64, int)
+_MAX_TRADES = 10_000
 _MAX_CACHED_NAMES = 1000
 
 
 class Intents:
-    def __init__(self, market: Market, response: bytearray) -> None:
+    def __init__(self, market: Market, response: bytearray, clock: Callable[[], int]) -> None:
+        self.trades: deque[tuple[int, int]] = deque(maxlen=_MAX_TRADES)
+        """The legs and times of the latest limit orders and changed targets."""
+        self._clock = clock
+        self._targets: dict[int, bytes] = {}
+        self._weights: dict[int, float] = {}
+        self._weights_ns = 0
+        self._mistakes = Mistakes(market)
         self.last_key = 0
         self._market = market
         self._response = response
@@ -59,14 +69,28 @@ class Intents:
         instrument = self._instrument(symbol)
         lots = instrument.position_lots(quantity)
         self.explain(instrument.leg, because)
-        self._add(_TARGET(protocol.TARGET_LOTS, instrument.leg, lots))
+        self._add_target(instrument.leg, _TARGET(protocol.TARGET_LOTS, instrument.leg, lots))
 
     def target_weight(self, symbol: str, weight: Number, because: Reasons) -> None:
         is_plain = type(symbol) is str and type(weight) is float
         leg, record = self._repeated_weight(symbol, weight) if is_plain else self._encode_weight(symbol, weight)
         if because is not None:
             self.explain(leg, because)
+        if self._add_target(leg, record):
+            if self._weights_ns != self._clock():
+                self._weights_ns = self._clock()
+                self._weights.clear()
+            self._weights[leg] = float(weight)
+            self._mistakes.check_weights(self._weights)
+
+    def _add_target(self, leg: int, record: bytes) -> bool:
+        """Returns whether the target has changed."""
         self._add(record)
+        if self._targets.get(leg) == record:
+            return False
+        self._targets[leg] = record
+        self.trades.append((leg, self._clock()))
+        return True
 
     def _encode_weight(self, symbol: str, weight: Number) -> tuple[int, bytes]:
         instrument = self._instrument(symbol)
@@ -76,6 +100,8 @@ class Intents:
     def exit_price(self, symbol: str, kind: Literal["stop_loss", "take_profit"], price: Number | None) -> None:
         instrument = self._instrument(symbol)
         ticks = 0 if price is None or exact("price", price) == 0 else max(1, instrument.ticks(price, "nearest"))
+        if price is not None and ticks:
+            self._mistakes.check_exit(instrument, kind, float(price))
         self._add(words(protocol.EXIT, instrument.leg, _EXITS.index(kind), ticks))
 
     def trailing_stop(self, symbol: str, distance: Number | None) -> None:
@@ -93,6 +119,7 @@ class Intents:
         ticks = instrument.ticks(price, "down" if side == "buy" else "up")
         self.explain(instrument.leg, because)
         self.last_key += 1
+        self.trades.append((instrument.leg, self._clock()))
         self._add(words(protocol.LIMIT, instrument.leg, self.last_key, side == "sell", lots, ticks))
         return self.last_key
 

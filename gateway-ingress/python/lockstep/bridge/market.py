@@ -29,7 +29,7 @@ def _normalised(symbol: str) -> str:
 
 class Market:
     def __init__(self, symbols: list[str], timeframes: list[Timeframe], legs: list[Leg]) -> None:
-        self._timeframes = timeframes
+        self.timeframes = timeframes
         self._legs_by_name: dict[str, int] = {}
         # A plain symbol means spot, if the bot also trades the perpetual.
         for leg in sorted(range(len(legs)), key=lambda each: legs[each].rules[-1]):
@@ -44,6 +44,9 @@ class Market:
             for frame in timeframes
         ]
         self.shortest = {each.instrument.symbol: each for buffers in self.buffers[-1:] for each in buffers}
+        for buffers in self.buffers:
+            for each in buffers:
+                each.shortest = self.buffers[-1][each.instrument.leg]
 
     def _name(self, leg: int, candidates: list[str]) -> str:
         return next((name for name in candidates if self._legs_by_name.get(_normalised(name)) == leg), candidates[-1])
@@ -61,11 +64,11 @@ class Market:
 
     def is_warm(self, symbol: str) -> bool:
         leg = self.instrument(symbol).leg
-        return all(each[leg].size >= frame.warmup for frame, each in zip(self._timeframes, self.buffers, strict=True))
+        return all(each[leg].size >= frame.warmup for frame, each in zip(self.timeframes, self.buffers, strict=True))
 
     def buffer(self, symbol: str, timeframe: str | None) -> BarBuffer:
         leg = self.instrument(symbol).leg
-        names = [frame.name for frame in self._timeframes]
+        names = [frame.name for frame in self.timeframes]
         if not names:
             raise ValueError("the bot has no bars: add timeframe = '1h' to the class")
         if timeframe is not None and timeframe not in names:

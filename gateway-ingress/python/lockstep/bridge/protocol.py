@@ -6,11 +6,12 @@ import struct
 from collections.abc import Callable
 from typing import BinaryIO
 
-VERSION = 1
+VERSION = 2
 
 # Records of a request.
 OPEN, RESTORE, PARAM, FUNDS, LEG, HISTORY, BAR, BARS_CLOSED = range(1, 9)
 START, QUOTE, TRADE, ORDER, FILL, REJECTED, TIME, CHECKPOINT, READ_AHEAD = range(9, 18)
+ALL_BARS, END, BAR_LENGTH = range(18, 21)
 
 # Records of a response.
 TARGET_LOTS, TARGET_WEIGHT, EXIT, LIMIT, CANCEL, CANCEL_ALL, BECAUSE, LOG, WAKE_AT, STATE = range(1, 11)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import pickle
 import tempfile
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -15,9 +16,11 @@ import pandas as pd
 from lockstep import engine
 from lockstep.amounts import Amount, Number
 from lockstep.bot import Bot
-from lockstep.research.frames import PathLike, Time, option_text, options_of, typed, write_candles
+from lockstep.research.frames import PathLike, Time, option_text, options_of, parameter_text, typed, write_candles
 from lockstep.research.serving import BotServer
+from lockstep.runtime.child import EXTRAS_VARIABLE
 from lockstep.runtime.spec import Spec
+from lockstep.signals.extras import extra_columns
 
 Candles = pd.DataFrame | Mapping[str, pd.DataFrame] | None
 
@@ -71,7 +74,7 @@ def backtest(
     The data is `candles` (a DataFrame, or a dict of them by symbol, traded as `market`), the files of `source`, or
     else the history cache. `options` are further options of `lockstep backtest`. `exact` gives decimals, not floats.
     """
-    values = {name: option_text(value) for name, value in (params or {}).items()}
+    values = {name: parameter_text(value) for name, value in (params or {}).items()}
     for name, text in values.items():
         if "," in text or ".." in text:
             raise ValueError(
@@ -117,7 +120,9 @@ def search(
 ) -> pd.DataFrame:
     """Backtests all combinations of the values in `params`, and returns a row for each, the best first."""
     values = {
-        name: ",".join(map(option_text, each if isinstance(each, Iterable) and not isinstance(each, str) else [each]))
+        name: ",".join(
+            map(parameter_text, each if isinstance(each, Iterable) and not isinstance(each, str) else [each])
+        )
         for name, each in params.items()
     }
     if not any("," in text or ".." in text for text in values.values()):
@@ -156,9 +161,12 @@ def _run(bot: type[Bot] | PathLike, candles: Candles, market: str, arguments: li
         if candles is not None:
             write_candles(candles, market, folder / "candles")
             arguments = [*arguments, f"--source={folder / 'candles'}"]
+        extras = {} if candles is None else extra_columns(candles)
+        (folder / "extras").write_bytes(pickle.dumps(extras))
+        variables = {EXTRAS_VARIABLE: str(folder / "extras")}
         server = None
         if isinstance(bot, type) and issubclass(bot, Bot):
-            server = stack.enter_context(contextlib.closing(BotServer(Spec(bot), folder)))
+            server = stack.enter_context(contextlib.closing(BotServer(Spec(bot, extras), folder)))
             choice = f"--bot={server.address}"
         elif isinstance(bot, str) or hasattr(bot, "__fspath__"):
             name = option_text(bot)
@@ -166,5 +174,5 @@ def _run(bot: type[Bot] | PathLike, candles: Candles, market: str, arguments: li
         else:
             raise TypeError(f"bot must be a subclass of Bot or the path of a file, but is {bot!r:.60}")
         command = ["backtest", choice, "--json", *arguments]
-        output = engine.run(command, success=(0, 1), meanwhile=server.serve if server else None)
+        output = engine.run(command, success=(0, 1), meanwhile=server.serve if server else None, variables=variables)
     return json.loads(output, parse_float=Amount if is_exact else float)

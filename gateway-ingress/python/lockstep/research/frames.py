@@ -9,6 +9,7 @@ from decimal import Decimal
 from pathlib import Path
 from typing import TypeAlias
 
+import numpy as np
 import pandas as pd
 
 from lockstep.amounts import Amount, exact
@@ -23,6 +24,11 @@ def option_text(value: object) -> str:
     if isinstance(value, (float, Decimal)):
         return format(exact("a value", value), "f")
     return os.fspath(value) if isinstance(value, os.PathLike) else str(value)
+
+
+def parameter_text(value: object) -> str:
+    """Rounds a float to a parameter's 8 decimal places. One that would become 0 is left for the engine to reject."""
+    return option_text((round(float(value), 8) or float(value)) if isinstance(value, (float, np.floating)) else value)
 
 
 def options_of(values: Mapping[str, object]) -> list[str]:

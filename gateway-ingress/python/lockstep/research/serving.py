@@ -8,7 +8,9 @@ import subprocess
 from pathlib import Path
 from typing import BinaryIO, cast
 
+from lockstep.bot import Bot
 from lockstep.bridge.protocol import Channel, Closed
+from lockstep.isolation import fresh_attributes
 from lockstep.runtime.child import greet
 from lockstep.runtime.session import Session
 from lockstep.runtime.spec import Spec
@@ -39,7 +41,8 @@ class BotServer:
             with connection, connection.makefile("rb") as reader, contextlib.suppress(Closed):
                 channel = Channel(cast(BinaryIO, reader), connection.sendall)
                 greet(channel, self._spec)
-                Session(self._spec, channel, Watchdog()).run()
+                with fresh_attributes([each for each in self._spec.cls.__mro__ if each not in Bot.__mro__]):
+                    Session(self._spec, channel, Watchdog()).run()
 
     def close(self) -> None:
         self._socket.close()

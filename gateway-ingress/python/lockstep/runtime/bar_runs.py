@@ -45,7 +45,6 @@ def stage_bar_run(market: Market, frame: memoryview, at: int) -> BarRun | None:
     bars = []
     for buffer, start in zip(buffers, starts, strict=True):
         buffer.stage(rows[:, start + _BAR_HEADER : start + _BAR_WORDS])
-        instrument, timeframe = buffer.instrument, buffer.timeframe
-        bars.append([Bar(instrument, timeframe, frame, each) for each in range(at + start + _BAR_HEADER, end, width)])
+        bars.append([Bar(buffer, frame, each) for each in range(at + start + _BAR_HEADER, end, width)])
     steps = zip(rows[:, -2].tolist(), rows[:, _BAR_HEADER].tolist(), zip(*bars, strict=True), strict=True)
     return BarRun(buffers, steps, end)

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import importlib
 import os
+import pickle
 import signal
 import sys
+from pathlib import Path
 from typing import NoReturn
 
 from lockstep.bridge import protocol
@@ -15,6 +18,9 @@ from lockstep.runtime.session import Session
 from lockstep.runtime.spec import Spec
 from lockstep.runtime.watchdog import Watchdog
 from lockstep.version import __version__
+
+# Names the file in which `lockstep.backtest` passes the further columns of its source frames.
+EXTRAS_VARIABLE = "LOCKSTEP_EXTRA_COLUMNS"
 
 
 def greet(channel: Channel, spec: Spec) -> None:
@@ -52,8 +58,11 @@ def main() -> None:
     watchdog.start(fail)
     where = sys.argv[1]
     try:
-        spec = Spec(load_bot(sys.argv[1]))
+        extras = os.environ.get(EXTRAS_VARIABLE)
+        spec = Spec(load_bot(sys.argv[1]), pickle.loads(Path(extras).read_bytes()) if extras else None)
         where = locate(spec.cls)
+        if spec.has_columns:
+            importlib.import_module("pandas")  # before a live bot owes heartbeats
         watchdog.calls += 1
         watchdog.timeout = spec.cls.timeout
         greet(channel, spec)

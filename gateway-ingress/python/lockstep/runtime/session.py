@@ -4,6 +4,10 @@ from __future__ import annotations
 
 import copy
 from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, NoReturn
+
+import numpy as np
+from numpy.typing import NDArray
 
 from lockstep.bot import Bot
 from lockstep.bridge import protocol
@@ -19,6 +23,9 @@ from lockstep.runtime.loading import locate
 from lockstep.runtime.spec import Spec
 from lockstep.runtime.watchdog import Watchdog
 from lockstep.timers import NEVER, Timers
+
+if TYPE_CHECKING:
+    from lockstep.runtime.signal_runner import SignalRunner
 
 _SIDES: tuple[Side, ...] = ("buy", "sell")
 _CAUSES: tuple[Cause, ...] = ("target", "limit", "stop_loss", "take_profit", "trailing_stop")
@@ -48,6 +55,8 @@ class Session:
         self._closed: list[list[Bar]] = [[] for _ in spec.timeframes]
         self._is_ahead = False
         self._steps = 0
+        self._all_bars: dict[tuple[int, int], NDArray[np.int64]] = {}
+        self._signals: SignalRunner | None = None
         self._has_bars_callback = "on_bars" in spec.callbacks
         self._handlers: dict[int, Callable[[list[int], int], int]] = {
             protocol.STEP: self._on_step,
@@ -67,6 +76,8 @@ class Session:
             protocol.REJECTED: self._on_rejected,
             protocol.TIME: self._on_time,
             protocol.CHECKPOINT: self._on_checkpoint,
+            protocol.END: self._on_end,
+            protocol.BAR_LENGTH: self._on_bar_length,
         }
 
     def run(self) -> None:
@@ -82,6 +93,9 @@ class Session:
             self._respond(protocol.OK)
 
     def _apply(self, request: memoryview) -> None:
+        if request and request[0] == protocol.ALL_BARS:
+            self._all_bars[request[1], request[2]] = np.asarray(request)[3:].reshape(-1, 6)
+            return
         if request and request[0] == protocol.READ_AHEAD:
             request = request[self._on_read_ahead(request, 1) :]
         frame = request.tolist()
@@ -109,10 +123,16 @@ class Session:
             raise RuntimeError("a timer needs a callback: define on_timer(self, timer)")
         return self._timers
 
+    def candles(self, symbol: str | None, timeframe: str | None) -> NoReturn:
+        raise RuntimeError("self.candles works only within signals: use self.history in a callback")
+
+    def align(self, values: Any, timeframe: str) -> NoReturn:
+        raise RuntimeError("self.align works only within signals")
+
     def _on_read_ahead(self, frame: memoryview, at: int) -> int:
         self._is_ahead = True
         self._steps = 0
-        run = stage_bar_run(self.market, frame, at) if self._is_constructed else None
+        run = stage_bar_run(self.market, frame, at) if self._is_constructed and not self._signals else None
         if run is None:
             return at
         # The same as the records BAR, BARS_CLOSED and STEP, at half their cost.
@@ -150,12 +170,23 @@ class Session:
             legs.append(Leg(names, frame[at : at + _RULES]))
             at += _RULES
         self.market = Market(self._spec.symbols, self._spec.timeframes, legs)
-        self.intents = Intents(self.market, self._response)
+        self.intents = Intents(self.market, self._response, lambda: self.now_ns)
         self._portfolio = Portfolio(count)
         self._bot._lockstep = self
         self._bot.symbols = list(self.market.by_symbol)
         self._bot.state = copy.deepcopy(getattr(self._spec.cls, "state", {}))
         vars(self._bot).update({name: each.value(each.scaled_default) for name, each in self._spec.params.items()})
+        return at
+
+    def _on_bar_length(self, frame: list[int], at: int) -> int:
+        for buffer in self.market.buffers[-1]:
+            buffer.length_ns = frame[at]
+        return at + 1
+
+    def _on_end(self, frame: list[int], at: int) -> int:
+        if self._signals:
+            with self._watchdog.loading():
+                self._signals.check(list(self.intents.trades))
         return at
 
     def _on_restore(self, frame: list[int], at: int) -> int:
@@ -192,11 +223,15 @@ class Session:
         values = frame[at + 3 : at + 9]
         buffer.append(values)
         if frame[at + 2]:
-            self._closed[period].append(Bar(buffer.instrument, buffer.timeframe, values))
+            self._closed[period].append(Bar(buffer, values))
         return at + 9
 
     def _on_bars_closed(self, frame: list[int], at: int) -> int:
         self.now_ns = frame[at]
+        if self._signals:
+            self._signals.columns.update()
+            for bar in self._closed[-1]:
+                self._signals.trade(self.market.shortest[bar.symbol])
         for bars in self._closed:
             for bar in bars:
                 self._watchdog.calls += 1
@@ -217,10 +252,17 @@ class Session:
             self._is_constructed = True
             with self._watchdog.loading():
                 self._spec.cls.__init__(self._enter(now_ns))
+                if self._spec.has_columns:
+                    from lockstep.runtime.signal_runner import SignalRunner  # other bots do not need pandas
+
+                    self._signals = SignalRunner(self._spec, self._bot, self.market, self._all_bars, self._watchdog)
+                    self._all_bars.clear()
             self._bot.state.update(self._restored.state)
             self._timers.by_name.update(self._restored.timers)
             self.intents.last_key = self._restored.last_key
             self.intents.enable()
+        if self._signals:
+            self._signals.columns.update()
         if not is_resumed:
             self._enter(now_ns).on_start()
         return at + 2

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import difflib
 import inspect
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -11,7 +12,7 @@ from typing import Any
 from lockstep.bot import Bot
 from lockstep.bridge.market import Timeframe
 from lockstep.bridge.protocol import text, words
-from lockstep.errors import DefinitionError
+from lockstep.errors import DefinitionError, warn
 from lockstep.params import Param
 from lockstep.runtime.loading import locate
 from lockstep.timers import SECOND_NS, duration_ns
@@ -25,20 +26,27 @@ MAX_SYMBOLS = 200
 _EVENTS = (
     ("on_quote",),
     ("on_trade",),
-    ("on_bar", "on_bars"),
+    ("on_bar", "on_bars", "signals"),
     ("on_order",),
     ("on_fill",),
     ("on_rejected",),
     ("on_timer",),
 )
 _CALLBACKS = ("on_start", *(name for names in _EVENTS for name in names))
+_HAS_COLUMNS = 1 << 32
+# Bots from before signal columns may use these names for their own purposes.
+_REUSABLE = ("signals", "candles", "align")
+# Attributes of other frameworks, and the methods that replace them.
+_FOREIGN = {"stoploss": "stop_loss", "minimal_roi": "take_profit", "trailing_stop_positive": "trailing_stop"}
 
 
 class Spec:
     """The declarations of a bot class. An invalid one raises a DefinitionError with its line."""
 
-    def __init__(self, cls: type[Bot]) -> None:
+    def __init__(self, cls: type[Bot], extras: Mapping[str, Any] | None = None) -> None:
+        """`extras` are the further columns of a backtest's source frames."""
         self.cls = cls
+        self.extras = extras or {}
         with self._checking("requires"):
             _check_version(cls.requires)
         with self._checking("symbols"):
@@ -49,6 +57,18 @@ class Spec:
         self.timeframes = self._timeframes()
         self.params = self._params()
         self.callbacks = self._callbacks()
+        self.has_columns = "signals" in self.callbacks or bool(self.extras and self.timeframes)
+        self._warn_about_unused_names()
+
+    def _warn_about_unused_names(self) -> None:
+        members = {name: each for cls in self.cls.__mro__ if cls is not Bot for name, each in vars(cls).items()}
+        used = {name for each in members.values() if inspect.isfunction(each) for name in each.__code__.co_names}
+        known = [name for name in (*_CALLBACKS, *Bot.__annotations__) if name not in members]
+        for name in sorted(members.keys() - used - set(dir(Bot)) - self.params.keys()):
+            if name in _FOREIGN:
+                warn(f"{locate(self.cls, name)}: {name} has no effect: use the method or column {_FOREIGN[name]}")
+            elif name[0] != "_" and (similar := difflib.get_close_matches(name, known, 1, 0.8)):
+                warn(f"{locate(self.cls, name)}: {name} has no effect: did you mean {similar[0]}?")
 
     @contextmanager
     def _checking(self, attribute: str) -> Iterator[None]:
@@ -87,17 +107,23 @@ class Spec:
             with self._checking(name):
                 if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]{0,27}", name):
                     raise ValueError(f"the name of a Param must be up to 28 letters, digits or _, but is {name}")
-                if hasattr(Bot, name) or name.lower() in ("capital", "state", *map(str.lower, params)):
+                if (hasattr(Bot, name) and name not in _REUSABLE) or name.lower() in (
+                    "capital",
+                    "state",
+                    *map(str.lower, params),
+                ):
                     raise ValueError(f"the name {name} is taken by Bot, the engine or another Param: choose another")
             params[name] = value
         return params
 
     def _callbacks(self) -> set[str]:
         defined = {name for name in _CALLBACKS if getattr(self.cls, name) is not getattr(Bot, name)}
+        if len(defined) > 1 and not _is_signals_hook(self.cls):
+            defined.discard("signals")
         for name in sorted(defined):
             with self._checking(name):
                 _check_callback(self.cls, name)
-                if name in ("on_bar", "on_bars") and not self.timeframes:
+                if name in ("on_bar", "on_bars", "signals") and not self.timeframes:
                     raise ValueError(f"{name} is never called without a time frame: add timeframe = '1h' to the class")
         if not defined:
             with self._checking(next((name for name in vars(self.cls) if name.startswith("on")), "")):
@@ -111,8 +137,15 @@ class Spec:
         parts.append(words(len(self.params)))
         for name, each in self.params.items():
             parts += [text(name), words(each.is_decimal, each.scaled_default, each.scaled_min, each.scaled_max)]
-        parts.append(words(sum(1 << bit for bit, names in enumerate(_EVENTS) if self.callbacks.intersection(names))))
+        events = sum(1 << bit for bit, names in enumerate(_EVENTS) if self.callbacks.intersection(names))
+        parts.append(words(events | _HAS_COLUMNS * self.has_columns))
         return b"".join(parts)
+
+
+def _is_signals_hook(cls: type[Bot]) -> bool:
+    """False if `signals` is data, or a helper that the bot's other methods call."""
+    others = (each for name, each in inspect.getmembers(cls, inspect.isfunction) if name != "signals")
+    return callable(cls.signals) and not any("signals" in each.__code__.co_names for each in others)
 
 
 def _texts(name: str, value: object, example: str, limit: int) -> list[str]:

@@ -44,6 +44,9 @@ public final class BotEvents {
                     .put(instrument.minNotionalUnits())
                     .put(!instrument.kind().isSpot());
         }
+        if (portfolio.periods().length == 1) {
+            out.put(Protocol.BAR_LENGTH).put(portfolio.periods()[0].lengthNs()); // --timeframe may have replaced it
+        }
     }
 
     /** To be called before the first start. An empty checkpoint restores nothing. */

@@ -195,6 +195,12 @@ public final class BotProcess implements AutoCloseable {
         }
     }
 
+    /** @throws BotException if one of the bot's signal columns depends on the future */
+    public void endBacktest() throws BotException {
+        send(new RecordWriter().put(Protocol.END).take());
+        receive();
+    }
+
     /** Lets an idle bot exit normally, so that its open files are flushed, and then closes it. */
     public void finish() {
         try {

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * @param symbolsLocation the file and line that declare the symbols
  * @param timeframes the longest first
  * @param callbacks the events that the bot receives
+ * @param hasColumns whether a backtest must send all bars first
  */
 public record BotSpec(
         String name,
@@ -28,9 +29,11 @@ public record BotSpec(
         String symbolsLocation,
         List<Timeframe> timeframes,
         List<Param> params,
-        Set<Callback> callbacks) {
+        Set<Callback> callbacks,
+        boolean hasColumns) {
     public static final int MAX_CHECKPOINT_BYTES = 16 * 1024;
 
+    private static final long HAS_COLUMNS = 1L << 32;
     private static final int MAX_NAME_LENGTH = 32;
     private static final int MAX_BARS = 100_000;
     private static final int MAX_PARAMS = 1_000;
@@ -87,7 +90,7 @@ public record BotSpec(
         final long bits = records.word();
         final Set<Callback> callbacks = EnumSet.allOf(Callback.class);
         callbacks.removeIf(callback -> (bits & (1L << callback.ordinal())) == 0);
-        return new BotSpec(name, symbols, symbolsLocation, timeframes, params, callbacks);
+        return new BotSpec(name, symbols, symbolsLocation, timeframes, params, callbacks, (bits & HAS_COLUMNS) != 0);
     }
 
     private static String nameOf(String className) {

@@ -9,7 +9,7 @@ package io.lockstep.python;
  */
 final class Protocol {
     /** Raised with every change of a record. */
-    static final int VERSION = 1;
+    static final int VERSION = 2;
 
     static final int HEADER_BYTES = 8;
     static final int MAX_FRAME_BYTES = 64 << 20;
@@ -46,6 +46,12 @@ final class Protocol {
     static final int CHECKPOINT = 16;
     /** Starts a request of steps that the engine has not reached yet, and that therefore carry no view. */
     static final int READ_AHEAD = 17;
+    /** A whole request before OPEN: a period, a leg, and all its bars in a backtest. */
+    static final int ALL_BARS = 18;
+    /** The backtest has ended. */
+    static final int END = 19;
+    /** Replaces the length of the bot's shortest time frame. */
+    static final int BAR_LENGTH = 20;
 
     // Responses. Their fields are the arguments of BotIntents.
     static final int TARGET_LOTS = 1;

@@ -6,9 +6,7 @@ import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.ExternalStrategy;
 import io.lockstep.backtest.run.Plan;
-import io.lockstep.python.BotEvents;
 import io.lockstep.python.BotException;
-import io.lockstep.python.BotIntents;
 import io.lockstep.python.BotProcess;
 import io.lockstep.python.BotSpec;
 import io.lockstep.statemachine.engine.strategy.Strategy;
@@ -23,18 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Backtests the bot of a file. Each backtest has a fresh Python process, so the trials of a search cannot affect each other. */
 public final class BotBacktest implements ExternalStrategy {
-    private static final Decider NEVER_STARTED = new Decider() {
-        @Override
-        public boolean needsView() {
-            return false;
-        }
-
-        @Override
-        public void decide(BotEvents events, BotIntents intents) {
-            throw new IllegalStateException("a bot can run only in BotBacktest.play");
-        }
-    };
-
     private final Path file;
     private final BotSpec spec;
 
@@ -55,7 +41,7 @@ public final class BotBacktest implements ExternalStrategy {
 
     @Override
     public Strategy create(String kind, StrategyContext context) {
-        return new PythonStrategy(context, spec, NEVER_STARTED);
+        return new PythonStrategy(context, spec, Decider.NONE);
     }
 
     private synchronized @Nullable BotProcess takeUnused() {
@@ -73,6 +59,9 @@ public final class BotBacktest implements ExternalStrategy {
             if (!bot.spec().equals(spec)) {
                 throw new BotException(file + " has changed during the search: run it again");
             }
+            if (spec.hasColumns()) {
+                BarCollector.sendBars(market, withNumbers(plan), span, bot);
+            }
             final Result result;
             if (ReadAhead.suits(spec)) {
                 final ReadAhead.Player player = (sender, checkStopped) ->
@@ -83,11 +72,18 @@ public final class BotBacktest implements ExternalStrategy {
             } else {
                 result = play(market, plan, span, new Decider.Direct(bot), trades, progress);
             }
+            bot.endBacktest();
             bot.finish();
             return result;
         } catch (BotFailure e) {
             throw e.reason();
         }
+    }
+
+    private Plan withNumbers(Plan plan) {
+        final Map<String, String> parameters = new LinkedHashMap<>(plan.parameters());
+        spec.params().forEach(param -> parameters.computeIfPresent(param.name(), (_, text) -> param.asNumber(text)));
+        return plan.with(parameters);
     }
 
     private Result play(
@@ -98,15 +94,7 @@ public final class BotBacktest implements ExternalStrategy {
             Consumer<Trade> trades,
             Backtest.Progress progress)
             throws IOException {
-        final Map<String, String> parameters = new LinkedHashMap<>(plan.parameters());
-        spec.params().forEach(param -> parameters.computeIfPresent(param.name(), (_, text) -> param.asNumber(text)));
-        final Plan running = new Plan(
-                plan.cell(),
-                parameters,
-                (_, context) -> new PythonStrategy(context, spec, decider),
-                plan.fees(),
-                plan.latency(),
-                plan.capitalUnits());
+        final Plan running = withNumbers(plan).with((_, context) -> new PythonStrategy(context, spec, decider));
         return Backtest.play(market, List.of(running), span, trades, progress).getFirst();
     }
 }

@@ -7,6 +7,19 @@ import io.lockstep.python.BotProcess;
 
 /** Supplies a bot's decisions while the engine waits. */
 interface Decider {
+    /** For a strategy that never calls its bot. */
+    Decider NONE = new Decider() {
+        @Override
+        public boolean needsView() {
+            return false;
+        }
+
+        @Override
+        public void decide(BotEvents events, BotIntents intents) {
+            throw new IllegalStateException("a bot can run only in BotBacktest.play");
+        }
+    };
+
     /** Whether the next request must start with the portfolio's view. */
     boolean needsView();
 

@@ -1,5 +1,6 @@
 package io.lockstep.backtest.bot;
 
+import io.lockstep.python.BacktestBars;
 import io.lockstep.python.BotEvents;
 import io.lockstep.python.BotException;
 import io.lockstep.python.BotSpec;
@@ -15,6 +16,7 @@ import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a bot as a portfolio strategy of a backtest. Virtual time stands still while the bot decides. */
 final class PythonStrategy implements Strategy, PortfolioListener {
@@ -27,6 +29,7 @@ final class PythonStrategy implements Strategy, PortfolioListener {
     private final List<Parameter> parameters;
     private final BotEvents events;
     private final IntentApplier intents;
+    private @Nullable BacktestBars collected;
     private boolean isStarted;
     private long requests;
 
@@ -45,9 +48,17 @@ final class PythonStrategy implements Strategy, PortfolioListener {
         intents = new IntentApplier(context, portfolio);
     }
 
+    /** Makes this strategy collect its bars instead of starting the bot. */
+    BacktestBars collectBars() {
+        collected = new BacktestBars(portfolio);
+        return collected;
+    }
+
     /** Starts the bot once it is warm, and returns whether it has started. */
     private boolean start() {
-        if (!isStarted && events.isWarm()) {
+        if (collected != null) {
+            collected.collect();
+        } else if (!isStarted && events.isWarm()) {
             isStarted = true;
             for (int i = 0; i < parameters.size(); i++) {
                 events.param(i, parameters.get(i).get());

@@ -1,0 +1,95 @@
+"""Finds columns that change when later bars are removed, or when only a live bot's window is left."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Sequence
+from typing import Any
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from lockstep.bars import FIELDS, BarBuffer
+from lockstep.errors import LockstepError
+from lockstep.events import time_of
+from lockstep.signals.columns import SignalColumns
+
+_TRADE_SAMPLES = 12
+_RANDOM_SAMPLES = 12
+_ROUNDING = 1e-9
+_WARM_UP_TOLERANCE = 1e-3
+
+
+class LookAheadCheck:
+    """`future` and `unsettled` have an example for each column that uses later bars, or needs more earlier ones."""
+
+    def __init__(self, columns: SignalColumns, trades: Sequence[tuple[int, int]]) -> None:
+        """`trades` are legs and times."""
+        self.future: dict[str, str] = {}
+        self.unsettled: dict[str, str] = {}
+        self._columns = columns
+        self._buffers = columns.market.buffers[-1]
+        for leg, row in sorted(self._samples(trades)):
+            self._check(self._buffers[leg], row)
+
+    def _samples(self, trades: Sequence[tuple[int, int]]) -> set[tuple[int, int]]:
+        rng = random.Random(0)
+        legs = range(len(self._buffers))
+        firsts = {leg: row for leg in legs if (row := self._columns.first_warm_row(leg)) is not None}
+        samples = set(firsts.items())
+        for leg, time_ns in rng.sample(trades, min(len(trades), _TRADE_SAMPLES)):
+            samples.add((leg, self._buffers[leg].signals.row(time_ns)))
+        unusual: dict[str, list[tuple[int, int]]] = {}
+        for leg, first in firsts.items():
+            signals = self._buffers[leg].signals
+            for _ in range(max(1, _RANDOM_SAMPLES // len(firsts))):
+                samples.add((leg, rng.randrange(first, len(signals.close_ns))))
+            for name, values in signals.values.items():
+                # Random rows would miss a rare signal, or a rare value that was copied from the next row.
+                changes = _differ(values[first:-1], values[first + 1 :], 0)
+                rows = first + np.flatnonzero(changes if 2 * changes.sum() < len(changes) else ~changes)
+                if len(rows) and name not in FIELDS:
+                    unusual.setdefault(name, []).append((leg, int(rows[rng.randrange(len(rows))])))
+        for leg, row in map(rng.choice, unusual.values()):
+            samples.update([(leg, row), (leg, row + 1)])
+        return {(leg, row) for leg, row in samples if leg in firsts and row >= firsts[leg]}
+
+    def _check(self, buffer: BarBuffer, row: int) -> None:
+        full = buffer.signals
+
+        def when(at: int) -> str:
+            return f"{time_of(int(full.close_ns[at])):%Y-%m-%d %H:%M:%S}"
+
+        try:
+            truncated = self._columns.recalculate(buffer, row, is_window=False).values
+            window = self._columns.recalculate(buffer, row, is_window=True).values
+        except Exception as error:
+            raise LockstepError(
+                f"signals fails on the bars that a live bot has at {when(row)} ({error!r}): raise warmup in the class"
+            ) from error
+        absent = np.full(row + 1, np.nan)
+        for name, values in full.values.items():
+            known, live = truncated.get(name, absent), window.get(name, absent)
+            rows = np.flatnonzero(_differ(values[: row + 1], known, _ROUNDING))
+            at = rows[-1] if len(rows) else row
+            example = f"{name!r} of {buffer.instrument.symbol} is {values[at]} at the close of {when(at)}"
+            if len(rows):
+                self.future.setdefault(name, f"{example}, but {known[at]} without the bars after {when(row)}")
+            elif _differ(known[-len(live) :], live[-len(known) :], _WARM_UP_TOLERANCE)[-1]:
+                self.unsettled.setdefault(name, f"{example}, but {live[-1]} on a live bot's {buffer.keep} bars")
+            elif values.dtype == float and np.isnan(values[row]):
+                missing = int(np.isnan(values).sum())
+                if missing < len(values) and np.isnan(values[:missing]).all():
+                    self.unsettled.setdefault(name, f"{example}, and has its first value at bar {missing + 1}")
+
+
+def _differ(first: NDArray[Any], second: NDArray[Any], tolerance: float) -> NDArray[np.bool_]:
+    """The tolerance is relative to the value and to the column's typical size, because oscillators cross zero."""
+    if first.dtype == second.dtype == float:
+        finite = np.abs(first[np.isfinite(first)])
+        scale = float(np.median(finite)) if tolerance and len(finite) else 0
+        return ~np.asarray(np.isclose(first, second, tolerance, tolerance * scale, equal_nan=True), bool)
+    # A column's type can depend on whether it has any value yet.
+    first, second = (np.where(pd.isna(each), False, each) for each in (first, second))
+    return np.asarray(first != second)
