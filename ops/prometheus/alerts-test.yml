@@ -185,6 +185,21 @@ tests:
               summary: "No gateway can send the orders of account 0"
               runbook_url: "ops/runbooks/alerts.md#lockstepnogatewaytrading"
 
+  - name: UnprotectedPosition
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_engine_leader{instance="m0"}', values: 1x24}
+      - {series: 'lockstep_position_unprotected{instance="m0",shard="s",owner="trend",cause="KILLED"}', values: _x4 1x20}
+    alert_rule_test:
+      - {alertname: LockstepUnprotectedPosition, eval_time: 3m, exp_alerts: []}
+      - alertname: LockstepUnprotectedPosition
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical, shard: "s", owner: "trend", cause: "KILLED"}
+            exp_annotations:
+              summary: "The stop of trend on s cannot work: KILLED"
+              runbook_url: "ops/runbooks/alerts.md#lockstepunprotectedposition"
+
   - name: GateClosed
     interval: 1m
     input_series:

@@ -119,6 +119,15 @@ groups:
           summary: "No gateway can send the orders of account {{ $labels.account }}"
           runbook_url: "ops/runbooks/alerts.md#lockstepnogatewaytrading"
 
+      - alert: LockstepUnprotectedPosition
+        expr: |
+          max by (cell, stage, shard, owner, cause) (lockstep_position_unprotected
+            and on (cell, instance) lockstep_engine_leader == 1)
+        labels: {severity: critical}
+        annotations:
+          summary: "The stop of {{ $labels.owner }} on {{ $labels.shard }} cannot work: {{ $labels.cause }}"
+          runbook_url: "ops/runbooks/alerts.md#lockstepunprotectedposition"
+
       - alert: LockstepGateClosed
         expr: lockstep_gateway_gate_closed == 1
         labels: {severity: critical}

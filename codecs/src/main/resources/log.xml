@@ -42,7 +42,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.lockstep.codecs.log" id="1101" version="4" semanticVersion="1.3"
+                   package="io.lockstep.codecs.log" id="1101" version="5" semanticVersion="1.3"
                    description="Inputs" byteOrder="littleEndian">
     <xi:include href="types.xml"/>
     <types>
@@ -322,6 +322,17 @@
         <field name="scopeKind" id="2" type="Scope"/>
         <field name="scopeId" id="3" type="ScopeId"/>
         <field name="target" id="4" type="NameDigest" sinceVersion="2" description="Of the shard or the strategy."/>
+    </sbe:message>
+
+    <sbe:message name="CancelEntries" id="93" sinceVersion="5" description="Cancels the open orders within a scope, except the exits of positions.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="scopeKind" id="2" type="Scope"/>
+        <field name="scopeId" id="3" type="ScopeId"/>
+        <field name="target" id="4" type="NameDigest" description="Of the shard or the strategy."/>
+    </sbe:message>
+
+    <sbe:message name="PositionsQuery" id="94" sinceVersion="5" description="Response: an OwnedPositionInfo for each open position, then PositionsEnd.">
+        <field name="origin" id="1" type="origin"/>
     </sbe:message>
 
     <sbe:message name="OpenAttemptsQuery" id="57" sinceVersion="3" description="How many of an account's attempts within a scope may be open at the venue. Response: OpenAttemptsInfo.">

@@ -576,6 +576,19 @@
         <field name="reportingAsset" id="10" type="Asset" description="Empty if it is not set."/>
     </sbe:message>
 
+    <sbe:message name="OwnedPositionInfo" id="95" description="Response to PositionsQuery: one owner's position on a shard, and its stop.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="strategyId" id="2" type="StrategyId"/>
+        <field name="positionLots" id="3" type="Lots"/>
+        <field name="stopTicks" id="4" type="Ticks" description="0 is none."/>
+        <field name="stopState" id="5" type="uint8" description="The ordinal of the engine's StopState."/>
+        <field name="hasStalePrices" id="6" type="uint8" description="1 or 0."/>
+    </sbe:message>
+
+    <sbe:message name="PositionsEnd" id="96" description="Ends the response to PositionsQuery.">
+        <field name="count" id="1" type="int32"/>
+    </sbe:message>
+
     <sbe:message name="PortfolioLegInfo" id="16" description="Response to PortfolioQuery: the strategy's own position, exits and bars on one shard.">
         <field name="strategyId" id="1" type="StrategyId"/>
         <field name="shardId" id="2" type="ShardId"/>

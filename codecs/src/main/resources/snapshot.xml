@@ -453,6 +453,12 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="LostStopRow" id="80" sinceVersion="4" description="The cancelled stop of a position that is still open.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="strategyId" id="2" type="StrategyId"/>
+        <field name="signedTicks" id="3" type="Ticks" description="The trigger price; negative for a short position."/>
+    </sbe:message>
+
     <sbe:message name="BudgetRow" id="71" sinceVersion="4" description="The cell's share of the firm's limits.">
         <field name="serial" id="1" type="int64"/>
         <field name="epoch" id="2" type="Epoch"/>

@@ -14,6 +14,9 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
@@ -22,6 +25,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OutputSink;
 import io.lockstep.statemachine.wire.OutputText;
+import io.lockstep.statemachine.wire.OwnedPositions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +35,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Writes a WARN line for each halt, strategy fault, ledger difference, anomaly and order in doubt. Runs on the engine's thread, and
- * allocates only when it logs.
+ * Writes a WARN line for each halt, strategy fault, ledger difference, anomaly, order in doubt and unprotected position. Runs on the
+ * engine's thread, and allocates only when it logs or reviews the stops.
  *
  * <p>It is silent while the member replays old log entries. When the replay ends, it reports what is still in force.
  */
 public final class AlertLog implements OutputSink {
+    private static final long REVIEW_NS = 1_000_000_000L;
     private static final String RUNBOOK = "See ops/runbooks/no-orders.md";
 
     private final OutputSink next;
@@ -52,12 +57,36 @@ public final class AlertLog implements OutputSink {
     /** The last reported amount of each wallet or position: the gateway repeats its comparison while a difference lasts. */
     private final Map<List<Integer>, Long> differences = new HashMap<>();
 
+    private Map<List<Integer>, StopState> unprotected = Map.of();
+    private long nextReviewNs;
     /** Null during the replay. */
     private @Nullable EngineState state;
 
     public AlertLog(OutputSink next, Logger log) {
         this.next = next;
         this.log = log;
+    }
+
+    /** Checks the positions' stops once a second. Call it between two inputs. */
+    public void reviewStops() {
+        final EngineState current = state;
+        if (current == null || current.clock().nowNs() < nextReviewNs) {
+            return;
+        }
+        nextReviewNs = current.clock().nowNs() + REVIEW_NS;
+        final Map<List<Integer>, StopState> before = unprotected;
+        unprotected = new HashMap<>();
+        for (OwnedPosition position : new Protection(current).positions()) {
+            if (position.state().isUnprotected()) {
+                final List<Integer> key = List.of(position.shardId(), position.strategyId());
+                unprotected.put(key, position.state());
+                if (before.get(key) != position.state()) {
+                    log.warn(
+                            "position UNPROTECTED: {}. See ops/runbooks/alerts.md#lockstepunprotectedposition",
+                            OwnedPositions.text(new Names(current), position));
+                }
+            }
+        }
     }
 
     public boolean isReplaying() {

@@ -27,6 +27,8 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.LimitUse;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
@@ -35,6 +37,7 @@ import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.wire.Names;
+import io.lockstep.statemachine.wire.OwnedPositions;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.GaugeMetricFamily;
 import java.util.ArrayList;
@@ -66,6 +69,8 @@ final class EngineSample {
         this.state = state;
         names = new Names(state);
         use = new LimitUse(state);
+        List.of(TradingGauge.OWNED_POSITION, TradingGauge.STOP_PRICE, TradingGauge.POSITION_UNPROTECTED)
+                .forEach(gauge -> families.put(gauge, gauge.newFamily()));
     }
 
     /** The result refers to no part of the state, so any thread may read it. */
@@ -76,6 +81,7 @@ final class EngineSample {
         forEach(state.accounts(), sample::account);
         forEach(state.strategies().end(), state.strategies()::find, sample::strategy);
         forEach(state.books().end(), state.books()::find, sample::book);
+        List.of(new Protection(state).positions()).forEach(sample::position);
         sample.add(PENDING_APPROVALS, state.changes().pending().end());
         sample.add(LOG_TIME_SECONDS, state.clock().nowNs() / NS_PER_SECOND);
         return List.copyOf(sample.families.values());
@@ -151,6 +157,30 @@ final class EngineSample {
             if (fees != 0 || assetId == instrument.settleAssetId()) {
                 addPnl(name, names.asset(assetId), "fees", -fees);
             }
+        }
+    }
+
+    private void position(OwnedPosition position) {
+        final Instrument instrument = state.shards().get(position.shardId()).instrument();
+        final String shard = names.shard(position.shardId());
+        final String owner = OwnedPositions.owner(names, position);
+        addKnown(
+                TradingGauge.OWNED_POSITION,
+                position.lots(),
+                instrument.quantityExponent(),
+                shard,
+                owner,
+                position.state().name());
+        if (position.stopTicks() != 0) {
+            addKnown(TradingGauge.STOP_PRICE, position.stopTicks(), instrument.priceExponent(), shard, owner);
+        }
+        if (position.state().isUnprotected()) {
+            add(
+                    TradingGauge.POSITION_UNPROTECTED,
+                    1,
+                    shard,
+                    owner,
+                    position.state().name());
         }
     }
 

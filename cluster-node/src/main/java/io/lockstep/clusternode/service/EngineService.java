@@ -226,6 +226,9 @@ public final class EngineService implements ClusteredService {
         final EngineHost engine = host;
         if (engine != null && nodeState.failure() == null) {
             nodeState.tradingMetrics().serve(engine.state());
+            if (alerts != null) {
+                alerts.reviewStops();
+            }
         }
         return 0;
     }

@@ -132,4 +132,29 @@ final class AlertLogTest {
                         "INFO account 0 is LIVE",
                         "WARN trading REDUCING on BTCUSDT.spot#0, cause PRICES_NOT_LIVE (origin RECORDING)" + SEE);
     }
+
+    @Test
+    void shouldLogAndExportAnUnprotectedPosition() {
+        alerts.endReplay(engine.state());
+        engine.buy();
+        engine.fill(1, 0, "");
+        engine.stop(90);
+        alerts.reviewStops();
+        engine.loseGateway();
+        for (int i = 0; i < 2; i++) {
+            engine.advance(TestEngine.SECOND_NS);
+            engine.quote(99, 101);
+            alerts.reviewStops();
+        }
+
+        assertThat(lines())
+                .singleElement()
+                .asString()
+                .startsWith("WARN position UNPROTECTED: 10 on BTCUSDT.spot#0 (unassigned), stop 90 NO_GATEWAY");
+        assertThat(EngineSample.of(engine.state()).stream()
+                        .filter(family -> family.name.equals("lockstep_position_unprotected"))
+                        .flatMap(family -> family.samples.stream())
+                        .map(sample -> sample.labelValues))
+                .containsExactly(List.of("BTCUSDT.spot#0", "unassigned", "NO_GATEWAY"));
+    }
 }

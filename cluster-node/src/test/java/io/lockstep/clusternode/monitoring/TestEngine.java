@@ -241,4 +241,11 @@ final class TestEngine {
         send(FEED, begin(new FeedStatusEncoder()).state(FeedState.SYNCED).marketOrigin(prices));
         send(GATEWAY, begin(new LeaseRequestEncoder()).gatewayId(7).environment(VenueEnvironment.LIVE));
     }
+
+    void stop(long triggerTicks) {
+        final SubmitOrdersEncoder stop = begin(new SubmitOrdersEncoder());
+        PlainOrder.encode(stop, 0, Side.SELL, OrderType.STOP_MARKET, TimeInForce.GTC, 0, 10)
+                .triggerTicks(triggerTicks);
+        send(OPERATOR, stop);
+    }
 }

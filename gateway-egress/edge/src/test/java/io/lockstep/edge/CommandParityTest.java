@@ -11,6 +11,7 @@ import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OpenAttemptsQueryEncoder;
 import io.lockstep.codecs.log.OriginEncoder;
 import io.lockstep.codecs.log.ParametersQueryEncoder;
+import io.lockstep.codecs.log.PositionsQueryEncoder;
 import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.log.ShardStatusQueryEncoder;
 import io.lockstep.codecs.log.SourceHelloEncoder;
@@ -59,6 +60,7 @@ final class CommandParityTest {
             ParametersQueryEncoder.TEMPLATE_ID,
             RiskStatusQueryEncoder.TEMPLATE_ID,
             LedgerQueryEncoder.TEMPLATE_ID,
+            PositionsQueryEncoder.TEMPLATE_ID,
             OpenAttemptsQueryEncoder.TEMPLATE_ID,
             ShardStatusQueryEncoder.TEMPLATE_ID);
 

@@ -13,5 +13,8 @@ public record CancelAll(
         String shard,
 
         @Doc("Apply to this account") @Numeric @Nullable String account,
-        @Doc("Apply to this strategy") @Numeric @Nullable String strategy)
+        @Doc("Apply to this strategy") @Numeric @Nullable String strategy,
+
+        @Doc("Keep the stops and take-profits of open positions")
+        boolean keepExits)
         implements ScopedCommand {}

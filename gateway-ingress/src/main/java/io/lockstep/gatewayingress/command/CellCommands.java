@@ -115,7 +115,8 @@ final class CellCommands {
 
     @Command(
             name = "show",
-            description = "Lists shards, strategies, halts, limits and pending approvals, or a strategy's parameters.")
+            description =
+                    "Lists shards, strategies, positions, halts, limits and pending approvals, or a strategy's parameters.")
     static final class Show extends Subcommand {
         @Parameters(
                 index = "0",
@@ -130,7 +131,10 @@ final class CellCommands {
             return parent.run(
                     new Routing(null, null, strategy, true),
                     commands -> commands.query(cell -> CellText.of(cell, strategy))
-                            + (strategy == null ? RiskReport.query(commands, RiskReport::all) : ""));
+                            + (strategy == null
+                                    ? commands.query(PositionReport::section)
+                                            + RiskReport.query(commands, RiskReport::all)
+                                    : ""));
         }
     }
 

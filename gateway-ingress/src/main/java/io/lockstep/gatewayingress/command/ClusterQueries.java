@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.InstrumentQueryEncoder;
 import io.lockstep.codecs.log.LedgerQueryEncoder;
 import io.lockstep.codecs.log.ParametersQueryEncoder;
 import io.lockstep.codecs.log.PortfolioQueryEncoder;
+import io.lockstep.codecs.log.PositionsQueryEncoder;
 import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.log.ShardStatusQueryEncoder;
 import io.lockstep.codecs.outbox.RejectReason;
@@ -17,6 +18,7 @@ import io.lockstep.commands.input.CommandEncoder;
 import io.lockstep.commands.input.LogInput;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import java.io.IOException;
@@ -165,6 +167,16 @@ final class ClusterQueries implements CellQueries {
                 "the portfolio of strategy " + strategyId,
                 writer -> writer.begin(new PortfolioQueryEncoder()).strategyId(strategyId),
                 told -> told.legs().size() < minCount ? null : told.legs());
+    }
+
+    /** Empty while a member runs a build that cannot report them. */
+    List<OwnedPosition> positions() {
+        return hasDirectory() && directory().knownLevel() >= Behaviour.VISIBLE_PROTECTION.level()
+                ? query(
+                        "the open positions",
+                        writer -> writer.begin(new PositionsQueryEncoder()),
+                        DirectoryReader::positions)
+                : List.of();
     }
 
     RiskStatus riskStatus() {

@@ -213,7 +213,7 @@ public final class Commands {
 
     /** Cancels every open order of the cell. */
     public String cancelAll() throws IOException {
-        return execute(new CancelAll(null, null, null));
+        return execute(new CancelAll(null, null, null, false));
     }
 
     /** Makes every member report its state hash. */

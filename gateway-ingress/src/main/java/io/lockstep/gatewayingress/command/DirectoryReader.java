@@ -8,8 +8,10 @@ import io.lockstep.codecs.outbox.InstrumentInfoDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OpenAttemptsInfoDecoder;
 import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
+import io.lockstep.codecs.outbox.OwnedPositionInfoDecoder;
 import io.lockstep.codecs.outbox.ParameterInfoDecoder;
 import io.lockstep.codecs.outbox.PortfolioLegInfoDecoder;
+import io.lockstep.codecs.outbox.PositionsEndDecoder;
 import io.lockstep.codecs.outbox.ShardInfoDecoder;
 import io.lockstep.codecs.outbox.ShardStatusInfoDecoder;
 import io.lockstep.codecs.outbox.StrategyInfoDecoder;
@@ -19,7 +21,9 @@ import io.lockstep.commands.cell.CellQueries.Parameter;
 import io.lockstep.commands.cell.CellQueries.ShardStatus;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.wire.OwnedPositions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +57,8 @@ public final class DirectoryReader {
     private final List<LegStatus> legs = new ArrayList<>();
     private final RiskStatusReader risk = new RiskStatusReader();
     private final LedgerReader ledger = new LedgerReader();
+    private final List<OwnedPosition> positions = new ArrayList<>();
+    private int positionCount = -1;
     private int parameterCount;
     private CancelConfirmation.@Nullable OpenAttempts openAttempts;
     private @Nullable Directory directory;
@@ -71,6 +77,13 @@ public final class DirectoryReader {
                 onParameter(parameterInfo.wrapAndApplyHeader(buffer, offset, header));
             case PortfolioLegInfoDecoder.TEMPLATE_ID ->
                 legs.add(LegStatus.of(new PortfolioLegInfoDecoder().wrapAndApplyHeader(buffer, offset, header)));
+            case OwnedPositionInfoDecoder.TEMPLATE_ID ->
+                positions.add(OwnedPositions.decode(
+                        new OwnedPositionInfoDecoder().wrapAndApplyHeader(buffer, offset, header)));
+            case PositionsEndDecoder.TEMPLATE_ID ->
+                positionCount = new PositionsEndDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .count();
             case ShardStatusInfoDecoder.TEMPLATE_ID ->
                 onShardStatus(new ShardStatusInfoDecoder().wrapAndApplyHeader(buffer, offset, header));
             case OpenAttemptsInfoDecoder.TEMPLATE_ID -> {
@@ -153,6 +166,8 @@ public final class DirectoryReader {
         strategies.clear();
         parameters.clear();
         legs.clear();
+        positions.clear();
+        positionCount = -1;
         shardReports.clear();
         ledger.reset();
         risk.reset();
@@ -206,5 +221,11 @@ public final class DirectoryReader {
 
     LedgerReader ledger() {
         return ledger;
+    }
+
+    /** Null while the response is incomplete. */
+    @Nullable
+    List<OwnedPosition> positions() {
+        return positions.size() == positionCount ? List.copyOf(positions) : null;
     }
 }

@@ -62,7 +62,9 @@ final class Kill {
         try {
             final Commands commands = new Commands(desk, config.timeoutNs());
             out.println(commands.execute(command));
-            afterHalt(new CancelConfirmation(desk, commands), commands.target(command));
+            final Target target = commands.target(command);
+            afterHalt(new CancelConfirmation(desk, commands), target);
+            listPositions(commands, target);
         } finally {
             desk.close();
         }
@@ -88,6 +90,16 @@ final class Kill {
                     confirmation.await(target, CONFIRMATION_TIMEOUT_NS));
         } catch (IOException e) {
             err.println("WARNING: trading is halted, but the cancellations could not be confirmed: " + e.getMessage());
+        }
+    }
+
+    private void listPositions(Commands commands, Target target) {
+        try {
+            list(
+                    "These positions stay open, and no stop is sent until unkill:",
+                    commands.query(cell -> PositionReport.lines(cell, target)));
+        } catch (IOException e) {
+            err.println("WARNING: trading is halted, but the open positions could not be listed: " + e.getMessage());
         }
     }
 

@@ -276,13 +276,23 @@ final class OrderCommands {
     }
 
     @Command(name = "cancel-all", description = "Cancels all open orders, or those of one account, shard or strategy.")
-    static final class CancelScope extends Subcommand.Binding {
+    static final class CancelScope extends Subcommand {
         @ArgGroup
         ScopeOptions scope = new ScopeOptions();
 
+        @Option(
+                names = "--keep-exits",
+                description = "Keep the stops and take-profits of open positions. Without it they are cancelled too.")
+        boolean keepExits;
+
         @Override
-        OperatorCommand bind() {
-            return new CancelAll(scope.shard, scope.account(), scope.strategy);
+        public Integer call() {
+            final CancelAll cancel = new CancelAll(scope.shard, scope.account(), scope.strategy, keepExits);
+            return parent.run(Routing.of(cancel), commands -> {
+                final String summary = commands.execute(cancel);
+                PositionReport.warnOfUnprotected(commands, cancel);
+                return summary;
+            });
         }
     }
 }

@@ -417,4 +417,17 @@ final class AlertMonitorTest {
                     .isEqualTo(all.subList(each.getValue(), all.size()));
         }
     }
+
+    @Test
+    void shouldReportAStopThatCannotWork() {
+        buyWithDailyLossLimit(1_000);
+        log.quote(0, 6_000_000);
+        log.stop(5_900_000, 1_000);
+        assertThat(notifications(Topic.UNPROTECTED_POSITION)).isEmpty();
+        feed(FeedState.STALE);
+        pass(1);
+
+        assertThat(lines(notifications(Topic.UNPROTECTED_POSITION)))
+                .containsExactly("3 FIRING CRITICAL A position on SYMBOL0.spot#0 is unprotected");
+    }
 }

@@ -277,4 +277,11 @@ final class ScriptedLog {
             host.identifyCell(entry.timeNs);
         }
     }
+
+    void stop(long triggerTicks, long lots) {
+        final SubmitOrdersEncoder stop = begin(OPERATOR, new SubmitOrdersEncoder());
+        PlainOrder.encode(stop, 0, Side.SELL, OrderType.STOP_MARKET, TimeInForce.GTC, 0, lots)
+                .triggerTicks(triggerTicks);
+        send(OPERATOR, stop);
+    }
 }

@@ -175,6 +175,10 @@ public enum Behaviour {
             8,
             "A spot order must fit into its wallet together with the open orders of all the account's shards, including fees. An order for which the gateway finds no funds ends with BALANCE.",
             "One unaffordable order halted the whole account."),
+    VISIBLE_PROTECTION(
+            8,
+            "Operators can cancel all orders except exits, and query each position's owner and stop. The engine remembers the stops that cancel-all removes.",
+            "Stops were removed without notice."),
     STUCK_LEGS(
             8,
             "A portfolio's purchases wait at most 10 s for the order that reduces another leg.",

@@ -6,9 +6,11 @@ import io.lockstep.statemachine.engine.market.Books;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderLegs;
+import io.lockstep.statemachine.engine.order.ScopeCancels;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
@@ -21,6 +23,7 @@ import io.lockstep.statemachine.engine.strategy.Proposals;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.time.EngineClock;
 
 /** What operators order. */
 final class CommandHandler implements CommandInputs {
@@ -37,8 +40,11 @@ final class CommandHandler implements CommandInputs {
     private final RecoveryState recovery;
     private final Levels levels;
     private final Outputs out;
+    private final EngineClock clock;
+    private final ScopeCancels cancels;
 
     CommandHandler(
+            EngineClock clock,
             Books books,
             Slots<Shard> shards,
             Assets assets,
@@ -65,6 +71,8 @@ final class CommandHandler implements CommandInputs {
         this.recovery = recovery;
         this.levels = levels;
         this.out = out;
+        this.clock = clock;
+        cancels = new ScopeCancels(orders, desk, levels);
     }
 
     @Override
@@ -140,12 +148,22 @@ final class CommandHandler implements CommandInputs {
     }
 
     @Override
-    public RejectReason onCancelAll(Scope kind, int scopeId) {
+    public RejectReason onCancelAll(Scope kind, int scopeId, boolean keepsExits) {
         final RiskScope scope = scopes.find(kind, scopeId);
         if (scope == null) {
             return RejectReason.UNKNOWN_SCOPE;
         }
-        desk.cancelAll(scope);
+        if (keepsExits) {
+            cancels.cancelEntries(scope);
+        } else {
+            cancels.cancelAll(scope);
+        }
+        return RejectReason.NONE;
+    }
+
+    @Override
+    public RejectReason onPositionsQuery(long sessionId) {
+        out.ownedPositions(sessionId, new Protection(shards, orders, scopes, clock.nowNs()).positions());
         return RejectReason.NONE;
     }
 

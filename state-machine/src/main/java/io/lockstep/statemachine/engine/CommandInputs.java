@@ -37,7 +37,9 @@ public interface CommandInputs {
     /** Of the numbers, 0 leaves what is. */
     RejectReason onAmendOrder(long orderId, long priceTicks, long quantityLots, long triggerTicks);
 
-    RejectReason onCancelAll(Scope scope, int scopeId);
+    RejectReason onCancelAll(Scope scope, int scopeId, boolean keepsExits);
+
+    RejectReason onPositionsQuery(long sessionId);
 
     RejectReason onCancelOrder(long orderId);
 

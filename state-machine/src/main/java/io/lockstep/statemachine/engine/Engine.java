@@ -132,6 +132,7 @@ public final class Engine implements Inputs {
                 strategies,
                 leases);
         commands = new CommandHandler(
+                clock,
                 books,
                 shards,
                 assets,

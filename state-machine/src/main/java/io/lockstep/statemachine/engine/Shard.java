@@ -10,6 +10,7 @@ import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.portfolio.ShardOwners;
+import io.lockstep.statemachine.engine.protection.LostStops;
 import io.lockstep.statemachine.engine.risk.Exposure;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RecentOrders;
@@ -38,6 +39,7 @@ public final class Shard {
     private final MarginBrackets reportedBrackets = new MarginBrackets();
     private final SeenIds tradeIds = new SeenIds();
     private final ShardOwners owners = new ShardOwners();
+    private final LostStops lostStops = new LostStops();
     private int inDoubt;
     private int reduceOnlyOrders;
 
@@ -88,6 +90,10 @@ public final class Shard {
     /** The portfolio strategies that trade it. */
     public ShardOwners owners() {
         return owners;
+    }
+
+    public LostStops lostStops() {
+        return lostStops;
     }
 
     public Dependents dependents() {

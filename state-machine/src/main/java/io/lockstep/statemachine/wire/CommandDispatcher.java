@@ -3,6 +3,7 @@ package io.lockstep.statemachine.wire;
 import io.lockstep.codecs.log.AdjustmentRequestedDecoder;
 import io.lockstep.codecs.log.AmendOrderDecoder;
 import io.lockstep.codecs.log.CancelAllDecoder;
+import io.lockstep.codecs.log.CancelEntriesDecoder;
 import io.lockstep.codecs.log.CancelOrderDecoder;
 import io.lockstep.codecs.log.ChangeDecidedDecoder;
 import io.lockstep.codecs.log.DirectoryQueryDecoder;
@@ -12,6 +13,7 @@ import io.lockstep.codecs.log.LevelRaisedDecoder;
 import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
 import io.lockstep.codecs.log.PortfolioQueryDecoder;
+import io.lockstep.codecs.log.PositionsQueryDecoder;
 import io.lockstep.codecs.log.RiskStatusQueryDecoder;
 import io.lockstep.codecs.log.ShardStatusQueryDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
@@ -41,6 +43,7 @@ final class CommandDispatcher {
     private final AdjustmentRequestedDecoder adjustmentRequested = new AdjustmentRequestedDecoder();
     private final FundsMovedDecoder fundsMoved = new FundsMovedDecoder();
     private final CancelAllDecoder cancelAll = new CancelAllDecoder();
+    private final CancelEntriesDecoder cancelEntries = new CancelEntriesDecoder();
     private final CancelOrderDecoder cancelOrder = new CancelOrderDecoder();
     private final InstrumentQueryDecoder instrumentQuery = new InstrumentQueryDecoder();
     private final OpenAttemptsQueryDecoder openAttemptsQuery = new OpenAttemptsQueryDecoder();
@@ -111,6 +114,10 @@ final class CommandDispatcher {
     private RejectReason dispatchChange(
             long sessionId, int templateId, DirectBuffer buffer, int body, int blockLength, int version) {
         return switch (templateId) {
+            case CancelEntriesDecoder.TEMPLATE_ID ->
+                blockLength < CancelEntriesDecoder.BLOCK_LENGTH
+                        ? RejectReason.MALFORMED
+                        : onCancelEntries(cancelEntries.wrap(buffer, body, blockLength, version));
             case ChangeDecidedDecoder.TEMPLATE_ID ->
                 blockLength < ChangeDecidedDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
@@ -145,6 +152,7 @@ final class CommandDispatcher {
                 blockLength < OpenAttemptsQueryDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
                         : onOpenAttemptsQuery(sessionId, openAttemptsQuery.wrap(buffer, body, blockLength, version));
+            case PositionsQueryDecoder.TEMPLATE_ID -> inputs.onPositionsQuery(sessionId);
             case DirectoryQueryDecoder.TEMPLATE_ID -> inputs.onDirectoryQuery(sessionId);
             case ParametersQueryDecoder.TEMPLATE_ID ->
                 blockLength < ParametersQueryDecoder.BLOCK_LENGTH
@@ -232,13 +240,21 @@ final class CommandDispatcher {
     }
 
     private RejectReason onCancelAll(CancelAllDecoder message) {
-        final Scope scope = WireEnums.of(SCOPES, message.scopeKindRaw());
+        return cancel(message.scopeKindRaw(), message.scopeId(), message.target(), false);
+    }
+
+    private RejectReason onCancelEntries(CancelEntriesDecoder message) {
+        return cancel(message.scopeKindRaw(), message.scopeId(), message.target(), true);
+    }
+
+    private RejectReason cancel(short scopeKind, int scopeId, long target, boolean keepsExits) {
+        final Scope scope = WireEnums.of(SCOPES, scopeKind);
         if (scope == null) {
             return RejectReason.INVALID_VALUE;
         }
-        return targets.isOther(scope, message.scopeId(), message.target())
+        return targets.isOther(scope, scopeId, target)
                 ? RejectReason.OTHER_TARGET
-                : inputs.onCancelAll(scope, message.scopeId());
+                : inputs.onCancelAll(scope, scopeId, keepsExits);
     }
 
     private RejectReason onOpenAttemptsQuery(long sessionId, OpenAttemptsQueryDecoder message) {

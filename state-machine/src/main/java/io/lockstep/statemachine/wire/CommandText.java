@@ -6,6 +6,7 @@ import static io.lockstep.statemachine.wire.LogLine.units;
 import io.lockstep.codecs.log.AdjustmentRequestedDecoder;
 import io.lockstep.codecs.log.AmendOrderDecoder;
 import io.lockstep.codecs.log.CancelAllDecoder;
+import io.lockstep.codecs.log.CancelEntriesDecoder;
 import io.lockstep.codecs.log.CancelOrderDecoder;
 import io.lockstep.codecs.log.ChangeDecidedDecoder;
 import io.lockstep.codecs.log.DirectoryQueryDecoder;
@@ -16,6 +17,7 @@ import io.lockstep.codecs.log.ListKind;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
+import io.lockstep.codecs.log.PositionsQueryDecoder;
 import io.lockstep.codecs.log.RiskStatusQueryDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
@@ -101,6 +103,14 @@ final class CommandText implements InputText.Family {
                 final var m = new ParametersQueryDecoder().wrapAndApplyHeader(buffer, offset, header);
                 yield other("ParametersQuery", "parameters of " + names.strategy(m.strategyId()));
             }
+            case CancelEntriesDecoder.TEMPLATE_ID -> {
+                final var m = new CancelEntriesDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield other(
+                        "CancelEntries",
+                        "cancel all but the exits of "
+                                + names.scope(m.scopeKind().name(), m.scopeId()));
+            }
+            case PositionsQueryDecoder.TEMPLATE_ID -> other("PositionsQuery", "query of the open positions");
             default -> LogLine.unknownInput(header.templateId());
         };
     }

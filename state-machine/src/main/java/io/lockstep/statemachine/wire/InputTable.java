@@ -18,6 +18,7 @@ import io.lockstep.codecs.log.BotDecisionDecoder;
 import io.lockstep.codecs.log.CalculationAnsweredDecoder;
 import io.lockstep.codecs.log.CalculationResultDecoder;
 import io.lockstep.codecs.log.CancelAllDecoder;
+import io.lockstep.codecs.log.CancelEntriesDecoder;
 import io.lockstep.codecs.log.CancelOrderDecoder;
 import io.lockstep.codecs.log.ChangeDecidedDecoder;
 import io.lockstep.codecs.log.CheckpointRequestDecoder;
@@ -49,6 +50,7 @@ import io.lockstep.codecs.log.ParametersQueryDecoder;
 import io.lockstep.codecs.log.PortfolioDefinedDecoder;
 import io.lockstep.codecs.log.PortfolioQueryDecoder;
 import io.lockstep.codecs.log.PositionReportDecoder;
+import io.lockstep.codecs.log.PositionsQueryDecoder;
 import io.lockstep.codecs.log.ReportingAssetSetDecoder;
 import io.lockstep.codecs.log.RiskLimitSetDecoder;
 import io.lockstep.codecs.log.RiskLimitsSetDecoder;
@@ -113,6 +115,8 @@ final class InputTable {
         add(CancelOrderDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(InstrumentQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(AmendOrderDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(CancelEntriesDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(PositionsQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(CancelAllDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(ChangeDecidedDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(AdjustmentRequestedDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
@@ -196,6 +200,8 @@ final class InputTable {
                     PortfolioQueryDecoder.TEMPLATE_ID,
                     PortfolioDefinedDecoder.TEMPLATE_ID,
                     HistorySuppliedDecoder.TEMPLATE_ID -> Behaviour.PORTFOLIOS.level();
+            case CancelEntriesDecoder.TEMPLATE_ID, PositionsQueryDecoder.TEMPLATE_ID ->
+                Behaviour.VISIBLE_PROTECTION.level();
             default -> templateId >= FIRST_ID_OF_LEVEL_6 ? 6 : templateId >= FIRST_ID_OF_LEVEL_2 ? 2 : Levels.FIRST;
         };
     }

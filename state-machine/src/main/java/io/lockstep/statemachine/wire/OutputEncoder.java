@@ -36,6 +36,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Parameter;
@@ -200,6 +201,11 @@ public final class OutputEncoder extends ExternalEncoder implements Outputs {
     @Override
     public void recoveryInfo(long sessionId, RecoveryState state) {
         recovery.findings(sessionId, state);
+    }
+
+    @Override
+    public void ownedPositions(long sessionId, OwnedPosition[] all) {
+        positions.owned(sessionId, all);
     }
 
     @Override

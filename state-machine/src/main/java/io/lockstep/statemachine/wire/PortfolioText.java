@@ -7,7 +7,9 @@ import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.PortfolioDefinedDecoder;
 import io.lockstep.codecs.log.PortfolioQueryDecoder;
 import io.lockstep.codecs.log.ShardStatusQueryDecoder;
+import io.lockstep.codecs.outbox.OwnedPositionInfoDecoder;
 import io.lockstep.codecs.outbox.PortfolioLegInfoDecoder;
+import io.lockstep.codecs.outbox.PositionsEndDecoder;
 import io.lockstep.codecs.outbox.ShardStatusInfoDecoder;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.time.Instant;
@@ -67,6 +69,22 @@ final class PortfolioText {
 
     @Nullable
     LogLine output(DirectBuffer buffer, int body, int templateId, int blockLength, int version) {
+        if (templateId == OwnedPositionInfoDecoder.TEMPLATE_ID) {
+            final var m = new OwnedPositionInfoDecoder().wrap(buffer, body, blockLength, version);
+            return new LogLine(
+                    "OwnedPositionInfo",
+                    m.shardId(),
+                    LogLine.NO_ORDER,
+                    OwnedPositions.text(names, OwnedPositions.decode(m)));
+        }
+        if (templateId == PositionsEndDecoder.TEMPLATE_ID) {
+            return LogLine.other(
+                    "PositionsEnd",
+                    "open positions: "
+                            + new PositionsEndDecoder()
+                                    .wrap(buffer, body, blockLength, version)
+                                    .count());
+        }
         if (templateId == ShardStatusInfoDecoder.TEMPLATE_ID) {
             final var m = new ShardStatusInfoDecoder().wrap(buffer, body, blockLength, version);
             final int id = m.shardId();

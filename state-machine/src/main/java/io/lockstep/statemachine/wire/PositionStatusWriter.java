@@ -1,6 +1,8 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.codecs.outbox.OwnedPositionInfoEncoder;
 import io.lockstep.codecs.outbox.PortfolioLegInfoEncoder;
+import io.lockstep.codecs.outbox.PositionsEndEncoder;
 import io.lockstep.codecs.outbox.ShardStatusInfoEncoder;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Assets;
@@ -9,6 +11,7 @@ import io.lockstep.statemachine.engine.portfolio.BarPeriod;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 
 /** Encodes the responses about a shard's position and a portfolio's legs. */
 final class PositionStatusWriter {
@@ -70,5 +73,25 @@ final class PositionStatusWriter {
             }
             out.say(sessionId, legInfo.encodedLength());
         }
+    }
+
+    void owned(long sessionId, OwnedPosition[] positions) {
+        final OwnedPositionInfoEncoder info = new OwnedPositionInfoEncoder();
+        for (OwnedPosition each : positions) {
+            info.wrapAndApplyHeader(out.buffer, 0, out.header)
+                    .shardId(each.shardId())
+                    .strategyId(each.strategyId())
+                    .positionLots(each.lots())
+                    .stopTicks(each.stopTicks())
+                    .stopState((short) each.state().ordinal())
+                    .hasStalePrices((short) (each.hasStalePrices() ? 1 : 0));
+            out.say(sessionId, info.encodedLength());
+        }
+        out.say(
+                sessionId,
+                new PositionsEndEncoder()
+                        .wrapAndApplyHeader(out.buffer, 0, out.header)
+                        .count(positions.length)
+                        .encodedLength());
     }
 }

@@ -19,6 +19,7 @@ import io.lockstep.codecs.snapshot.InstrumentRowDecoder;
 import io.lockstep.codecs.snapshot.LedgerChangeRowDecoder;
 import io.lockstep.codecs.snapshot.LedgerRowDecoder;
 import io.lockstep.codecs.snapshot.LimitRowDecoder;
+import io.lockstep.codecs.snapshot.LostStopRowDecoder;
 import io.lockstep.codecs.snapshot.MarketOriginRowDecoder;
 import io.lockstep.codecs.snapshot.MemberRowDecoder;
 import io.lockstep.codecs.snapshot.MessageHeaderDecoder;
@@ -205,6 +206,12 @@ public final class SnapshotReader {
                 ReconciliationTables.readBooking(wrap(new BookingRowDecoder(), buffer, at), state);
             case LedgerChangeRowDecoder.TEMPLATE_ID ->
                 ReconciliationTables.readChange(wrap(new LedgerChangeRowDecoder(), buffer, at), state);
+            default -> restoreTradingRow(templateId, buffer, at);
+        };
+    }
+
+    private int restoreTradingRow(int templateId, DirectBuffer buffer, int at) {
+        return switch (templateId) {
             case ScopeRowDecoder.TEMPLATE_ID -> scopes.scope(wrap(new ScopeRowDecoder(), buffer, at));
             case StrategyRowDecoder.TEMPLATE_ID -> strategies.row(wrap(new StrategyRowDecoder(), buffer, at));
             case PortfolioRowDecoder.TEMPLATE_ID ->
@@ -216,6 +223,8 @@ public final class SnapshotReader {
             case BudgetRowDecoder.TEMPLATE_ID ->
                 BudgetTable.read(
                         wrap(new BudgetRowDecoder(), buffer, at), state.scopes().budget());
+            case LostStopRowDecoder.TEMPLATE_ID ->
+                LostStopTable.read(wrap(new LostStopRowDecoder(), buffer, at), state.shards());
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
             case OrderRowDecoder.TEMPLATE_ID -> OrderTables.readOrder(wrap(orderRow, buffer, at), state);
             case OutboxRowDecoder.TEMPLATE_ID -> OrderTables.readOutbox(wrap(outboxRow, buffer, at), state);

@@ -1,8 +1,11 @@
 package io.lockstep.statemachine.story;
 
+import io.lockstep.codecs.log.CancelEntriesEncoder;
 import io.lockstep.codecs.log.HistorySuppliedEncoder;
 import io.lockstep.codecs.log.PortfolioDefinedEncoder;
 import io.lockstep.codecs.log.PortfolioQueryEncoder;
+import io.lockstep.codecs.log.PositionsQueryEncoder;
+import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.ShardStatusQueryEncoder;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Book;
@@ -51,6 +54,12 @@ final class StoryPortfolios {
             case "history" -> history(w);
             case "legs" -> send(log.begin(new PortfolioQueryEncoder()).strategyId(Integer.parseInt(w[1])));
             case "shard-status" -> send(log.begin(new ShardStatusQueryEncoder()).shardId(Integer.parseInt(w[1])));
+            case "positions" -> send(log.begin(new PositionsQueryEncoder()));
+            case "cancel-entries" ->
+                send(log.begin(new CancelEntriesEncoder())
+                        .scopeKind(Scope.TOTAL)
+                        .scopeId(0)
+                        .target(0));
             case "call" -> call(w);
             default -> {
                 return false;

@@ -103,4 +103,20 @@ final class HostileInputTest {
                     .anyMatch(line -> line.endsWith(RejectReason.UNKNOWN_SHARD.name()));
         }
     }
+
+    @Test
+    void shouldCountEachStrategysProposalsSeparately() {
+        final StoryWorld world = new StoryWorld();
+        List.of(
+                        "world",
+                        "strategy 1 never-stops-proposing 0",
+                        "strategy 2 never-stops-proposing 0",
+                        "start 1",
+                        "start 2")
+                .forEach(world::run);
+
+        assertThat(world.run("quote 0 50@99 50@101"))
+                .filteredOn(line -> line.contains(RejectReason.PRICE_COLLAR.name()))
+                .hasSizeGreaterThan(2_000);
+    }
 }

@@ -2,6 +2,8 @@ package io.lockstep.edge.model;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lockstep.commands.json.Doc;
+import io.lockstep.statemachine.engine.protection.StopState;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,4 +30,21 @@ public record ShardPosition(
         Map<String, Decimal> unpricedFees,
 
         @Doc("Funding received") Decimal funding,
-        @Doc("Total PnL after fees and funding") Decimal profit) {}
+        @Doc("Total PnL after fees and funding") Decimal profit,
+        @Doc("The open position by owner") List<Owner> owners) {
+    @JsonTypeName("PositionOwner")
+    @Doc("One owner's part of a position, and its stop")
+    public record Owner(
+            @Doc("A portfolio strategy or bot; unassigned for manual orders and tick strategies")
+            String owner,
+
+            Decimal quantity,
+
+            @Doc("Trigger price of the nearest stop") @Nullable
+            Decimal stop,
+
+            StopState stopState,
+
+            @Doc("Why the stop cannot work; absent if it can, or if none is set") @Nullable
+            String problem) {}
+}

@@ -16,8 +16,11 @@ import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.ledger.Tolerances;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.wire.Names;
+import io.lockstep.statemachine.wire.OwnedPositions;
 import io.lockstep.statemachine.wire.ReasonBytes;
 import io.lockstep.statemachine.wire.ThirdAssetFees;
 import java.math.BigInteger;
@@ -27,19 +30,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads positions, balances, the ledger and gateway leases from the engine's state. */
 final class Accounts {
     private Accounts() {}
 
     static List<ShardPosition> positions(EngineState state) {
+        final Protection protection = new Protection(state);
         return Section.all(state.shards()).stream()
-                .map(shard -> position(state, shard))
+                .map(shard -> position(state, shard, protection))
                 .toList();
     }
 
     /** Values an open position at the mid price. */
     static ShardPosition position(EngineState state, Shard shard) {
+        return position(state, shard, new Protection(state));
+    }
+
+    private static ShardPosition position(EngineState state, Shard shard, Protection protection) {
         final Instrument instrument = shard.instrument();
         final Position position = shard.position();
         final long open = Pnl.unrealisedUnits(shard);
@@ -65,7 +74,19 @@ final class Accounts {
                 Decimal.money(fees),
                 unpriced,
                 Decimal.money(position.fundingUnits()),
-                Decimal.money(total));
+                Decimal.money(total),
+                Stream.of(protection.positions(shard))
+                        .map(each -> owner(state, instrument, each))
+                        .toList());
+    }
+
+    private static ShardPosition.Owner owner(EngineState state, Instrument instrument, OwnedPosition position) {
+        return new ShardPosition.Owner(
+                OwnedPositions.owner(new Names(state), position),
+                Decimal.quantity(instrument, position.lots()),
+                position.stopTicks() == 0 ? null : Decimal.price(instrument, position.stopTicks()),
+                position.state(),
+                position.state().isUnprotected() ? position.state().meaning() : null);
     }
 
     /** A fee in the base asset may leave a fraction of a lot. */

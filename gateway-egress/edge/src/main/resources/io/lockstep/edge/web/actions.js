@@ -12,9 +12,9 @@ export async function haltEverything() {
 }
 
 export async function cancelAll() {
-  const text = 'This cancels every open order in all markets, including stops and orders that the filter hides. Running strategies will place new ones.';
+  const text = 'This cancels the open orders in all markets, including those that the filter hides. The stops and take-profits of open positions stay. Running strategies will place new orders.';
   if (await confirmed('Cancel all open orders?', text, 'Cancel all orders')) {
-    await command('Cancel all orders', 'POST', '/v1/cancellations', {}, () => 'Cancellation of all open orders requested');
+    await command('Cancel all orders', 'POST', '/v1/cancellations', { keepExits: true }, () => 'Cancellation of all open orders requested, except exits');
   }
 }
 
@@ -26,7 +26,7 @@ export async function cancelOrder(order) {
   }
 }
 
-/** Closes a position with reduce-only market orders, and stops at the first that is not placed. @param {Api<'Position'>} position */
+/** Closes a position with reduce-only market orders. @param {Api<'Position'>} position */
 export async function closePosition(position) {
   const name = scopeName(position.shard);
   const { data, problem } = await call('GET', `/v1/closing-orders/${encodeURIComponent(position.shard)}`);
@@ -38,12 +38,6 @@ export async function closePosition(position) {
   const text = `${orders.length === 1 ? 'A reduce-only market order' : `${orders.length} reduce-only market orders`} will ${orders[0].side.toLowerCase()}
     ${orders.map(({ quantity }) => exact(quantity)).join(' + ')} ${position.quantityAsset}. Strategies that run on this market can open a new position.`;
   if (await confirmed(`Close the position in ${name}?`, text, 'Close at market')) {
-    for (const order of orders) {
-      const placed = await command(`Close ${name}`, 'POST', '/v1/orders', order, (response) =>
-        `Order ${response.order} placed: ${order.side.toLowerCase()} ${exact(order.quantity)} ${position.quantityAsset} at market, reduce-only`);
-      if (placed.data?.outcome !== 'done') {
-        return;
-      }
-    }
+    await command(`Close ${name}`, 'POST', '/v1/closing-orders', { shard: position.shard }, () => `Closing ${name} at market`);
   }
 }

@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.AdjustmentRequestedEncoder;
 import io.lockstep.codecs.log.Algorithm;
 import io.lockstep.codecs.log.AmendOrderEncoder;
 import io.lockstep.codecs.log.CancelAllEncoder;
+import io.lockstep.codecs.log.CancelEntriesEncoder;
 import io.lockstep.codecs.log.CancelOrderEncoder;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
 import io.lockstep.codecs.log.CheckpointRequestEncoder;
@@ -105,6 +106,13 @@ public final class CommandEncoder {
 
     public static LogInput cancelAll(Target target) {
         return writer -> writer.begin(new CancelAllEncoder())
+                .scopeKind(wire(Scope.class, target.scope()))
+                .scopeId(target.id())
+                .target(target.digest());
+    }
+
+    public static LogInput cancelEntries(Target target) {
+        return writer -> writer.begin(new CancelEntriesEncoder())
                 .scopeKind(wire(Scope.class, target.scope()))
                 .scopeId(target.id())
                 .target(target.digest());

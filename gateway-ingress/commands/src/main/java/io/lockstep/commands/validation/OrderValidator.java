@@ -112,9 +112,10 @@ final class OrderValidator {
     ValidCommand cancelAll(CancelAll cancel) {
         final Target target = arguments.target(cancel, cell);
         return ValidCommand.of(
-                        CommandEncoder.cancelAll(target),
+                        cancel.keepExits() ? CommandEncoder.cancelEntries(target) : CommandEncoder.cancelAll(target),
                         "cancellation of all orders of " + target.name(),
-                        target.name() + ": cancellation of all open orders requested")
+                        target.name() + ": cancellation of all open orders requested"
+                                + (cancel.keepExits() ? ", except exits" : ""))
                 .urgent();
     }
 

@@ -21,7 +21,8 @@ public final class RejectionRemedies {
             case POSITION_LIMIT, GROSS_EXPOSURE, NET_EXPOSURE, FUNDS ->
                 "Reduce the quantity, cancel open orders, or raise the limit.";
             case BALANCE, MARGIN, LIQUIDATION_DISTANCE -> "Reduce the quantity or the position, or deposit funds.";
-            case STALE_BOOK, STALE_VALUATION -> "Check that the market data feed is running and synchronised.";
+            case STALE_BOOK, STALE_VALUATION ->
+                "Check that the market data feed is running and synchronised, and that no member's disk is nearly full: the cell then drops market data.";
             case PRICE_COLLAR, PRICE_BAND -> "Choose a price closer to the market.";
             case TRIGGER_PRICE -> "Choose a trigger price on the price step that the market has not reached yet.";
             case REDUCE_ONLY, POSITION_SIDE -> "Choose the side opposite to the position, and at most its quantity.";

@@ -46,7 +46,8 @@ final class ConnectionDiagnosis {
         }
         if (wasRequestSent) {
             return "a member received the request, so either the cell has no leader (start a majority of its members), or"
-                    + " UDP from the leader does not reach egress-host " + address.egressHost();
+                    + " UDP from the leader does not reach egress-host " + address.egressHost()
+                    + ". Members whose disks are nearly full also turn feeds away";
         }
         return "no ingress port is reachable. Check that the members run, that the setting members is correct, and that"
                 + " the firewall allows UDP in both directions";

@@ -5,6 +5,8 @@ import io.lockstep.events.stream.EventContext;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Assets;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.LimitUse;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
@@ -15,10 +17,11 @@ import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.wire.Names;
+import io.lockstep.statemachine.wire.OwnedPositions;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds halts, losses near their limit, strategy faults and pending approvals in the engine's state. */
+/** Finds halts, losses near their limit, unprotected positions, strategy faults and pending approvals in the engine's state. */
 final class RiskConditions {
     /** A loss must fall this far below the threshold to resolve, so that price noise does not repeat the alert. */
     private static final int HYSTERESIS_PERCENT = 10;
@@ -56,8 +59,24 @@ final class RiskConditions {
                 alerts.add(fault(strategy));
             }
         }
+        for (final OwnedPosition position : new Protection(state).positions()) {
+            if (position.state().isUnprotected()) {
+                alerts.add(unprotected(position));
+            }
+        }
         final Slots<PendingChange> changes = state.changes().pending();
         ScopeLabels.present(changes.end(), changes::find).forEach(change -> alerts.add(approval(change)));
+    }
+
+    private Alert unprotected(OwnedPosition position) {
+        final String shard = names.shard(position.shardId());
+        return new Alert(
+                Topic.UNPROTECTED_POSITION,
+                shard + "/" + OwnedPositions.owner(names, position),
+                Severity.CRITICAL,
+                labels.of(Scope.SHARD, position.shardId()),
+                "A position on " + shard + " is unprotected",
+                OwnedPositions.text(names, position) + ". Remove the cause, or close the position.");
     }
 
     private Alert halt(RiskScope scope) {

@@ -21,6 +21,7 @@ public enum Topic {
     DAILY_SUMMARY,
     CLUSTER_LOST,
     ANOMALY,
+    UNPROTECTED_POSITION,
     /** Test messages, and problems of the notifier itself. */
     NOTIFIER;
 

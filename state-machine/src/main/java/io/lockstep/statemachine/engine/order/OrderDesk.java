@@ -255,7 +255,7 @@ public final class OrderDesk {
     }
 
     /** Whether it does nothing but close what there is, at a price that somebody chose for that. */
-    private static boolean guards(SyntheticOrder order) {
+    static boolean guards(SyntheticOrder order) {
         final Shard shard = order.shard();
         if (shard.owners().isExit(order) || ClosingOrders.isClosing(order)) {
             return true;
@@ -279,7 +279,7 @@ public final class OrderDesk {
         return count;
     }
 
-    private static boolean isWithin(SyntheticOrder order, RiskScope scope) {
+    static boolean isWithin(SyntheticOrder order, RiskScope scope) {
         return switch (scope.kind()) {
             case TOTAL -> true;
             case ACCOUNT -> order.shard().account().accountId() == scope.id();

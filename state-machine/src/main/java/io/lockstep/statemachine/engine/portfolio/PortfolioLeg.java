@@ -106,6 +106,17 @@ public final class PortfolioLeg {
         return target.isPending() ? target.value() != 0 : !target.isClosingOut() && side() != 0;
     }
 
+    /** Whether a stop is set for the position, or a triggered exit is still closing it. */
+    public boolean reliesOnStop() {
+        final boolean isSet = exits.level(ExitKind.STOP_LOSS) != 0 || exits.level(ExitKind.TRAILING_STOP) != 0;
+        return (isSet && exits.side() == Long.signum(lots())) || target.closeOut() == Target.CloseOut.EXIT_TRIGGERED;
+    }
+
+    /** Whether the last attempt to place an exit, or to close the position, has failed. */
+    public boolean isExitFailing() {
+        return exits.retryNs() != 0 || target.failures() > 0;
+    }
+
     /** The last trade price, kept within the quote; 0 without market data. */
     public long priceTicks() {
         final Book book = shard.book();

@@ -15,6 +15,11 @@ public final class ShardOwners {
         return legs.find(strategyId);
     }
 
+    /** Every owner's id is below this. */
+    public int end() {
+        return legs.end();
+    }
+
     void put(int strategyId, PortfolioLeg leg) {
         legs.put(strategyId, leg);
     }
@@ -42,6 +47,7 @@ public final class ShardOwners {
         } else if (strategyId == SyntheticOrder.NO_STRATEGY && legs.end() > 0) {
             closeFromOutside(priceTicks, unitsBefore, units);
         }
+        shard.lostStops().onTrade(shard);
     }
 
     /**

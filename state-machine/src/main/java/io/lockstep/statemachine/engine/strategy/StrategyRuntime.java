@@ -206,6 +206,7 @@ public final class StrategyRuntime implements OrderListener {
 
     @Override
     public void onOrder(SyntheticOrder order) {
+        order.shard().lostStops().onOrder(order);
         final PortfolioLeg leg = order.shard().owners().find(order.strategyId());
         if (leg != null) {
             leg.markChanged();

@@ -10,6 +10,7 @@ const TOPICS = {
   'loss-limit': 'Loss limit near',
   'ledger-difference': 'Ledger difference',
   'order-in-doubt': 'Order in doubt',
+  'unprotected-position': 'Unprotected position',
   'strategy-fault': 'Strategy fault',
   'stale-feed': 'Stale feed',
   'venue-down': 'Venue down',

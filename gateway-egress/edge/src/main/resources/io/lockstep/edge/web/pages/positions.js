@@ -5,18 +5,22 @@ import { html } from '../lib.js';
 import { may } from '../live.js';
 import { Profit, Use } from '../parts.js';
 
+/** @param {Api<'PositionOwner'>} owner */
+const stopText = ({ stop, stopState }) => (stopState === 'NONE' ? 'no stop' : `stop ${stop ? exact(stop) : ''} ${stopState.toLowerCase().replace('_', ' ')}`);
+
 /** @param {{positions: Api<'Position'>[], limits?: Api<'LimitUsage'>[]}} props with limits, the table shows how much of each position limit is used */
 export function Positions({ positions, limits }) {
   return html`<div class="scroll" tabindex="0"><table>
     <thead><tr><th>Market</th><th class="wide">Account</th><th class="num">Position</th>${limits && html`<th class="wide">Limit used</th>`}
-      <th class="num wide">Entry price</th><th class="num">Unrealised<span class="wide"> PnL</span></th><th class="num wide">Total PnL</th><td></td></tr></thead>
+      <th class="num wide">Entry price</th><th class="wide">Owner and stop</th><th class="num">Unrealised<span class="wide"> PnL</span></th><th class="num wide">Total PnL</th><td></td></tr></thead>
     <tbody>${positions.map((each) => {
       const limit = limits?.find((one) => one.shard === each.shard && one.limit === 'MAX_POSITION_LOTS');
       return html`<tr key=${each.shard}>
-        <td>${marketOf(each.shard)}</td><td class="wide">${each.account}</td>
+        <td>${marketOf(each.shard)}${each.owners.some((one) => one.problem) && html`<div><strong class="state bad">Unprotected</strong></div>`}</td><td class="wide">${each.account}</td>
         <td class="num">${exact(each.quantity)} <small class="wide">${each.quantityAsset}</small></td>
         ${limits && html`<td class="wide">${limit?.used && html`<${Use} used=${limit.used} of=${limit.value} text="${limit.used} of ${limit.value} ${limit.unit}, including open orders" />`}</td>`}
         <td class="num wide">${exact(each.averagePrice)}</td>
+        <td class="wide">${each.owners.map((one) => html`<div title=${one.problem}><small>${one.owner}${each.owners.length > 1 && ` ${exact(one.quantity)}`}: ${stopText(one)}</small></div>`)}</td>
         <td class="num"><${Profit} value=${each.open} /></td>
         <td class="num wide"><${Profit} value=${each.profit} />${Object.entries(each.unpricedFees).map(
           ([asset, fee]) => html`<div><small>excludes fees of ${exact(fee)} ${asset}</small></div>`)}</td>

@@ -91,7 +91,10 @@ final class MachineChecks {
             final boolean isReducing = free < Math.min(REDUCE_BELOW, total / REDUCE_FRACTION);
             findings.warn(
                     DISK,
-                    space + (isReducing ? ", which allows only orders that reduce a position" : ""),
+                    space
+                            + (isReducing
+                                    ? ", which allows only orders that reduce a position. Below disk.stop-below the cell drops market data, and stops cannot trigger"
+                                    : ""),
                     "enlarge the disk, or set node.retain.cold-dir to move old log segments away");
         }
         findings.otherwiseOk(DISK, space);

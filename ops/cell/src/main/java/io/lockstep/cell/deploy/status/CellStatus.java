@@ -8,11 +8,14 @@ import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.statemachine.engine.protection.StopState;
+import io.lockstep.statemachine.wire.OwnedPositions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,7 @@ public record CellStatus(
         List<String> obstacles,
         @Nullable String leader,
         List<String> restrictions,
+        List<Position> positions,
         List<Row> processes) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -46,6 +50,14 @@ public record CellStatus(
             String summary,
             List<String> warnings,
             @Nullable JsonNode status) {}
+
+    /** One owner's open position on a shard. */
+    public record Position(
+            String shard,
+            String owner,
+            String quantity,
+            @Nullable String stop,
+            StopState stopState) {}
 
     public static CellStatus query(Deployment deployment, StatusClient client) {
         final List<Row> rows = client.forAll(process -> row(process, client));
@@ -67,6 +79,7 @@ public record CellStatus(
                 obstacles,
                 leader.map(Row::name).orElse(null),
                 trading.restrictions(),
+                trading.positions(),
                 rows);
     }
 
@@ -153,6 +166,13 @@ public record CellStatus(
                 row.summary())));
         TextTable.write(table, table.getFirst().size(), lines);
         obstacles.forEach(obstacle -> lines.accept("cannot trade: " + obstacle));
+        positions.forEach(each -> lines.accept("position: "
+                + OwnedPositions.text(
+                        each.shard(),
+                        each.owner(),
+                        each.quantity(),
+                        Objects.toString(each.stop(), ""),
+                        each.stopState())));
         restrictions.forEach(restriction -> lines.accept("trading: " + restriction));
         processes.forEach(row -> row.warnings().forEach(warning -> lines.accept(row.name() + ": " + warning)));
     }

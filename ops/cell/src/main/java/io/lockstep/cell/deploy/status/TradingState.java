@@ -3,6 +3,8 @@ package io.lockstep.cell.deploy.status;
 import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.StatusJson;
+import io.lockstep.statemachine.engine.protection.StopState;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +28,11 @@ final class TradingState {
             Pattern.compile("(?m)^lockstep_market_data_state\\{instrument=\"(.*?)\",state=\"SYNCED\",?} (\\d)");
     private static final Pattern RESTRICTION =
             Pattern.compile("(?m)^lockstep_trading_restriction\\{scope=\"(.*?)\",state=\"(.*?)\",cause=\"(.*?)\"");
+
+    private static final Pattern POSITION = Pattern.compile(
+            "(?m)^lockstep_owned_position\\{shard=\"(.*?)\",owner=\"(.*?)\",stop_state=\"(.*?)\",?} (\\S+)");
+    private static final Pattern STOP =
+            Pattern.compile("(?m)^lockstep_stop_price\\{shard=\"(.*?)\",owner=\"(.*?)\",?} (\\S+)");
 
     private final @Nullable String metrics;
 
@@ -111,5 +118,22 @@ final class TradingState {
                 .filter(book -> book.group(2).equals("0"))
                 .forEach(book -> all.add("the order book of " + book.group(1) + " is not in sync"));
         return all;
+    }
+
+    List<CellStatus.Position> positions() {
+        final Map<List<String>, String> stops = new LinkedHashMap<>();
+        samples(STOP).forEach(stop -> stops.put(List.of(stop.group(1), stop.group(2)), plain(stop.group(3))));
+        return samples(POSITION)
+                .map(each -> new CellStatus.Position(
+                        each.group(1),
+                        each.group(2),
+                        plain(each.group(4)),
+                        stops.get(List.of(each.group(1), each.group(2))),
+                        StopState.valueOf(each.group(3))))
+                .toList();
+    }
+
+    private static String plain(String sample) {
+        return new BigDecimal(sample).stripTrailingZeros().toPlainString();
     }
 }

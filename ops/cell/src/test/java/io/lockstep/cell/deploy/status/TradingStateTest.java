@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gatewayegress.GatewayStatus;
+import io.lockstep.statemachine.engine.protection.StopState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ final class TradingStateTest {
 
     private static String headline(@Nullable String leader, List<String> obstacles) {
         final List<String> lines = new ArrayList<>();
-        new CellStatus("a", "", false, false, obstacles, leader, List.of(), List.of()).print(lines::add);
+        new CellStatus("a", "", false, false, obstacles, leader, List.of(), List.of(), List.of()).print(lines::add);
         return lines.getFirst();
     }
 
@@ -108,5 +109,18 @@ final class TradingStateTest {
                         "everything is HALTED (LOG_LOSS)",
                         "account 4 has no running gateway",
                         "the order book of OLD.spot is not in sync");
+    }
+
+    @Test
+    void shouldListPositionsWithTheirStops() {
+        final String metrics = """
+        lockstep_owned_position{shard="BTCUSDT.spot#0",owner="trend",stop_state="KILLED",} 1.0E-4
+        lockstep_owned_position{shard="BTCUSDT.spot#0",owner="unassigned",stop_state="NONE",} 2.0
+        lockstep_stop_price{shard="BTCUSDT.spot#0",owner="trend",} 950.0
+        """;
+        assertThat(new TradingState(metrics, List.of()).positions())
+                .containsExactly(
+                        new CellStatus.Position("BTCUSDT.spot#0", "trend", "0.0001", "950", StopState.KILLED),
+                        new CellStatus.Position("BTCUSDT.spot#0", "unassigned", "2", null, StopState.NONE));
     }
 }

@@ -1,0 +1,68 @@
+package io.lockstep.gatewayingress.command;
+
+import io.lockstep.commands.ScopedCommand;
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.commands.cell.Target;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.wire.OwnedPositions;
+import java.io.IOException;
+import java.util.List;
+
+/** Lists open positions with their owners and stops. */
+final class PositionReport {
+    private PositionReport() {}
+
+    static List<OwnedPosition> within(ClusterQueries cell, Target target) {
+        return cell.positions().stream()
+                .filter(each -> switch (target.scope()) {
+                    case TOTAL -> true;
+                    case ACCOUNT, SHARD -> isOnShardOf(cell, target, each);
+                    case STRATEGY ->
+                        each.strategyId() == target.id()
+                                || (each.strategyId() == SyntheticOrder.NO_STRATEGY && isOnShardOf(cell, target, each));
+                })
+                .toList();
+    }
+
+    private static boolean isOnShardOf(ClusterQueries cell, Target target, OwnedPosition position) {
+        return cell.directory().shardsOf(target).stream().anyMatch(shard -> shard.id() == position.shardId());
+    }
+
+    static List<String> lines(ClusterQueries cell, Target target) {
+        return within(cell, target).stream()
+                .map(each -> text(cell.directory(), each))
+                .toList();
+    }
+
+    /** The section of {@code command show}; empty without positions. */
+    static String section(ClusterQueries cell) {
+        final List<String> lines = lines(cell, Target.EVERYTHING);
+        return lines.isEmpty() ? "" : "\npositions:\n  " + String.join("\n  ", lines);
+    }
+
+    /** The command has been executed, so a failure here is only a warning. */
+    static void warnOfUnprotected(Commands commands, ScopedCommand command) {
+        try {
+            final Target target = commands.target(command);
+            commands.warnings()
+                    .addAll(commands.query(cell -> within(cell, target).stream()
+                            .filter(each -> each.state().isUnprotected())
+                            .map(each -> "UNPROTECTED: " + text(cell.directory(), each))
+                            .toList()));
+        } catch (IOException e) {
+            commands.warnings().add("positions may be unprotected, and could not be listed: " + e.getMessage());
+        }
+    }
+
+    private static String text(Directory directory, OwnedPosition position) {
+        final Directory.Shard shard = directory.shard(position.shardId());
+        final Directory.Strategy owner = directory.findStrategy(position.strategyId());
+        return OwnedPositions.text(
+                shard.name(),
+                owner == null ? OwnedPosition.UNASSIGNED : owner.name(),
+                shard.quantities().format(position.lots()),
+                position.stopTicks() == 0 ? "" : shard.prices().number(position.stopTicks()),
+                position.state());
+    }
+}

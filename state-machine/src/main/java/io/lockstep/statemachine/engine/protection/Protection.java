@@ -1,0 +1,192 @@
+package io.lockstep.statemachine.engine.protection;
+
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.market.InstrumentStatus;
+import io.lockstep.statemachine.engine.order.Algorithm;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.risk.RiskScopes;
+import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.risk.StateCause;
+import io.lockstep.statemachine.engine.risk.TradingState;
+import io.lockstep.statemachine.engine.time.Timers;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** A view of the positions and their stops between two inputs. It allocates, so it serves only queries and monitoring. */
+public final class Protection {
+    private final Slots<Shard> shards;
+    private final RiskScopes scopes;
+    private final long nowNs;
+    /** The stop that triggers first, by shard and owner. */
+    private final Long2ObjectHashMap<SyntheticOrder> stops = new Long2ObjectHashMap<>();
+
+    public Protection(EngineState state) {
+        this(state.shards(), state.orders(), state.scopes(), state.clock().nowNs());
+    }
+
+    public Protection(Slots<Shard> shards, SyntheticOrders orders, RiskScopes scopes, long nowNs) {
+        this.shards = shards;
+        this.scopes = scopes;
+        this.nowNs = nowNs;
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            if (isStop(order)) {
+                final long key = Hashing.compoundKey(order.shard().shardId(), ownerOf(order));
+                final SyntheticOrder other = stops.get(key);
+                if (other == null
+                        || order.side().sign()
+                                        * (order.terms().triggerTicks()
+                                                - other.terms().triggerTicks())
+                                < 0) {
+                    stops.put(key, order);
+                }
+            }
+        }
+    }
+
+    /** Whether an order is a stop-loss or trailing stop of its owner's position. */
+    public static boolean isStop(SyntheticOrder order) {
+        final OrderType type = order.terms().type();
+        return (type == OrderType.STOP_MARKET || type == OrderType.STOP_LIMIT || type == OrderType.TRAILING_STOP)
+                && !order.isHeld()
+                && order.goal() != SyntheticOrder.Goal.CANCEL
+                && order.side().sign() * lotsOf(order.shard(), ownerOf(order)) < 0;
+    }
+
+    static int ownerOf(SyntheticOrder order) {
+        return order.shard().owners().find(order.strategyId()) == null
+                ? SyntheticOrder.NO_STRATEGY
+                : order.strategyId();
+    }
+
+    /** Rounded toward zero to the quantity step. */
+    static long lotsOf(Shard shard, int ownerId) {
+        if (ownerId != SyntheticOrder.NO_STRATEGY) {
+            final PortfolioLeg leg = shard.owners().find(ownerId);
+            return leg == null ? 0 : leg.lots();
+        }
+        long units = shard.position().units();
+        for (int id = 0; id < shard.owners().end(); id++) {
+            final PortfolioLeg leg = shard.owners().find(id);
+            units -= leg == null ? 0 : leg.position().units();
+        }
+        final long step = shard.instrument().quantityStepLots();
+        return units / shard.instrument().unitsPerLot() / step * step;
+    }
+
+    /** All open positions, ordered by shard and owner. */
+    public OwnedPosition[] positions() {
+        return positions(0, shards.end());
+    }
+
+    public OwnedPosition[] positions(Shard shard) {
+        return positions(shard.shardId(), shard.shardId() + 1);
+    }
+
+    private OwnedPosition[] positions(int fromShardId, int toShardId) {
+        final Slots<OwnedPosition> found = new Slots<>();
+        for (int shardId = fromShardId; shardId < toShardId; shardId++) {
+            final Shard shard = shards.find(shardId);
+            if (shard != null) {
+                for (int id = 0; id < shard.owners().end(); id++) {
+                    add(found, shard, id);
+                }
+                add(found, shard, SyntheticOrder.NO_STRATEGY);
+            }
+        }
+        final OwnedPosition[] all = new OwnedPosition[found.end()];
+        for (int i = 0; i < all.length; i++) {
+            all[i] = found.get(i);
+        }
+        return all;
+    }
+
+    private void add(Slots<OwnedPosition> found, Shard shard, int ownerId) {
+        final long lots = lotsOf(shard, ownerId);
+        if (lots == 0) {
+            return;
+        }
+        final SyntheticOrder stop = stops.get(Hashing.compoundKey(shard.shardId(), ownerId));
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        final long ticks;
+        final StopState state;
+        if (stop != null) {
+            ticks = stop.terms().triggerTicks();
+            state = unlessBlocked(stateOf(stop), shard, stop.strategyId(), lots, ticks);
+        } else if (leg != null && leg.reliesOnStop()) {
+            ticks = leg.exits().level(ExitKind.STOP_LOSS);
+            state = unlessBlocked(
+                    leg.isExitFailing() ? StopState.REFUSED : StopState.TRIGGERED, shard, ownerId, lots, ticks);
+        } else {
+            ticks = Math.abs(shard.lostStops().signedTicks(ownerId));
+            state = ticks == 0 ? StopState.NONE : StopState.CANCELLED;
+        }
+        found.add(new OwnedPosition(shard.shardId(), ownerId, lots, ticks, state, hasStalePrices(shard, nowNs)));
+    }
+
+    private static StopState stateOf(SyntheticOrder stop) {
+        if (!stop.isTriggered()) {
+            return StopState.ARMED;
+        }
+        final boolean isRetried =
+                stop.sliceTimerId() != Timers.NONE || stop.attempt().number() > 1;
+        return isRetried
+                        && stop.attempt().filledLots() == 0
+                        && stop.state() != OrderState.WORKING
+                        && stop.terms().algorithm() == Algorithm.NONE
+                ? StopState.REFUSED
+                : StopState.TRIGGERED;
+    }
+
+    private StopState unlessBlocked(StopState state, Shard shard, int strategyId, long lots, long stopTicks) {
+        final Instrument instrument = shard.instrument();
+        if (isKilled(scopes.total())
+                || isKilled(shard.scope())
+                || isKilled(scopes.find(Scope.ACCOUNT, shard.account().accountId()))
+                || isKilled(scopes.find(Scope.STRATEGY, strategyId))) {
+            return StopState.KILLED;
+        } else if (hasStalePrices(shard, nowNs)) {
+            return StopState.NO_PRICES;
+        } else if (!shard.account().isLeased()) {
+            return StopState.NO_GATEWAY;
+        } else if (isBelowMinimum(
+                instrument,
+                Math.abs(lots),
+                state == StopState.ARMED && stopTicks > 0
+                        ? stopTicks
+                        : shard.book().bidTicks())) {
+            return StopState.BELOW_MINIMUM;
+        }
+        return instrument.status() == InstrumentStatus.TRADING ? state : StopState.REFUSED;
+    }
+
+    public static boolean hasStalePrices(Shard shard, long nowNs) {
+        return !shard.book().isFresh(nowNs, shard.limit(RiskLimit.STALE_AFTER_NS));
+    }
+
+    private static boolean isKilled(@Nullable RiskScope scope) {
+        return scope != null && scope.state() == TradingState.HALTED && scope.cause() == StateCause.COMMAND;
+    }
+
+    private static boolean isBelowMinimum(Instrument instrument, long lots, long ticks) {
+        final long units = instrument.notionalUnits(ticks, lots);
+        final boolean hasMinNotional =
+                instrument.kind().isSpot() && instrument.filters().marketHasMinNotional();
+        return lots
+                        < Math.max(
+                                instrument.minQuantityLots(),
+                                instrument.filters().marketMinLots())
+                || (hasMinNotional && units != Money.OVERFLOW && units < instrument.minNotionalUnits());
+    }
+}

@@ -1,0 +1,29 @@
+package io.lockstep.statemachine.engine.protection;
+
+/** The state of a position's stop. Responses carry the ordinal, so constants are added only at the end. */
+public enum StopState {
+    NONE("no stop is set"),
+    ARMED("the stop waits for its price"),
+    TRIGGERED("the position is being closed"),
+    NO_PRICES("the market data is stale, so the stop cannot trigger"),
+    NO_GATEWAY("no gateway holds the account's lease"),
+    BELOW_MINIMUM("at its stop price the position is below the venue's minimum order"),
+    REFUSED("the venue or a check rejects the stop's order"),
+    KILLED("the kill switch blocks the stop"),
+    CANCELLED("the stop was cancelled, and has not been set again");
+
+    private final String meaning;
+
+    StopState(String meaning) {
+        this.meaning = meaning;
+    }
+
+    public String meaning() {
+        return meaning;
+    }
+
+    /** Whether a stop was declared and cannot work. */
+    public boolean isUnprotected() {
+        return this != NONE && this != ARMED && this != TRIGGERED;
+    }
+}
