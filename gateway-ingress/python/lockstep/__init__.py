@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from lockstep.amounts import Amount
 from lockstep.bars import History
 from lockstep.bot import Bot
-from lockstep.errors import BotWarning, LockstepError, LookAheadError
+from lockstep.errors import BacktestWarning, BotWarning, LockstepError, LookAheadError
 from lockstep.events import Bar, Fill, Order, Position, Quote, Rejection, Timer, Trade
 from lockstep.instrument import Instrument
 from lockstep.params import Param
@@ -21,6 +21,7 @@ __all__ = [
     "Amount",
     "AsyncClient",
     "BacktestResult",
+    "BacktestWarning",
     "Bar",
     "Bot",
     "BotWarning",

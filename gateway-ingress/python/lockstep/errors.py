@@ -7,6 +7,10 @@ class LockstepError(Exception):
     """The engine could not carry out a request. The message names the cause."""
 
 
+class BacktestWarning(UserWarning):
+    """A halt, a liquidation, a missed target or missing data puts the figures of a backtest in doubt."""
+
+
 class DefinitionError(LockstepError):
     """A user's file is invalid. The message starts with the file and line."""
 

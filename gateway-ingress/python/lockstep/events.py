@@ -13,6 +13,7 @@ from lockstep.bars import BarBuffer
 Side: TypeAlias = Literal["buy", "sell"]
 Cause: TypeAlias = Literal["target", "limit", "stop_loss", "take_profit", "trailing_stop"]
 
+_ZERO = amount(0)
 EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 
 
@@ -167,10 +168,14 @@ class Position:
     weight: float
     """The position's value as a fraction of equity; NaN while equity is unknown."""
     pnl: Amount
-    """Realised and unrealised, after fees and funding."""
+    """The total of all trades in the instrument so far: realised and unrealised, after fees and funding."""
     stop_price: Amount | None
     open_orders: int
     """The number of open limit orders, without those of the current callback."""
+    unrealised_pnl: Amount = _ZERO
+    """Of the open position alone, before fees and funding."""
+    unrealised_return: float = 0.0
+    """`unrealised_pnl` as a fraction of the position's cost: 0.05 is a gain of 5%, also if short."""
 
     def __bool__(self) -> bool:
         return not self.is_flat

@@ -70,3 +70,26 @@ def test_invalid_arguments_are_rejected_before_the_engine_starts(monkeypatch: py
         lockstep.history("BTCUSDT", download=True)
     with pytest.raises(lockstep.LockstepError, match="LOCKSTEP_HOME is nowhere, which has no engine"):
         lockstep.read("data")
+
+
+@pytest.mark.slow
+def test_a_liquidated_trial_is_marked_and_ranks_last(engine: Engine) -> None:
+    returns = []
+
+    class Hold(lockstep.Bot):
+        timeframe = "1h"
+        weight = lockstep.Param(1)
+
+        def on_bar(self, bar: lockstep.Bar) -> None:
+            returns.append(self.position(bar.symbol).unrealised_return)
+            if not self.position(bar.symbol):
+                self.target_weight(bar.symbol, self.weight)
+
+    close = pd.Series([100, 100, 95, 80, 90], pd.date_range("2024-01-01", periods=5, freq="1h"))
+    candles = {"ETH/USDT:USDT": pd.DataFrame(dict.fromkeys(("open", "high", "low", "close"), close))}
+
+    with pytest.warns(lockstep.BacktestWarning, match="ETHUSDT was halted at 2024-01-01 03.*liquidated"):
+        trials = lockstep.search(Hold, candles, params={"weight": [8, 1]}, fees=0.001, options=["--rank-by=trades"])
+
+    assert list(zip(trials.weight, trials.halted, strict=True)) == [(1, False), (8, True)]
+    assert min(returns) == pytest.approx(-0.2, abs=0.001)

@@ -85,4 +85,6 @@ class Portfolio:
             pnl=amount(leg.pnl_units),
             stop_price=known_price(instrument, leg.stop_ticks),
             open_orders=leg.open_orders,
+            unrealised_pnl=amount(leg.value_units - leg.cost_units),
+            unrealised_return=(leg.value_units - leg.cost_units) / abs(leg.cost_units) if leg.cost_units else 0.0,
         )

@@ -6,8 +6,9 @@ import contextlib
 import json
 import pickle
 import tempfile
+import warnings
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +17,17 @@ import pandas as pd
 from lockstep import engine
 from lockstep.amounts import Amount, Number
 from lockstep.bot import Bot
-from lockstep.research.frames import PathLike, Time, option_text, options_of, parameter_text, typed, write_candles
+from lockstep.errors import BacktestWarning
+from lockstep.research.frames import (
+    PathLike,
+    Time,
+    fee_text,
+    option_text,
+    options_of,
+    parameter_text,
+    typed,
+    write_candles,
+)
 from lockstep.research.serving import BotServer
 from lockstep.runtime.child import EXTRAS_VARIABLE
 from lockstep.runtime.spec import Spec
@@ -27,7 +38,7 @@ Candles = pd.DataFrame | Mapping[str, pd.DataFrame] | None
 _TIMES = ("time", "entry", "exit")
 _AMOUNTS = (
     "quantity price entryPrice exitPrice profit fees fee unrealised realised position open funding turnover"
-    " winRate profitFactor expectancy buyAndHoldPart"
+    " winRate profitFactor expectancy buyAndHoldPart value weight"
 )
 _INTEGERS = ("orderId", "trades", "won")
 
@@ -41,16 +52,20 @@ class BacktestResult:
     trades: pd.DataFrame
     fills: pd.DataFrame
     equity: pd.DataFrame
-    """The columns profit and equity, indexed by time. A long test is sampled."""
+    """The columns profit and equity, indexed by time: a row for each candle, or each second of tick data."""
     days: pd.DataFrame
     instruments: pd.DataFrame
     notes: list[str]
     """Assumptions, warnings, and reasons for missing trades."""
     log: list[str]
+    positions: pd.DataFrame = field(default_factory=pd.DataFrame)
+    """The quantity, value and weight of each open position at each time of `equity`."""
+    warnings: list[str] = field(default_factory=list)
+    """Halts, liquidations, missed targets and missing data."""
 
     def __repr__(self) -> str:
         figures = ", ".join(f"{name}={self.summary[name]}" for name in ("profit", "drawdown", "trades", "fills"))
-        return f"BacktestResult({figures})"
+        return "".join(f"Warning: {each}\n" for each in self.warnings) + f"BacktestResult({figures})"
 
 
 def backtest(
@@ -63,7 +78,7 @@ def backtest(
     start: Time = None,
     end: Time = None,
     capital: Number | None = None,
-    fees: str | None = None,
+    fees: str | float | None = None,
     market: str = "spot",
     report: PathLike | None = None,
     options: Sequence[str] = (),
@@ -100,6 +115,8 @@ def backtest(
             instruments=table("instruments"),
             notes=result["notes"] + result["whyNot"],
             log=result["log"],
+            positions=table("positions"),
+            warnings=result["warnings"],
         )
 
 
@@ -113,7 +130,7 @@ def search(
     start: Time = None,
     end: Time = None,
     capital: Number | None = None,
-    fees: str | None = None,
+    fees: str | float | None = None,
     market: str = "spot",
     report: PathLike | None = None,
     options: Sequence[str] = (),
@@ -143,7 +160,7 @@ def _arguments(
     start: Time,
     end: Time,
     capital: Number | None,
-    fees: str | None,
+    fees: str | float | None,
     report: PathLike | None,
 ) -> list[str]:
     sources = source if isinstance(source, Sequence) and not isinstance(source, str) else [source]
@@ -151,7 +168,8 @@ def _arguments(
     return [
         *(option for each in sources for option in options_of({"source": each})),
         *(f"--set={name}={text}" for name, text in values.items()),
-        *options_of({"symbol": names, "from": start, "to": end, "capital": capital, "fees": fees, "report": report}),
+        *options_of({"symbol": names, "from": start, "to": end, "capital": capital, "report": report}),
+        *options_of({"fees": fee_text(fees)}),
     ]
 
 
@@ -175,4 +193,7 @@ def _run(bot: type[Bot] | PathLike, candles: Candles, market: str, arguments: li
             raise TypeError(f"bot must be a subclass of Bot or the path of a file, but is {bot!r:.60}")
         command = ["backtest", choice, "--json", *arguments]
         output = engine.run(command, success=(0, 1), meanwhile=server.serve if server else None, variables=variables)
-    return json.loads(output, parse_float=Amount if is_exact else float)
+    result = json.loads(output, parse_float=Amount if is_exact else float)
+    for warning in result["warnings"]:
+        warnings.warn(warning, BacktestWarning, stacklevel=3)
+    return result

@@ -31,6 +31,15 @@ def parameter_text(value: object) -> str:
     return option_text((round(float(value), 8) or float(value)) if isinstance(value, (float, np.floating)) else value)
 
 
+def fee_text(fees: str | float | None) -> str | None:
+    """A number is a fraction of the traded value."""
+    if fees is None or isinstance(fees, str):
+        return fees
+    if not abs(fees) < 0.02:
+        raise ValueError(f"fees must be a fraction below 0.02, such as 0.001, or a text such as '0.1%', but is {fees}")
+    return f"{round(fees * 1_000_000)}ppm"
+
+
 def options_of(values: Mapping[str, object]) -> list[str]:
     """Returns --name=value for each value that is not None."""
     return [f"--{name}={option_text(value)}" for name, value in values.items() if value is not None]
@@ -62,6 +71,8 @@ def write_candles(candles: pd.DataFrame | Mapping[str, pd.DataFrame], market: st
         if not isinstance(frame, pd.DataFrame) or frame.empty:
             raise ValueError(f"the candles{' of ' + symbol if symbol else ''} must be a DataFrame with rows")
         name, _, suffix = symbol.rpartition(".") if symbol.endswith((".spot", ".usdm")) else (symbol, "", market)
+        if "/" in name and ":" in name:  # CCXT's name of a perpetual, BTC/USDT:USDT
+            suffix = "usdm"
         if isinstance(frame.index, pd.DatetimeIndex):
             frame = frame.rename_axis("time")
         file = folder / str(number) / suffix / "candles.csv"

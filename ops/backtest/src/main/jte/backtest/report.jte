@@ -10,8 +10,8 @@ ${report.candles()}
 ${PerformanceView.details(result, WhyNot.orders(result))}
 @template.backtest.funnel(result)
 ${PerformanceView.calendar(result)}
-${RoundedTable.of("Trades", Tables.trades(result))}
-${RoundedTable.of("Fills", Tables.fills(result))}
+${RoundedTable.of("Trades", Tables.trades(result, result.listedTrades()))}
+${RoundedTable.of("Fills", Tables.fills(result, result.listedFills()))}
 ${report.parameters()}
 <h2>Command</h2>
 <pre>${report.command()}</pre>

@@ -15,6 +15,10 @@ public final class PerformanceText {
     public static void figures(Performance result, PrintWriter out) {
         out.println(Words.span(result.fromNs(), result.toNs()));
         out.println();
+        if (!result.warnings().isEmpty()) {
+            result.warnings().forEach(line -> row("WARNING", line, out));
+            out.println();
+        }
         Figures.of(result).forEach(figure -> row(figure.name(), figure.text(), out));
     }
 
@@ -36,9 +40,9 @@ public final class PerformanceText {
     }
 
     public static void notes(Performance result, PrintWriter out) {
-        if (!result.notes().isEmpty()) {
+        if (!result.otherNotes().isEmpty()) {
             out.println();
-            result.notes().forEach(line -> row("note", line, out));
+            result.otherNotes().forEach(line -> row("note", line, out));
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public record PerformanceView(String template, Performance result, List<Figures.Figure> moreFigures)
         implements HtmlView {
     /** A benchmark that moves more would flatten the strategy's curve, so it gets its own chart. */
-    private static final int MAX_BENCHMARK_RATIO = 5;
+    private static final int MAX_BENCHMARK_RATIO = 2;
 
     /** The main metrics, the notes, and the charts of profit and drawdown. */
     public static PerformanceView overview(Performance result) {

@@ -29,10 +29,14 @@ public final class Tables {
 
     /** Amounts are in each instrument's settlement asset. */
     public static Table trades(Performance result) {
+        return trades(result, result.trades().all());
+    }
+
+    public static Table trades(Performance result, List<Trade> trades) {
         return table(
                 "symbol side entry exit quantity entryPrice exitPrice profit fees entryReason exitReason exitType"
                         + " unrealised market",
-                result.trades().all(),
+                trades,
                 trade -> trade(trade, result.instrument(trade.shardId())));
     }
 
@@ -56,9 +60,13 @@ public final class Tables {
 
     /** Amounts are in each instrument's settlement asset. */
     public static Table fills(Performance result) {
+        return fills(result, result.dealing().fillList());
+    }
+
+    public static Table fills(Performance result, List<Fill> fills) {
         return table(
                 "time symbol market side quantity price fee feeAsset liquidity realised position orderId",
-                result.dealing().fillList(),
+                fills,
                 fill -> fill(fill, result.instrument(fill.shardId())));
     }
 

@@ -3,11 +3,12 @@ package io.lockstep.archivetools.metrics;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Execution statistics, and the first {@link #KEPT} fills. Values are in the reporting asset. */
+/** Execution statistics, and by default the first {@link #KEPT} fills. Values are in the reporting asset. */
 public final class Dealing {
     public static final int KEPT = 20_000;
 
     private final List<Fill> kept = new ArrayList<>();
+    private int limit = KEPT;
     private long fills;
     private double makerTurnover;
     private double takerTurnover;
@@ -20,7 +21,7 @@ public final class Dealing {
      */
     public void onFill(Fill fill, double value, double arrivalTicks) {
         fills++;
-        if (kept.size() < KEPT) {
+        if (kept.size() < limit) {
             kept.add(fill);
         }
         if (fill.isMaker()) {
@@ -67,5 +68,9 @@ public final class Dealing {
      */
     public double slippagePart() {
         return takerTurnover == 0 ? 0 : slippage / takerTurnover;
+    }
+
+    public void keepAll() {
+        limit = Integer.MAX_VALUE;
     }
 }

@@ -32,6 +32,15 @@ public interface Performance {
     /** Assumptions and warnings. */
     List<String> notes();
 
+    /** The notes that put the figures in doubt. Reports show them above the figures. */
+    default List<String> warnings() {
+        return List.of();
+    }
+
+    default List<String> otherNotes() {
+        return notes().stream().filter(note -> !warnings().contains(note)).toList();
+    }
+
     default Instrument instrument(int shardId) {
         return markets().stream()
                 .filter(each -> each.shardId == shardId)

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /**
  * Groups fills into trades. The amounts come from the ledger, so the trades add up exactly to the realised PnL. All trades are
- * counted, but only the first {@link #KEPT} are stored, so that memory does not grow with the data.
+ * counted, but by default only the first {@link #KEPT} are stored, so that memory does not grow with the data.
  */
 public final class Trades {
     public static final int KEPT = 5_000;
@@ -23,6 +23,7 @@ public final class Trades {
     private final TradeStats total = new TradeStats();
     private final Map<Integer, TradeStats> byShard = new HashMap<>();
     private final Map<ExitType, TradeStats> byExit = new EnumMap<>(ExitType.class);
+    private int limit = KEPT;
     private final Marks marks;
     private final Days days;
     private final Consumer<Trade> sink;
@@ -81,7 +82,7 @@ public final class Trades {
         ofShard(trade.shardId()).add(profitUnits, heldNs);
         byExit.computeIfAbsent(trade.exitType(), _ -> new TradeStats()).add(profitUnits, heldNs);
         days.onTrade(trade.exitNs());
-        if (kept.size() < KEPT) {
+        if (kept.size() < limit) {
             kept.add(trade);
         }
         sink.accept(trade);
@@ -120,5 +121,9 @@ public final class Trades {
     /** Only exit types that occurred. */
     public Map<ExitType, TradeStats> byExit() {
         return byExit;
+    }
+
+    public void keepAll() {
+        limit = Integer.MAX_VALUE;
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.archivetools.grid.Grid;
 import io.lockstep.backtest.cell.BacktestWorkers;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.page.ReportFolder;
+import io.lockstep.backtest.page.SampleFiles;
 import io.lockstep.backtest.report.ResultJson;
 import io.lockstep.backtest.report.SearchJson;
 import io.lockstep.backtest.report.SearchSummary;
@@ -20,6 +21,7 @@ import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.command.ReadArguments;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -97,7 +99,7 @@ public final class BacktestMain implements Callable<Integer> {
             return run();
         } catch (IOException e) {
             return fail(MarketFiles.message(e));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | UncheckedIOException e) {
             return fail(String.valueOf(e.getMessage()));
         }
     }
@@ -139,8 +141,9 @@ public final class BacktestMain implements Callable<Integer> {
             return search(market, plan, searchOptions, span);
         }
         final Result result;
-        try (ProgressReport progress = progress()) {
-            result = Backtest.play(market, List.of(plan), span, _ -> {}, progress::onBacktest)
+        try (ProgressReport progress = progress();
+                SampleFiles samples = arguments.report == null ? null : new SampleFiles(arguments.report)) {
+            result = Backtest.play(market, List.of(plan.reportingTo(samples)), span, _ -> {}, progress::onBacktest)
                     .getFirst();
         }
         final PrintWriter out = spec.commandLine().getOut();

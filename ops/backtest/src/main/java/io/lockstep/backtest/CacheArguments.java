@@ -55,7 +55,7 @@ final class CacheArguments {
         final TimeRange period = TimeRange.ALL.intersection(new TimeRange(
                 TimeUnit.NANOSECONDS.toMillis(span.dataFromNs()), TimeUnit.NANOSECONDS.toMillis(span.toNs())));
         final Selection selection = selection(reading);
-        final PastMarket market = open(selection.files(symbols, period, 0, warnings));
+        final PastMarket market = open(span, selection.files(symbols, period, 0, warnings));
         // Portfolio strategies warm up from the data before --from, and only their constructors know how much they
         // need.
         final long lookbackNs = arguments.from == null
@@ -63,11 +63,16 @@ final class CacheArguments {
                 : TrialCell.lookbackNs(market.instruments(), Setup.plan(arguments, Map.of(), market, _ -> {}));
         return lookbackNs == 0
                 ? market
-                : open(selection.files(symbols, period, TimeUnit.NANOSECONDS.toMillis(lookbackNs), _ -> {}));
+                : open(span, selection.files(symbols, period, TimeUnit.NANOSECONDS.toMillis(lookbackNs), _ -> {}));
     }
 
-    private static PastMarket open(List<Path> files) throws IOException {
-        return Sources.open(files.stream().map(Path::toString).toList(), List.of());
+    private static PastMarket open(Backtest.Span span, List<Path> files) throws IOException {
+        return Sources.open(
+                files.stream().map(Path::toString).toList(),
+                List.of(),
+                span.dataFromNs(),
+                span.toNs(),
+                TextOptions.NONE);
     }
 
     private Selection selection(TextOptions reading) {

@@ -42,9 +42,10 @@ final class MeasuredLog implements io.lockstep.backtest.cell.Cell, Watcher {
                 .toList();
         final Measurements measurements =
                 new Measurements(log, strategies, Map.of("USDT", 1_000_000_000_000L), _ -> {});
+        measurements.beginBenchmark();
         measurements.begin(playhead.timeNs());
         playhead.moveTo(history.end());
-        return measurements.finish(playhead.timeNs(), List.of(), List.of());
+        return measurements.finish(playhead.timeNs(), List.of(), List.of(), List.of());
     }
 
     @Override

@@ -68,6 +68,16 @@ public interface Instrument extends Explainer {
     /** {@return the realised and unrealised PnL since the strategy was defined, after fees and funding} */
     double pnl();
 
+    /** {@return the PnL of the open position alone, before fees and funding; 0 without a position} */
+    default double unrealisedPnl() {
+        return position() == 0 ? 0 : position() * (price() - entryPrice());
+    }
+
+    /** {@return {@link #unrealisedPnl} as a fraction of the position's cost: 0.05 is a gain of 5%, also if short} */
+    default double unrealisedReturn() {
+        return position() == 0 ? 0 : unrealisedPnl() / Math.abs(position() * entryPrice());
+    }
+
     /**
      * Trades at market until the position has a size. The latest target replaces an earlier one, and cancels the limit orders that
      * were placed before it. Across the portfolio, positions are reduced before others are increased. A difference below the venue's

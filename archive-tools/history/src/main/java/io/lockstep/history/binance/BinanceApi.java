@@ -24,7 +24,8 @@ final class BinanceApi implements RestSource.Api {
     private static final int PAGE = 1_000;
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Set<Integer> UNKNOWN_SYMBOL = Set.of(-1100, -1121, -1122);
-    private static final int USDM_TRADE_RETENTION_DAYS = 364;
+    private static final int USDM_TRADE_RETENTION_DAYS = 2;
+    private static final int PERIOD_EXPIRED = -4166;
 
     /** Feeds use up to 60% of an IP address's weight, and gateways need some. */
     private static final int BUDGET_PERCENT = 25;
@@ -112,6 +113,9 @@ final class BinanceApi implements RestSource.Api {
     static List<Row> rows(Series series, Http.Response response) throws IOException {
         final JsonNode body = Json.parse(response);
         if (!response.isOk()) {
+            if (body.path("code").asInt() == PERIOD_EXPIRED) {
+                throw new RestSource.ExpiredException(response.describe());
+            }
             throw UNKNOWN_SYMBOL.contains(body.path("code").asInt())
                     ? UnavailableException.unknownSymbol(series)
                     : new IOException(response.describe());

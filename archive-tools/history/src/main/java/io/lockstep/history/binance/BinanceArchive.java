@@ -13,6 +13,7 @@ import io.lockstep.marketfiles.text.TextOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -39,6 +40,15 @@ final class BinanceArchive implements DownloadSource {
         DAILY
     }
 
+    /** One file is unusable, but the others may be sound. */
+    private static final class BadFileException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private BadFileException(String message) {
+            super(message);
+        }
+    }
+
     private final Http http;
     private final String baseUrl;
     private final Period period;
@@ -56,7 +66,11 @@ final class BinanceArchive implements DownloadSource {
                 new TimeRange(FIRST_MS, files.apply(http.clock().nowMs()).fromMs());
         for (final TimeRange range : gap.intersection(published).periods(files)) {
             if (!writer.coverage().gaps(range.intersection(gap)).isEmpty()) {
-                addFile(writer, range, listener);
+                try {
+                    addFile(writer, range, listener);
+                } catch (BadFileException e) {
+                    listener.onWarning(e.getMessage() + ", so it was discarded in favour of other sources");
+                }
             }
         }
     }
@@ -73,7 +87,7 @@ final class BinanceArchive implements DownloadSource {
         }
         final Matcher expected = CHECKSUM.matcher(checksum.body());
         if (!checksum.isOk() || !expected.matches()) {
-            throw new IOException("no checksum for " + name + ": " + checksum.describe());
+            throw new BadFileException(name + " has no checksum: " + checksum.describe());
         }
         final Path zip = writer.workFolder().resolve(name);
         if (download(url, zip, expected.group(1))) {
@@ -82,10 +96,15 @@ final class BinanceArchive implements DownloadSource {
                     .withMarket(series.symbol().market())
                     .withInterval(interval == null ? null : Duration.ofMillis(interval.ms()));
             try (EventSource source = MarketFiles.open(List.of(zip), options)) {
-                writer.addDays(range, source, 0);
+                writer.addPublished(range, source);
                 source.remarks().forEach(listener::onWarning);
+            } catch (FileSystemException e) {
+                throw e;
+            } catch (IOException e) {
+                throw new BadFileException(name + " cannot be imported (" + MarketFiles.message(e) + ")");
+            } finally {
+                Files.delete(zip);
             }
-            Files.delete(zip);
         }
     }
 
@@ -102,8 +121,7 @@ final class BinanceArchive implements DownloadSource {
             }
             Files.delete(zip);
         }
-        throw new IOException(url + " has the SHA-256 checksum " + actual + " instead of " + expected
-                + ", so it was discarded: run the command again later");
+        throw new BadFileException(url + " has the SHA-256 checksum " + actual + " instead of " + expected);
     }
 
     private static String sha256(Path file) throws IOException {

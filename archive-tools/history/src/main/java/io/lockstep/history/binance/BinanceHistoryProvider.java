@@ -34,16 +34,19 @@ public final class BinanceHistoryProvider implements HistoryProvider {
         final DownloadSource daily = new BinanceArchive(http, archive, BinanceArchive.Period.DAILY);
         final DownloadSource spot = new RestSource(BinanceApi.spot(http, settings.url("live.binance.spot-rest")));
         final DownloadSource usdm = new RestSource(BinanceApi.usdm(http, settings.url("live.binance.usdm-rest")));
-        // For regions that the REST API refuses.
-        final DownloadSource recentDays = (writer, gap, listener) -> daily.fill(
-                writer,
-                gap.intersection(new TimeRange(
-                        TimeRange.day(http.clock().nowMs() - UNPUBLISHED_MS).fromMs(), Long.MAX_VALUE)),
-                listener);
+        // For regions and delisted symbols that the REST API refuses. Old days before the first candle predate the
+        // listing.
+        final DownloadSource days = (writer, gap, listener) -> {
+            final long recentMs =
+                    TimeRange.day(http.clock().nowMs() - UNPUBLISHED_MS).fromMs();
+            final boolean isHole =
+                    !writer.coverage().isEmpty() && writer.coverage().span().contains(gap.fromMs());
+            daily.fill(writer, isHole ? gap : gap.intersection(new TimeRange(recentMs, Long.MAX_VALUE)), listener);
+        };
         return series -> {
             final DownloadSource api = series.isSpot() ? spot : usdm;
             return switch (series.kind()) {
-                case CANDLES -> List.of(monthly, api, recentDays);
+                case CANDLES -> List.of(monthly, api, days);
                 case TRADES -> List.of(daily, api); // a month of trades can be several gigabytes
                 case FUNDING -> List.of(monthly, api);
             };

@@ -35,7 +35,8 @@ public final class Candles {
     }
 
     /**
-     * The first candles that open in a period. A candle that the cache covers only in part is left out.
+     * The first candles that open in a period. A candle that the cache covers only in part is left out, and so is a
+     * misaligned one that an earlier release stored.
      *
      * @param intervalMs a multiple of the source's interval
      */
@@ -47,7 +48,11 @@ public final class Candles {
                     floor(Math.max(covered.fromMs(), period.fromMs()) + intervalMs - 1, intervalMs),
                     floor(Math.min(covered.toMs(), period.toMs() + intervalMs - 1), intervalMs));
             if (!whole.isEmpty() && candles.size() < limit) {
-                cache.read(source, whole, row -> add(candles, (Row.Candle) row, intervalMs, limit));
+                cache.read(
+                        source,
+                        whole,
+                        row -> row.timeMs() % source.stepMs() != 0
+                                || add(candles, (Row.Candle) row, intervalMs, limit));
             }
         }
         return candles;

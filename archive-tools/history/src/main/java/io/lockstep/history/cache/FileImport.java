@@ -76,6 +76,7 @@ public final class FileImport {
             try (SeriesWriter writer = cache.writer(series);
                     EventSource source = MarketFiles.merge(List.of(file))) {
                 writer.addDays(period, source, key.instrument());
+                writer.warnings().forEach(warnings);
                 results.add(new Result(series, period, writer.rowsAdded()));
             }
         }

@@ -5,6 +5,7 @@ import io.lockstep.marketfiles.events.MarketEvent;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** The events of one series in a source, relabelled as instrument 0 and delivered one period at a time. */
 final class SeriesEvents implements EventSource {
@@ -13,6 +14,7 @@ final class SeriesEvents implements EventSource {
     private final EventSource source;
     private final int instrument;
     private final Series series;
+    private final LongConsumer misaligned;
     private TimeRange period = TimeRange.ALL;
     private TimeRange excluded = new TimeRange(0, 0);
     /** Whether the source's current event belongs to a later period. */
@@ -20,8 +22,12 @@ final class SeriesEvents implements EventSource {
 
     private boolean hasEnded;
 
-    /** @param instrument its index in the source */
-    SeriesEvents(EventSource source, int instrument, Series series) {
+    /**
+     * @param instrument its index in the source
+     * @param misaligned receives the open time of each candle that is omitted because it does not fit the interval
+     */
+    SeriesEvents(EventSource source, int instrument, Series series, LongConsumer misaligned) {
+        this.misaligned = misaligned;
         this.source = source;
         this.instrument = instrument;
         this.series = series;
@@ -59,6 +65,12 @@ final class SeriesEvents implements EventSource {
                 return false;
             }
             if (period.contains(timeMs) && !excluded.contains(timeMs)) {
+                if (series.kind() == DataKind.CANDLES
+                        && (timeMs % series.stepMs() != 0
+                                || event().closeTimeNs() - event().openTimeNs() > series.stepMs() * MS_NS)) {
+                    misaligned.accept(timeMs);
+                    continue;
+                }
                 event().translate(0, 1, 1);
                 if (series.kind() == DataKind.CANDLES) { // an outage can cut a candle short
                     event().notBefore((timeMs + series.stepMs()) * MS_NS);
@@ -73,9 +85,7 @@ final class SeriesEvents implements EventSource {
         while (!hasEnded && source.next()) {
             final MarketEvent event = source.event();
             if (event.instrument() == instrument
-                    && event.kind() == series.kind().eventKind()
-                    && (series.kind() != DataKind.CANDLES
-                            || event.closeTimeNs() - event.openTimeNs() <= series.stepMs() * MS_NS)) {
+                    && event.kind() == series.kind().eventKind()) {
                 return true;
             }
         }

@@ -11,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
 
 /**
  * Adds periods to a series, and holds its lock. Rows reach the disk before the coverage names them, so an interrupted write is simply
@@ -24,6 +26,7 @@ public final class SeriesWriter implements Closeable {
     private final FileChannel lock;
     private Coverage coverage;
     private long rowsAdded;
+    private final NavigableSet<Long> misalignedMs = new TreeSet<>();
 
     private SeriesWriter(HistoryCache cache, Series series, FileChannel lock) throws IOException {
         this.cache = cache;
@@ -78,33 +81,47 @@ public final class SeriesWriter implements Closeable {
      * @param rows in time order
      */
     public void addComplete(TimeRange period, List<Row> rows) throws IOException {
-        add(period, new SeriesEvents(new RowEvents(series, rows), 0, series), true);
+        add(
+                period,
+                new SeriesEvents(new RowEvents(series, rows), 0, series, misalignedMs::add),
+                (part, _) -> List.of(part));
     }
 
     /**
-     * Stores a file's rows in a period, and records only the days that have rows as complete, because published files sometimes lack
+     * Stores a file's rows in a period, and records only the days that have rows as complete, because files sometimes lack
      * whole days.
      *
      * @param instrument its index in the source
      */
     public void addDays(TimeRange period, EventSource source, int instrument) throws IOException {
-        add(period, new SeriesEvents(source, instrument, series), false);
+        add(period, new SeriesEvents(source, instrument, series, misalignedMs::add), (_, rows) -> rows.days());
     }
 
-    private void add(TimeRange period, SeriesEvents events, boolean isComplete) throws IOException {
+    /** Stores the rows of a venue's file, and leaves its holes for the next source to fill. */
+    public void addPublished(TimeRange period, EventSource source) throws IOException {
+        add(period, new SeriesEvents(source, 0, series, misalignedMs::add), (_, rows) -> rows.withoutHoles());
+    }
+
+    /** About the rows that were not stored. */
+    public List<String> warnings() {
+        return misalignedMs.isEmpty()
+                ? List.of()
+                : List.of(series + ": omitted candles that are not aligned to the interval: " + misalignedMs.size()
+                        + ", from " + TimeRange.text(misalignedMs.first()) + " to "
+                        + TimeRange.text(misalignedMs.last()));
+    }
+
+    private void add(
+            TimeRange period, SeriesEvents events, BiFunction<TimeRange, ContinuousPeriods, List<TimeRange>> complete)
+            throws IOException {
         for (final TimeRange gap : coverage.gaps(period)) {
             for (final TimeRange partition : gap.periods(series::partition)) {
                 final TimeRange part = gap.intersection(partition);
-                final List<TimeRange> days = new ArrayList<>();
+                final ContinuousPeriods rows = new ContinuousPeriods(series, part);
                 final Path added = workFolder().resolve("added");
-                rowsAdded += PackedFile.write(events.during(part), added, event -> {
-                    final long timeMs = Series.timeMs(event);
-                    if (days.isEmpty() || !days.getLast().contains(timeMs)) {
-                        days.add(TimeRange.day(timeMs).intersection(part));
-                    }
-                });
+                rowsAdded += PackedFile.write(events.during(part), added, rows::add);
                 merge(added, part, cache.file(series, partition));
-                cover(isComplete ? List.of(part) : days);
+                cover(complete.apply(part, rows));
             }
         }
     }
@@ -118,7 +135,7 @@ public final class SeriesWriter implements Closeable {
         final Path kept = workFolder().resolve("kept");
         final Path merged = workFolder().resolve("merged");
         try (EventSource old = MarketFiles.merge(List.of(PackedFile.find(target)))) {
-            PackedFile.write(new SeriesEvents(old, 0, series).except(part), kept, _ -> {});
+            PackedFile.write(new SeriesEvents(old, 0, series, misalignedMs::add).except(part), kept, _ -> {});
         }
         try (EventSource both = MarketFiles.merge(List.of(PackedFile.find(kept), PackedFile.find(added)))) {
             PackedFile.write(both, merged, _ -> {});

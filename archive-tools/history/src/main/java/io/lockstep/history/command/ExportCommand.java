@@ -3,6 +3,7 @@ package io.lockstep.history.command;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.history.cache.Candles;
+import io.lockstep.history.cache.Coverage;
 import io.lockstep.history.cache.DataKind;
 import io.lockstep.history.cache.HistoryCache;
 import io.lockstep.history.cache.Interval;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -123,6 +125,7 @@ final class ExportCommand implements Callable<Integer> {
                     + ". Add them with ./lockstep data download or ./lockstep data import");
         }
         if (wanted == DataKind.CANDLES) {
+            warnOfOmissions(cache, series, period);
             out.print("time,open,high,low,close,volume\n");
             long fromMs = period.fromMs();
             List<Row.Candle> candles;
@@ -140,6 +143,21 @@ final class ExportCommand implements Callable<Integer> {
                 print(row, out);
                 return true;
             });
+        }
+    }
+
+    private void warnOfOmissions(HistoryCache cache, Series series, TimeRange period) throws IOException {
+        final List<TimeRange> misaligned = new ArrayList<>();
+        cache.read(
+                series,
+                period,
+                row -> row.timeMs() % series.stepMs() == 0
+                        || misaligned.add(new TimeRange(row.timeMs(), row.timeMs() + series.stepMs())));
+        if (!misaligned.isEmpty()) {
+            spec.commandLine()
+                    .getErr()
+                    .println("warning: omitted candles that are not aligned to the interval: "
+                            + Coverage.text(new Coverage(misaligned).ranges()));
         }
     }
 

@@ -65,6 +65,7 @@ public final class Downloader {
         try (SeriesWriter writer = cache.writer(series)) {
             progress = () -> (double) writer.coverage().within(period).lengthMs() / Math.max(1, period.lengthMs());
             final List<String> errors = fill(writer, period);
+            writer.warnings().forEach(listener::onWarning);
             final TimeRange due =
                     errors.isEmpty() ? series.aligned(period.endingBy(nowMs - PUBLICATION_DELAY_MS)) : period;
             final List<TimeRange> missing = writer.coverage().gaps(due);

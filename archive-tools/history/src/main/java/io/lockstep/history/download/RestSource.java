@@ -39,6 +39,15 @@ public final class RestSource implements DownloadSource {
         List<Row> fetch(Series series, TimeRange period, LongConsumer progress) throws IOException;
     }
 
+    /** The venue no longer serves a period, although {@link Api#retention} includes it. */
+    public static final class ExpiredException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        public ExpiredException(String message) {
+            super(message);
+        }
+    }
+
     private final Api api;
 
     public RestSource(Api api) {
@@ -60,13 +69,18 @@ public final class RestSource implements DownloadSource {
                 series.kind() == DataKind.TRADES ? atMs -> TimeRange.step(atMs, HOUR_MS) : series::partition;
         for (final TimeRange whole : available.periods(chunks)) {
             final TimeRange chunk = whole.intersection(available);
-            final List<Row> rows =
-                    api.fetch(series, chunk, atMs -> listener.onStep("API, " + TimeRange.text(atMs))).stream()
-                            .filter(row -> chunk.contains(row.timeMs()))
-                            .distinct()
-                            .sorted(Comparator.comparingLong(Row::timeMs)
-                                    .thenComparingLong(row -> row instanceof Row.Trade trade ? trade.id() : 0))
-                            .toList();
+            final List<Row> fetched;
+            try {
+                fetched = api.fetch(series, chunk, atMs -> listener.onStep("API, " + TimeRange.text(atMs)));
+            } catch (ExpiredException e) {
+                continue; // the result lists the period as missing
+            }
+            final List<Row> rows = fetched.stream()
+                    .filter(row -> chunk.contains(row.timeMs()))
+                    .distinct()
+                    .sorted(Comparator.comparingLong(Row::timeMs)
+                            .thenComparingLong(row -> row instanceof Row.Trade trade ? trade.id() : 0))
+                    .toList();
             writer.addComplete(chunk.endingBy(settledUntilMs(series, rows, nowMs)), rows);
         }
     }

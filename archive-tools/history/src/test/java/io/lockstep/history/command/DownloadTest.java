@@ -198,10 +198,37 @@ final class DownloadTest {
     @Test
     void shouldDiscardAFileWithAWrongChecksum() throws IOException {
         venue.faults.add(new Fault(".CHECKSUM", 200, "", "0".repeat(64) + "  BTCUSDT-1h-2025-01.zip"));
-        assertThat(download(JANUARY)).isEqualTo(1);
-        assertThat(output).contains("missing: 2025-01-01 to 2025-02-01", "instead of 0000", "discarded");
-        assertThat(rows("binance BTCUSDT.spot 1h candles")).isEmpty();
         succeed(JANUARY);
+        assertThat(output).contains("instead of 0000", "discarded");
+        assertThat(venue.requests("klines?")).isNotEmpty();
+        assertThat(rows("binance BTCUSDT.spot 1h candles")).isEqualTo(candles("2025-01-01", "2025-02-01", HOUR));
+    }
+
+    @Test
+    void shouldReplaceAnUnreadableMonthWithDailyFiles() throws IOException {
+        final String sha256OfAbc = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+        venue.refusesApi = true;
+        venue.faults.add(new Fault("2024-09.zip.CHECKSUM", 200, "", sha256OfAbc));
+        venue.faults.add(new Fault("2024-09.zip$", 200, "", "abc"));
+        succeed(BTC + "--from 2024-08-01 --to 2024-11-01");
+        assertThat(output).contains("2024-09.zip cannot be imported");
+        assertThat(rows("binance BTCUSDT.spot 1h candles")).isEqualTo(candles("2024-08-01", "2024-11-01", HOUR));
+    }
+
+    @Test
+    void shouldCompleteATruncatedDay() throws IOException {
+        venue.archiveHole = new TimeRange(ms("2025-01-09T10:00"), ms("2025-01-10"));
+        succeed(JANUARY);
+        assertThat(rows("binance BTCUSDT.spot 1h candles")).isEqualTo(candles("2025-01-01", "2025-02-01", HOUR));
+    }
+
+    @Test
+    void shouldContinueAfterAPeriodThatTheApiNoLongerServes() throws IOException {
+        venue.faults.add(new Fault("aggTrades", 400, "", "{\"code\":-4166}"));
+        assertThat(download("--venue binance --kind trades --symbols BTCUSDT.usdm --from 0d --to 2025-02-10T02:00"))
+                .isEqualTo(1);
+        assertThat(output).contains("missing: 2025-02-10 to 2025-02-10T01:00");
+        assertTrades("binance BTCUSDT.usdm trades", "2025-02-10T01:00", 1);
     }
 
     @Test

@@ -21,7 +21,7 @@ final class BarCollector {
             bars.add(strategy.collectBars());
             return strategy;
         };
-        Backtest.play(market, List.of(plan.with(collector)), span, _ -> {}, (_, _, _) -> {});
+        Backtest.play(market, List.of(plan.with(collector).reportingTo(null)), span, _ -> {}, (_, _, _) -> {});
         bars.getLast().sendTo(bot);
     }
 }

@@ -65,7 +65,7 @@ public final class BotBacktest implements ExternalStrategy {
             final Result result;
             if (ReadAhead.suits(spec)) {
                 final ReadAhead.Player player = (sender, checkStopped) ->
-                        play(market, plan, span, sender, _ -> {}, (_, _, _) -> checkStopped.run());
+                        play(market, plan.reportingTo(null), span, sender, _ -> {}, (_, _, _) -> checkStopped.run());
                 try (ReadAhead ahead = new ReadAhead(bot, player)) {
                     result = play(market, plan, span, ahead, trades, progress);
                 }

@@ -106,6 +106,7 @@ final class PythonStrategy implements Strategy, PortfolioListener {
 
     @Override
     public void onStart() {
+        isStarted = false;
         start();
     }
 

@@ -37,7 +37,7 @@ public final class Sources {
         final List<Path> others =
                 files.stream().filter(file -> !recordings.contains(file)).toList();
         if (recordings.stream().allMatch(RecordingName::isExchangeInfo)) {
-            return TableMarket.of(others, symbols, options);
+            return TableMarket.of(others, symbols, options).during(fromNs, toNs);
         }
         refuseOptions(options, "WebSocket recordings");
         return RecordedMarket.of(recordings, others.size(), symbols);

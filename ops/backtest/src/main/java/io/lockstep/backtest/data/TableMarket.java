@@ -37,6 +37,8 @@ final class TableMarket implements PastMarket {
     private final List<FeedInstrument> instruments = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private long pauseNs = LEAST_PAUSE_NS;
+    private long fromNs = Long.MIN_VALUE;
+    private long toNs = Long.MAX_VALUE;
     private volatile List<String> warnings = List.of();
 
     private TableMarket(List<MarketFile> files) {
@@ -64,6 +66,13 @@ final class TableMarket implements PastMarket {
             throw new IOException(nothingToTrade(all, symbols));
         }
         return market;
+    }
+
+    /** Sets the tested period, outside of which gaps and reused tickers do not matter. */
+    TableMarket during(long newFromNs, long newToNs) {
+        fromNs = newFromNs;
+        toNs = newToNs;
+        return this;
     }
 
     private static List<MarketFile> find(List<Path> paths, TextOptions options) throws IOException {
@@ -178,7 +187,15 @@ final class TableMarket implements PastMarket {
     public Playback play(MarketData to) {
         final List<@Nullable TableInstrument> playing = new ArrayList<>();
         makers.forEach(maker -> playing.add(maker.apply(to)));
+        final EventSource source = new TradableEvents(MarketFiles.merge(files));
+        final List<@Nullable InstrumentHistory> histories = new ArrayList<>();
+        for (int i = 0; i < playing.size(); i++) {
+            histories.add(
+                    playing.get(i) == null
+                            ? null
+                            : new InstrumentHistory(source.instruments().get(i), fromNs, toNs));
+        }
         return new TablePlayback(
-                new TradableEvents(MarketFiles.merge(files), found -> warnings = found), new TableEvents(playing));
+                new ListedEvents(source, histories, found -> warnings = found), new TableEvents(playing));
     }
 }

@@ -7,7 +7,6 @@ import io.lockstep.marketfiles.events.SourceInstrument;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Keeps impossible prices away from a backtest, where one of them would trigger every stop. {@code data check} reports the same
@@ -44,16 +43,14 @@ final class TradableEvents implements EventSource {
     }
 
     private final EventSource source;
-    private final Consumer<List<String>> onClose;
+
     private final Defect noPrice = new Defect("skipped trades or candles with a price of 0 or less");
     private final Defect outOfRange = new Defect("widened candles whose open or close is outside their high-low range");
 
     private MarketEvent current = new MarketEvent();
 
-    /** @param onClose receives the warnings */
-    TradableEvents(EventSource source, Consumer<List<String>> onClose) {
+    TradableEvents(EventSource source) {
         this.source = source;
-        this.onClose = onClose;
     }
 
     @Override
@@ -111,7 +108,7 @@ final class TradableEvents implements EventSource {
 
     @Override
     public void close() throws IOException {
-        onClose.accept(remarks());
+
         source.close();
     }
 }

@@ -61,7 +61,7 @@ public record CandleChart(String json) implements HtmlView {
                 json.writeStartObject();
                 candles(json, market.instrument(), prices.of(market.instrument().instrumentId()));
                 json.writeArrayFieldStart("trades");
-                for (final Trade trade : result.trades().all()) {
+                for (final Trade trade : result.listedTrades()) {
                     if (trade.shardId() == market.shardId()) {
                         trade(json, trade, market.instrument());
                     }

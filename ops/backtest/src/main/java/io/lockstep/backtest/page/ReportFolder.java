@@ -1,7 +1,7 @@
 package io.lockstep.backtest.page;
 
+import io.lockstep.archivetools.figures.Table;
 import io.lockstep.archivetools.figures.Tables;
-import io.lockstep.archivetools.metrics.Series;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.report.ResultJson;
 import io.lockstep.backtest.report.SearchJson;
@@ -10,16 +10,16 @@ import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.codecs.Csv;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Writes the files of {@code --report}: an HTML page, JSON, and CSV tables. */
 public final class ReportFolder {
-    private static final int UNITS = 8;
+    private static final int ROWS_AT_ONCE = 4_096;
 
     private ReportFolder() {}
 
@@ -31,8 +31,8 @@ public final class ReportFolder {
     public static Path write(Path folder, Result result, PastMarket market, String command) throws IOException {
         Files.createDirectories(folder);
         Files.writeString(folder.resolve("result.json"), ResultJson.of(result, command) + "\n");
-        Files.write(folder.resolve("trades.csv"), Tables.trades(result).csv().toList());
-        Files.write(folder.resolve("fills.csv"), Tables.fills(result).csv().toList());
+        longTable(folder.resolve("trades.csv"), result.trades().all(), part -> Tables.trades(result, part));
+        longTable(folder.resolve("fills.csv"), result.dealing().fillList(), part -> Tables.fills(result, part));
         Files.write(
                 folder.resolve("instruments.csv"),
                 Tables.instruments(result).csv().toList());
@@ -40,7 +40,7 @@ public final class ReportFolder {
         Files.write(
                 folder.resolve("days.csv"),
                 Tables.periods("day", result.days().days()).csv().toList());
-        table(folder.resolve("profit.csv"), profit(result.equity().line()));
+
         final PriceHistory prices = PriceHistory.read(market, result.fromNs(), result.toNs());
         return Files.writeString(folder.resolve("report.html"), ReportPage.of(result, prices, command));
     }
@@ -56,17 +56,13 @@ public final class ReportFolder {
         return Files.writeString(folder.resolve("search.html"), SearchPage.of(search, command));
     }
 
-    private static List<List<String>> profit(Series line) {
-        final List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("time", "profit"));
-        for (int i = 0; i < line.size(); i++) {
-            rows.add(List.of(Instant.ofEpochSecond(0, line.timeNs(i)).toString(), units(Math.round(line.last(i)))));
+    /** Converts a part at a time, because a row needs far more memory than its item. */
+    private static <T> void longTable(Path file, List<T> items, Function<List<T>, Table> table) throws IOException {
+        Files.write(file, table.apply(List.of()).csv().toList());
+        for (int from = 0; from < items.size(); from += ROWS_AT_ONCE) {
+            final List<T> part = items.subList(from, Math.min(items.size(), from + ROWS_AT_ONCE));
+            Files.write(file, table.apply(part).csv().skip(1).toList(), StandardOpenOption.APPEND);
         }
-        return rows;
-    }
-
-    private static String units(long units) {
-        return BigDecimal.valueOf(units, UNITS).toPlainString();
     }
 
     private static void table(Path file, List<List<String>> rows) throws IOException {

@@ -59,8 +59,8 @@ public record SearchPage(Search search, String command) implements HtmlView {
         final String title = metric == Metric.PROFIT ? "Profit" : metric.key();
         return new HeatMap(tried, title, "best over the other parameters", values -> {
             final Trial trial = best.get(key(values));
-            return trial == null
-                    ? new HeatMap.Cell("", 0)
+            return trial == null || trial.halted()
+                    ? new HeatMap.Cell(trial == null ? "" : "halted", 0)
                     : new HeatMap.Cell(
                             SearchSummary.text(metric, trial), Math.clamp(score(metric, trial) / largest, -1, 1));
         });

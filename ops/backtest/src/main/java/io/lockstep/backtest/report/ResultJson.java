@@ -15,6 +15,8 @@ public final class ResultJson {
     public static String of(Result result, String command) {
         return PerformanceJson.of(result, json -> {
             json.field("command", command);
+            json.texts("warnings", result.warnings());
+            json.generator().writeBooleanField("halted", result.isHalted());
             json.generator().writeNumberField("ambiguousCandles", result.ambiguousCandles());
             json.generator().writeNumberField("liquidations", result.liquidations());
             funnel(result.funnel(), json.generator());
@@ -26,8 +28,8 @@ public final class ResultJson {
                             result.parameters(),
                             each -> Tables.row(each.strategy(), each.name(), each.value())));
             json.texts("log", WhyNot.log(result));
-            json.table("tradeList", Tables.trades(result));
-            json.table("fillList", Tables.fills(result));
+            json.table("tradeList", Tables.trades(result, result.listedTrades()));
+            json.table("fillList", Tables.fills(result, result.listedFills()));
         });
     }
 

@@ -73,6 +73,12 @@ public final class SearchJson {
         }
         json.writeNumberField("trades", (long) trial.metric(Metric.TRADES));
         json.writeNumberField("fills", trial.fills());
+        json.writeBooleanField("halted", trial.halted());
+        json.writeArrayFieldStart("warnings");
+        for (final String warning : trial.warnings()) {
+            json.writeString(warning);
+        }
+        json.writeEndArray();
         json.writeEndObject();
     }
 

@@ -27,6 +27,7 @@ public final class SearchSummary {
 
     public static void print(Search search, PrintWriter out) {
         out.println(scope(search) + ", " + Words.span(search.fromNs(), search.toNs()));
+        search.warnings().forEach(warning -> out.println("Warning: " + warning));
         out.println();
         final List<List<String>> rows = new ArrayList<>();
         rows.add(headings(search));
@@ -71,13 +72,16 @@ public final class SearchSummary {
                         default -> metric.key();
                     });
         }
+        if (hasHalts(search)) {
+            names.add("halted");
+        }
         return names;
     }
 
     public static List<String> cells(Search search, Trial trial) {
         final List<String> cells = new ArrayList<>(trial.values().values());
         columns(search).forEach(metric -> cells.add(text(metric, trial)));
-        return cells;
+        return withHalt(search, trial, cells);
     }
 
     /** The same figures for a spreadsheet: plain numbers, percentages without their sign, and empty unless finite. */
@@ -85,6 +89,18 @@ public final class SearchSummary {
         final List<String> cells = new ArrayList<>(trial.values().values());
         for (final Metric metric : columns(search)) {
             cells.add(text(metric, trial).replace('−', '-').replaceAll("[,+ %–∞]", ""));
+        }
+        return withHalt(search, trial, cells);
+    }
+
+    /** Halted trials rank last. */
+    private static boolean hasHalts(Search search) {
+        return search.trials().getLast().halted();
+    }
+
+    private static List<String> withHalt(Search search, Trial trial, List<String> cells) {
+        if (hasHalts(search)) {
+            cells.add(trial.halted() ? "yes" : "no");
         }
         return cells;
     }
@@ -120,7 +136,7 @@ public final class SearchSummary {
         lines.add(
                 "Walk-forward profit: " + Words.money(search.forward().profitUnits(), search.asset())
                         + " in the last four fifths of the period, each traded with the most profitable combination until then.");
-        search.warnings().forEach(warning -> lines.add("Warning: " + warning));
+
         return lines;
     }
 

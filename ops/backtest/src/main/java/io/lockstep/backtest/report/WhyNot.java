@@ -89,7 +89,7 @@ public final class WhyNot {
                 && funnel.wanted() == 0
                 && funnel.signals().lineCount() == 0) {
             lines.add("the strategy proposed no order and gave no reason: call context.because(name, value, threshold)"
-                    + " to see its signals here");
+                    + " (in Python, self.because) to see its signals here");
         }
         return lines;
     }

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Observes a cell during a backtest and produces its {@link Result}. */
 public final class Measurements {
@@ -31,7 +33,9 @@ public final class Measurements {
     private final Exposure exposure = new Exposure();
     private final Days days = new Days();
     private final Recorder recorder;
+    private @Nullable SampleListener samples;
     private long startNs;
+    private boolean hasBenchmark;
 
     /**
      * @param strategies of the cell
@@ -71,6 +75,18 @@ public final class Measurements {
         equity.begin(nowNs, valuation.capitalUnits(capitalUnits));
     }
 
+    /** Passes on each sample, and keeps all trades and fills. */
+    public void reportTo(SampleListener listener) {
+        samples = listener;
+        recorder.trades().keepAll();
+        recorder.dealing().keepAll();
+    }
+
+    /** The benchmark buys at the next sample. Like a strategy that is still warming up, it holds cash until then. */
+    public void beginBenchmark() {
+        hasBenchmark = true;
+    }
+
     public boolean hasBegun() {
         return startNs != 0;
     }
@@ -86,11 +102,22 @@ public final class Measurements {
         equity.on(nowNs, periodNs, totals.profitUnits());
         days.onProfit(periodNs, totals.profitUnits());
         exposure.on(nowNs, totals.exposureUnits() / 1e8);
-        buyAndHold.sample(nowNs, equity.capitalUnits());
+        if (hasBenchmark) {
+            buyAndHold.sample(nowNs, equity.capitalUnits());
+        } else {
+            buyAndHold.line().add(nowNs, 0);
+        }
+        if (samples != null) {
+            samples.onSample(
+                    nowNs,
+                    totals.profitUnits(),
+                    equity.capitalUnits() + totals.profitUnits(),
+                    valuation.openPositions());
+        }
     }
 
     /** @param endNs the time of the last market event */
-    public Result finish(long endNs, List<Result.Setting> parameters, List<String> runNotes) {
+    public Result finish(long endNs, List<Result.Setting> parameters, List<String> runNotes, List<String> runWarnings) {
         sample(endNs);
         equity.finish();
         final Trades trades = recorder.trades();
@@ -106,6 +133,12 @@ public final class Measurements {
         final List<String> notes = new ArrayList<>(runNotes);
         noteTruncation(notes, "trades", trades.count(), Trades.KEPT);
         noteTruncation(notes, "fills", recorder.dealing().fills(), Dealing.KEPT);
+        final List<String> symbols =
+                markets.stream().map(each -> each.instrument().symbol()).toList();
+        final List<String> warnings = Notes.merge(
+                Stream.concat(recorder.incidents().warnings().stream(), runWarnings.stream())
+                        .toList(),
+                symbols);
         return new Result(
                 valuation.asset(),
                 startNs,
@@ -122,15 +155,16 @@ public final class Measurements {
                 markets,
                 buyAndHold.line(),
                 parameters,
-                Notes.merge(
-                        notes,
-                        markets.stream().map(each -> each.instrument().symbol()).toList()));
+                Stream.concat(Notes.merge(notes, symbols).stream(), warnings.stream())
+                        .toList(),
+                warnings,
+                recorder.incidents().isHalted() || !cell.closedGates().isEmpty());
     }
 
     private static void noteTruncation(List<String> notes, String what, long count, int kept) {
         if (count > kept) {
             notes.add("only the first " + kept + " of " + count + " " + what
-                    + " are listed; the metrics include all of them");
+                    + " are listed in JSON; the metrics and CSV files have all");
         }
     }
 }

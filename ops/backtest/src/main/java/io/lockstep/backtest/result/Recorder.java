@@ -8,6 +8,7 @@ import io.lockstep.archivetools.metrics.Latest;
 import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.metrics.Trades;
 import io.lockstep.backtest.cell.EventSink;
+import io.lockstep.backtest.cell.Faults;
 import io.lockstep.events.decode.ExecutionDecoder;
 import io.lockstep.events.decode.ExecutionListener;
 import io.lockstep.statemachine.engine.EngineState;
@@ -17,7 +18,10 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.FillOrigin;
 import io.lockstep.statemachine.engine.order.Liquidity;
 import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
@@ -34,8 +38,12 @@ import org.agrona.DirectBuffer;
 final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private static final double UNITS = 1e8;
 
+    /** Fees and rounding may cut a purchase by this fraction of its target without a warning. */
+    private static final double TOLERATED_SHORTFALL = 0.05;
+
     /** An attempt that was sent to the venue. */
     private static final class Sent {
+        private int shardId;
         private int attempt;
         private long twiceMidTicks;
         private boolean isAccepted;
@@ -49,6 +57,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
 
     private final Funnel funnel = new Funnel();
     private final Dealing dealing = new Dealing();
+    private final Incidents incidents = new Incidents();
     private final Trades trades;
     private final Latest<Sent> sent = new Latest<>();
     private final Latest<String> reasons = new Latest<>();
@@ -88,6 +97,14 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         hasBegun = true;
     }
 
+    Incidents incidents() {
+        return incidents;
+    }
+
+    private String symbol(int shardId) {
+        return engine.shards().get(shardId).instrument().symbol();
+    }
+
     Funnel funnel() {
         return funnel;
     }
@@ -105,6 +122,9 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         explanations.get(strategyId).complete();
         if (hasBegun) {
             funnel.onMarketEvent(gate);
+            if (gate == RejectReason.HALTED) {
+                incidents.onHalt(nowNs(), symbol(shardId), "a risk limit or a safety check was breached");
+            }
         }
     }
 
@@ -122,12 +142,32 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
             return;
         }
         funnel.onWanted(proposal.strategyId(), nowNs(), reason);
+        checkTarget(proposal, reason);
         final Explanation explanation = explanations.find(proposal.strategyId());
         if (explanation != null) {
             explanation.complete();
             if (reason == RejectReason.NONE) {
                 reasons.put(proposal.orderId(), reasonOf(proposal, explanation));
             }
+        }
+    }
+
+    private void checkTarget(Proposal proposal, RejectReason reason) {
+        final PortfolioLeg leg =
+                proposal.strategyId() < 0 ? null : proposal.shard().owners().find(proposal.strategyId());
+        if (leg == null || proposal.terms().type() != OrderType.MARKET) {
+            return;
+        }
+        final Target target = leg.target();
+        final String symbol = proposal.shard().instrument().symbol();
+        final long missingLots = target.value() - leg.lots() - proposal.terms().quantityLots();
+        if (reason != RejectReason.NONE && reason != RejectReason.HALTED) {
+            incidents.onMissedTarget(nowNs(), symbol, "the order of a target was rejected: " + reason.meaning());
+        } else if (target.kind() == Target.Kind.WEIGHTED_LOTS
+                && target.isLastOrder()
+                && missingLots > TOLERATED_SHORTFALL * Math.abs(target.value())) {
+            incidents.onMissedTarget(
+                    nowNs(), symbol, "target reduced to the free cash: spot weights must add up to 1 or less");
         }
     }
 
@@ -163,12 +203,17 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
                                     : engine.shards().get(shardId).instrument().symbol(),
                             message);
             signals.add(strategyId, shardId, nowNs(), message, 0, null, 0);
+            if (shardId != Shard.NONE
+                    && (message.startsWith("target dropped: ") || message.startsWith("target not traded: "))) {
+                incidents.onMissedTarget(nowNs(), symbol(shardId), message);
+            }
         }
     }
 
     @Override
     public void onThrown(int strategyId, RuntimeException thrown) {
         funnel.onThrown(thrown);
+        incidents.onHalt(nowNs(), "strategy " + strategyId, "it threw " + Faults.text(thrown));
     }
 
     private long nowNs() {
@@ -184,6 +229,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     public void onAttemptSent(int shardId, long orderId, int attempt, long priceTicks, long quantityLots) {
         final Shard shard = engine.shards().get(shardId);
         final Sent now = new Sent();
+        now.shardId = shardId;
         now.attempt = attempt;
         now.twiceMidTicks = shard.book().twiceMidTicks();
         sent.put(orderId, now);
@@ -209,6 +255,12 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
             funnel.onVenueRefusal(nowNs(), venueCode);
         } else if (state == OrderState.NOT_SENT) {
             funnel.onNotSent(nowNs());
+            incidents.onMissedTarget(
+                    nowNs(),
+                    symbol(of.shardId),
+                    "order not sent: it needs more "
+                            + engine.shards().get(of.shardId).instrument().settleAsset()
+                            + " than the venue reports as available, or failed another check of the gateway");
         } else if (state != OrderState.PENDING && !of.isAccepted) {
             of.isAccepted = true;
             funnel.onAccepted();
@@ -237,6 +289,9 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         fillOrderId = orderId;
         isFillMaker = liquidity == Liquidity.MAKER;
         isFillForced = origin != FillOrigin.ORDER;
+        if (isFillForced) {
+            incidents.onHalt(nowNs(), symbol(shardId), "the position was liquidated");
+        }
     }
 
     /** The engine reports the position after each fill and each funding payment. */

@@ -4,10 +4,13 @@ import io.lockstep.archivetools.metrics.Days;
 import io.lockstep.archivetools.metrics.Dealing;
 import io.lockstep.archivetools.metrics.Equity;
 import io.lockstep.archivetools.metrics.Exposure;
+import io.lockstep.archivetools.metrics.Fill;
 import io.lockstep.archivetools.metrics.Performance;
 import io.lockstep.archivetools.metrics.Series;
+import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.metrics.Trades;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The outcome of one backtest.
@@ -20,6 +23,7 @@ import java.util.List;
  * @param buyAndHold PnL over time of the benchmark, in 10^-8 of the asset
  * @param parameters of each strategy, at the end of the test
  * @param notes assumptions and warnings
+ * @param isHalted whether a halt, a liquidation or an exception ended some of the trading early
  */
 public record Result(
         String asset,
@@ -37,8 +41,23 @@ public record Result(
         List<Traded> markets,
         Series buyAndHold,
         List<Setting> parameters,
-        List<String> notes)
+        List<String> notes,
+        List<String> warnings,
+        boolean isHalted)
         implements Performance {
     /** A strategy's parameter. */
     public record Setting(String strategy, String name, String value) {}
+
+    /** For JSON and HTML: the first closed trades, and all open ones. */
+    public List<Trade> listedTrades() {
+        return Stream.concat(
+                        trades.all().stream().filter(trade -> !trade.isOpen()).limit(Trades.KEPT),
+                        trades.all().stream().filter(Trade::isOpen))
+                .toList();
+    }
+
+    /** For JSON and HTML: the first fills. */
+    public List<Fill> listedFills() {
+        return dealing.fillList().stream().limit(Dealing.KEPT).toList();
+    }
 }

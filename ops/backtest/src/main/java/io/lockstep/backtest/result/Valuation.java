@@ -186,4 +186,12 @@ final class Valuation implements Marks {
     Performance.Money money(int shardId) {
         return byShard.get(shardId).money();
     }
+
+    List<SampleListener.OpenPosition> openPositions() {
+        return parts.stream()
+                .filter(part -> part.position.units() != 0)
+                .map(part -> new SampleListener.OpenPosition(
+                        part.shard.instrument(), part.position.lots(), part.convert(part.valueUnits())))
+                .toList();
+    }
 }

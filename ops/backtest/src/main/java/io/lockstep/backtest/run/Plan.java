@@ -1,11 +1,13 @@
 package io.lockstep.backtest.run;
 
+import io.lockstep.backtest.result.SampleListener;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.venue.exchange.listing.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is tested, but for the market.
@@ -14,6 +16,7 @@ import java.util.Map;
  * @param parameters by name, as people write them, for every strategy that has one of the name; {@code strategy.name} is for one
  * @param latency of orders on their way to the venue, and of its answers
  * @param capitalUnits what each account begins with, by asset, in 10^-8 of it
+ * @param samples set for a report, whose result then also keeps all trades and fills
  */
 public record Plan(
         CellConfig cell,
@@ -21,15 +24,30 @@ public record Plan(
         StrategyFactory strategies,
         Fees fees,
         Latency.Bounds latency,
-        Map<String, Long> capitalUnits) {
+        Map<String, Long> capitalUnits,
+        @Nullable SampleListener samples) {
+    public Plan(
+            CellConfig cell,
+            Map<String, String> parameters,
+            StrategyFactory strategies,
+            Fees fees,
+            Latency.Bounds latency,
+            Map<String, Long> capitalUnits) {
+        this(cell, parameters, strategies, fees, latency, capitalUnits, null);
+    }
+
     /** The same with other parameters beside, or instead. */
     public Plan with(Map<String, String> more) {
         final Map<String, String> all = new LinkedHashMap<>(parameters);
         all.putAll(more);
-        return new Plan(cell, all, strategies, fees, latency, capitalUnits);
+        return new Plan(cell, all, strategies, fees, latency, capitalUnits, samples);
     }
 
     public Plan with(StrategyFactory otherStrategies) {
-        return new Plan(cell, parameters, otherStrategies, fees, latency, capitalUnits);
+        return new Plan(cell, parameters, otherStrategies, fees, latency, capitalUnits, samples);
+    }
+
+    public Plan reportingTo(@Nullable SampleListener listener) {
+        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, listener);
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** Tracks how long the strategies' indicators lacked data, so that the result can recommend a warm-up. */
 final class Readiness {
     private final List<StrategyContext> strategies;
+    private boolean canTrade;
     private int unready;
     private long readyNs;
 
@@ -31,6 +32,15 @@ final class Readiness {
 
     private static boolean isCold(StrategyPortfolio portfolio) {
         return Stream.of(portfolio.legs()).noneMatch(PortfolioLeg::isWarm);
+    }
+
+    /** False until some strategy is allowed to trade: a portfolio is not while it lacks bars. */
+    boolean canTrade() {
+        canTrade = canTrade
+                || strategies.stream()
+                        .map(each -> each.host().portfolio())
+                        .anyMatch(portfolio -> portfolio == null || !isCold(portfolio));
+        return canTrade;
     }
 
     void sample(long nowNs) {

@@ -14,6 +14,7 @@ import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.portfolio.PortfolioHost;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class Run {
     private final Readiness readiness;
     private final List<String> notes = new ArrayList<>();
     private final List<Parameters.Of> toStart = new ArrayList<>();
-    private final Supplier<List<String>> warnings;
+    private final Supplier<List<String>> dataWarnings;
 
     /** When the warm-up ends. Without {@code --from}, this is known only once a strategy has started. */
     private long warmUpEndNs;
@@ -70,7 +71,7 @@ final class Run {
         warmUpEndNs = span.fromNs() == Long.MIN_VALUE ? Long.MAX_VALUE : span.fromNs();
         longGapNs = Math.max(LONG_GAP_NS, 2 * market.pauseNs());
         notes.addAll(market.notes());
-        warnings = market::warnings;
+        dataWarnings = market::warnings;
         cell = cells.open(
                 startNs,
                 new PaperCell.Settings(
@@ -94,6 +95,9 @@ final class Run {
         final List<StrategyContext> contexts =
                 strategies.stream().map(Parameters.Of::context).toList();
         measurements = new Measurements(cell, contexts, plan.capitalUnits(), trades);
+        if (plan.samples() != null) {
+            measurements.reportTo(plan.samples());
+        }
         readiness = new Readiness(toStart.stream().map(Parameters.Of::context).toList());
         isWarmingUp = span.warmUpNs() > 0;
         if (isWarmingUp) {
@@ -174,6 +178,19 @@ final class Run {
         } else {
             tradingNs = firstEventNs;
             measurements.begin(tradingNs);
+            restartPortfolios();
+        }
+    }
+
+    /** The orders of their first {@code onStart} were rejected, because trading was halted. */
+    private void restartPortfolios() throws IOException {
+        for (final Parameters.Of strategy : parameters.all()) {
+            final StrategySlot slot =
+                    Objects.requireNonNull(cell.engine().strategies().find(strategy.id()));
+            if (slot.portfolio() != null && slot.state() == StrategyState.RUNNING) {
+                cell.commands().tell(strategy.name(), StrategyAction.STOP);
+                cell.commands().tell(strategy.name(), StrategyAction.START);
+            }
         }
     }
 
@@ -190,7 +207,7 @@ final class Run {
                 if (!isWarmingUp && !measurements.hasBegun()) {
                     tradingNs = nowNs;
                     measurements.begin(tradingNs);
-                    measurements.sample(nowNs);
+                    measure();
                 }
                 cell.commands().tell(strategy.name(), StrategyAction.START);
             }
@@ -210,9 +227,16 @@ final class Run {
         return shard.book().twiceMidTicks() > 0 && shard.book().updatedNs() >= dataFromNs;
     }
 
+    private void measure() {
+        if (readiness.canTrade()) {
+            measurements.beginBenchmark();
+        }
+        measurements.sample(nowNs);
+    }
+
     private void sample() {
         sampledNs = nowNs;
-        measurements.sample(nowNs);
+        measure();
         readiness.sample(nowNs);
     }
 
@@ -237,15 +261,15 @@ final class Run {
     Result finish() throws IOException {
         stop();
         cell.advance(nowNs + SETTLED_NS);
-        notes.addAll(warnings.get());
+        final List<String> warnings = new ArrayList<>(dataWarnings.get());
         notes.addAll(parameters.notes());
         if (isWarmingUp) {
-            notes.add("the data ends during the warm-up: shorten --warm-up, or choose an earlier --from");
+            warnings.add("the data ends during the warm-up: shorten --warm-up, or choose an earlier --from");
         } else if (measurements.hasBegun()) {
             notes.addAll(readiness.notes(tradingNs, tradingNs - startedNs));
         }
         if (gaps > 0) {
-            notes.add("the data has " + (gaps == 1 ? "a gap of " : gaps + " gaps of up to ")
+            warnings.add("the data has " + (gaps == 1 ? "a gap of " : gaps + " gaps of up to ")
                     + UnitWords.duration(longestGapNs)
                     + ", during which positions stay open at the last price: select a period with --from and --to");
         }
@@ -259,8 +283,8 @@ final class Run {
             notes.add("liquidations: " + cell.liquidations() + ". The margin balance fell below the maintenance margin,"
                     + " and trading in the liquidated instruments was halted");
         }
-        cell.closedGates().forEach(why -> notes.add("the order gateway stopped sending: " + why));
-        return measurements.finish(nowNs, parameters.now(), notes);
+        cell.closedGates().forEach(why -> warnings.addFirst("the order gateway stopped sending: " + why));
+        return measurements.finish(nowNs, parameters.now(), notes, warnings);
     }
 
     private void noteEndedData() {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param asset the reporting asset
  * @param trials the best first
  * @param chance the deflated Sharpe ratio of the best; null if there are too few returns
- * @param warnings about the data
+ * @param warnings about halted trials, the best trial and the data
  */
 public record Search(
         String asset,
@@ -140,14 +140,27 @@ public record Search(
                 trials,
                 forward,
                 Chance.of(trials, trials.getFirst()),
-                last.warnings());
+                warnings(trials, last.warnings()));
     }
 
-    /** An undefined value ranks last. So does a combination without fills where less is better, or it would always win. */
+    private static List<String> warnings(List<Trial> trials, List<String> ofData) {
+        final List<String> warnings = new ArrayList<>();
+        final List<Trial> halted = trials.stream().filter(Trial::halted).toList();
+        if (!halted.isEmpty()) {
+            warnings.add("halted and ranked last: " + halted.size() + " of " + trials.size() + " combinations. With "
+                    + halted.getFirst().values() + ", "
+                    + halted.getFirst().warnings().getFirst());
+        }
+        trials.getFirst().warnings().forEach(warning -> warnings.add("in the best combination, " + warning));
+        warnings.addAll(ofData);
+        return warnings;
+    }
+
+    /** Halted trials rank last. Before them comes an undefined value, and a combination without fills where less is better, or it would always win. */
     static Comparator<Trial> bestFirst(Metric metric) {
         final int sign = metric.isHigherBetter() ? -1 : 1;
-        return Comparator.comparing(
-                        (Trial trial) -> Double.isNaN(trial.metric(metric)) || (sign > 0 && trial.fills() == 0))
+        return Comparator.comparing(Trial::halted)
+                .thenComparing((Trial trial) -> Double.isNaN(trial.metric(metric)) || (sign > 0 && trial.fills() == 0))
                 .thenComparingDouble(trial -> sign * trial.metric(metric))
                 .thenComparing(Comparator.comparingLong(Trial::profitUnits).reversed())
                 .thenComparingInt(Trial::number);

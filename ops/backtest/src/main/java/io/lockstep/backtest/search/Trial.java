@@ -26,7 +26,9 @@ public record Trial(
         long fills,
         Map<Metric, Double> metrics,
         @Nullable Returns returns,
-        List<Long> partUnits) {
+        List<Long> partUnits,
+        boolean halted,
+        List<String> warnings) {
     static Trial of(int number, Map<String, String> values, Result result) {
         final Equity equity = result.equity();
         final Map<Metric, Double> metrics = new EnumMap<>(Metric.class);
@@ -40,7 +42,9 @@ public record Trial(
                 result.dealing().fills(),
                 metrics,
                 equity.isLongEnough() ? equity.returns() : null,
-                parts(result));
+                parts(result),
+                result.isHalted(),
+                result.warnings());
     }
 
     private static List<Long> parts(Result result) {

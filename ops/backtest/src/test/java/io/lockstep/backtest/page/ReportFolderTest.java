@@ -41,7 +41,6 @@ final class ReportFolderTest {
         assertThat(Files.readAllLines(folder.resolve("fills.csv")))
                 .hasSize((int) result.dealing().fills() + 1);
         assertThat(folder.resolve("result.json")).content().contains("\"profit\":", "\"tradeList\":[{");
-        assertThat(folder.resolve("profit.csv")).isNotEmptyFile();
     }
 
     @Test

@@ -110,6 +110,8 @@ final class SearchTest {
                 fills,
                 Map.of(Metric.PROFIT_FACTOR, profitFactor, Metric.DRAWDOWN, drawdown),
                 null,
+                List.of(),
+                false,
                 List.of());
     }
 
@@ -131,7 +133,9 @@ final class SearchTest {
                 0,
                 Map.of(),
                 null,
-                List.of(parts));
+                List.of(parts),
+                false,
+                List.of());
     }
 
     @Test

@@ -106,7 +106,7 @@ public final class Target {
         state[IS_LAST_ORDER] = isLast ? 1 : 0;
     }
 
-    boolean isLastOrder() {
+    public boolean isLastOrder() {
         return state[IS_LAST_ORDER] != 0;
     }
 

@@ -1,0 +1,167 @@
+package io.lockstep.backtest.data;
+
+import io.lockstep.marketfiles.events.EventText;
+import io.lockstep.marketfiles.events.Market;
+import io.lockstep.marketfiles.events.MarketEvent;
+import io.lockstep.marketfiles.events.SourceInstrument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Follows one instrument through the data: rejects events from after its delisting, and reports what is missing in the tested period. */
+final class InstrumentHistory {
+    private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
+
+    /** Longer than a long weekend. */
+    private static final long DELISTED_NS = 4 * DAY_NS;
+
+    /** A price that resumes this many times higher or lower after a day without trades is taken for another asset's. */
+    private static final double BREAK_RATIO = 5;
+
+    private final SourceInstrument instrument;
+    private final long fromNs;
+    private final long toNs;
+    private final Defect gaps = new Defect("gaps in the candles of %s, during which no stop can trigger");
+    private final Defect offGrid =
+            new Defect("candles of %s that are not aligned to UTC, and count toward the bar in which they close");
+    private final Defect dead =
+            new Defect("skipped flat candles of %s after four days without volume, as of a delisted instrument");
+    private final Defect unpriced = new Defect("skipped funding payments of %s at times without prices");
+    private final Defect unfunded =
+            new Defect("periods of over a day without funding rates for %s, in which no funding is booked");
+    private long pricedNs;
+    private long tradedNs;
+    private long fundedNs;
+    private long candleNs;
+    private long lastPrice;
+    private long breakNs;
+    private boolean hasVolumes;
+    private boolean lacksFunding;
+
+    private final class Defect {
+        private final String format;
+        private long count;
+        private long firstNs;
+
+        private Defect(String format) {
+            this.format = format;
+        }
+
+        private void add(long beginNs, long endNs) {
+            if (endNs > fromNs && beginNs < toNs && count++ == 0) {
+                firstNs = beginNs;
+            }
+        }
+
+        private String text() {
+            return format.formatted(instrument.symbol()) + ": " + count + ", the first at " + EventText.time(firstNs);
+        }
+    }
+
+    InstrumentHistory(SourceInstrument instrument, long fromNs, long toNs) {
+        this.instrument = instrument;
+        this.fromNs = fromNs;
+        this.toNs = toNs;
+    }
+
+    /** Returns whether the event is to be played. */
+    boolean accept(MarketEvent event) {
+        if (breakNs != 0) {
+            return false;
+        }
+        return switch (event.kind()) {
+            case FUNDING -> acceptFunding(event.timeNs());
+            case CANDLE -> acceptCandle(event);
+            case TRADE -> acceptTraded(event.timeNs(), event.timeNs(), event.value(1), event.value(1));
+            case QUOTE, DEPTH, MARK -> {
+                if (event.kind() == MarketEvent.Kind.MARK) {
+                    fundedNs = event.timeNs();
+                }
+                onPrice(event.timeNs());
+                yield true;
+            }
+        };
+    }
+
+    private boolean acceptFunding(long timeNs) {
+        fundedNs = timeNs;
+        lacksFunding = false;
+        if (isStale(timeNs)) {
+            unpriced.add(timeNs, timeNs);
+            return false;
+        }
+        return true;
+    }
+
+    private boolean isStale(long timeNs) {
+        return pricedNs != 0 && timeNs - pricedNs > DAY_NS + 2 * candleNs;
+    }
+
+    private boolean acceptCandle(MarketEvent candle) {
+        final long openNs = candle.openTimeNs();
+        final long closeNs = candle.timeNs();
+        final long lengthNs = closeNs - openNs;
+        final boolean isIdle =
+                hasVolumes && candle.volume() == 0 && candle.high() == candle.low() && candle.close() == lastPrice;
+        if (isIdle && openNs - tradedNs >= DELISTED_NS) {
+            dead.add(openNs, closeNs);
+            return false;
+        }
+        hasVolumes |= candle.volume() > 0;
+        candleNs = Math.max(candleNs, lengthNs);
+        if (pricedNs != 0 && openNs - pricedNs >= candleNs) {
+            gaps.add(pricedNs, openNs);
+        }
+        if (lengthNs == candleNs && lengthNs > 0 && openNs % lengthNs != 0 && DAY_NS % lengthNs == 0) {
+            offGrid.add(openNs, closeNs);
+        }
+        if (isIdle) {
+            onPrice(closeNs);
+            return true;
+        }
+        return acceptTraded(openNs, closeNs, candle.open(), candle.close());
+    }
+
+    private boolean acceptTraded(long beginNs, long endNs, long first, long last) {
+        if (lastPrice > 0
+                && beginNs - tradedNs >= DAY_NS
+                && tradedNs >= fromNs
+                && beginNs < toNs
+                && (first >= BREAK_RATIO * lastPrice || lastPrice >= BREAK_RATIO * first)) {
+            breakNs = beginNs;
+            return false;
+        }
+        tradedNs = endNs;
+        lastPrice = last;
+        onPrice(endNs);
+        return true;
+    }
+
+    private void onPrice(long timeNs) {
+        pricedNs = timeNs;
+        fundedNs = Math.max(fromNs, fundedNs == 0 ? timeNs : fundedNs);
+        if (!lacksFunding && instrument.market() != Market.SPOT && timeNs - fundedNs > DAY_NS) {
+            lacksFunding = true;
+            unfunded.add(fundedNs, timeNs);
+        }
+    }
+
+    /** @param endNs the time of the last price of all instruments */
+    List<String> warnings(long endNs) {
+        final List<String> warnings = new ArrayList<>();
+        final String frozen = "a position in it stays open at its last price";
+        if (breakNs != 0) {
+            warnings.add(instrument.symbol() + " resumes at " + EventText.time(breakNs)
+                    + " with an unrelated price, as a reused ticker does. Its later data is skipped, and " + frozen
+                    + ". Test the later period with --from");
+        } else if (isStale(Math.min(endNs, toNs))) {
+            warnings.add("the prices of " + instrument.symbol() + " end early, at " + EventText.time(pricedNs) + ": "
+                    + frozen);
+        }
+        Stream.of(gaps, offGrid, dead, unpriced, unfunded)
+                .filter(defect -> defect.count > 0)
+                .forEach(defect -> warnings.add(defect.text()));
+        return warnings;
+    }
+}
