@@ -75,7 +75,7 @@ final class WarmUpTest {
                     case "ETHUSDT" -> candles(count + 4, 4);
                     default -> throw new IOException("the download failed");
                 })
-                .apply();
+                .apply(false, true);
 
         assertThat(report)
                 .contains(
