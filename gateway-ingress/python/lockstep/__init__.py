@@ -16,6 +16,8 @@ if TYPE_CHECKING:
     from lockstep.client import AsyncClient, Client
     from lockstep.research.backtests import BacktestResult, backtest, search
     from lockstep.research.data import history, read
+    from lockstep.research.optimization import optimize
+    from lockstep.research.walk_forward import OptimizeResult
 
 __all__ = [
     "Amount",
@@ -31,6 +33,7 @@ __all__ = [
     "Instrument",
     "LockstepError",
     "LookAheadError",
+    "OptimizeResult",
     "Order",
     "Param",
     "Position",
@@ -41,6 +44,7 @@ __all__ = [
     "__version__",
     "backtest",
     "history",
+    "optimize",
     "read",
     "search",
 ]
@@ -50,8 +54,10 @@ _LAZY = {
     "AsyncClient": "lockstep.client",
     "BacktestResult": "lockstep.research.backtests",
     "Client": "lockstep.client",
+    "OptimizeResult": "lockstep.research.walk_forward",
     "backtest": "lockstep.research.backtests",
     "history": "lockstep.research.data",
+    "optimize": "lockstep.research.optimization",
     "read": "lockstep.research.data",
     "search": "lockstep.research.backtests",
 }

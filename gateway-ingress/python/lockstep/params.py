@@ -24,6 +24,7 @@ class Param(Generic[T]):
         if not isinstance(default, (int, float, Decimal)):
             raise TypeError(f"a Param must be an int, float, Decimal or bool, but the default is {default!r:.60}")
         self.default: T = default
+        self.bounds = None if min is None or max is None else (min, max)
         self.is_decimal = not isinstance(default, int)
         low, high = (0, 1) if isinstance(default, bool) else (-_LIMIT, _LIMIT)
         # The engine stores parameters as whole numbers.

@@ -166,3 +166,18 @@ def test_trials_take_any_float_and_share_no_class_attribute(engine):
     trials = lockstep.search(Once, {"BTCUSDT": random_candles(0, 9)}, params={"weight": np.linspace(0.1, 0.5, 4)})
 
     assert list(trials.fills) == [1, 1, 1, 1]
+
+
+@pytest.mark.slow
+def test_columns_short_and_reverse(engine):
+    class Scripted(Bot):
+        timeframe = "1h"
+
+        def signals(self, frame):
+            hours = {"enter_short": [1, 2, 7, 8], "enter_long": [4, 7], "exit_long": [3, 6], "exit_short": [5, 9]}
+            return frame.assign(weight=0.5, **{name: frame.index.hour.isin(each) for name, each in hours.items()})
+
+    fills = lockstep.backtest(Scripted, {"BTCUSDT": random_candles(0, 12)}, market="usdm").fills
+
+    assert list(fills.time.dt.hour) == [2, 5, 5, 7, 9, 10]
+    assert list(fills.side) == ["sell", "buy", "buy", "sell", "sell", "buy"]

@@ -97,7 +97,7 @@ def backtest(
             )
     with tempfile.TemporaryDirectory(prefix="lockstep-") as folder:
         files = Path(report or Path(folder, "report"))
-        arguments = [*_arguments(source, symbols, values, start, end, capital, fees, files), *options]
+        arguments = [*backtest_arguments(source, symbols, values, start, end, capital, fees, files), *options]
         result = _run(bot, candles, market, arguments, exact)
 
         def table(name: str) -> pd.DataFrame:
@@ -144,7 +144,7 @@ def search(
     }
     if not any("," in text or ".." in text for text in values.values()):
         raise ValueError(f"params must give several values for a parameter, such as range(10, 50, 10), but is {values}")
-    arguments = [*_arguments(source, symbols, values, start, end, capital, fees, report), *options]
+    arguments = [*backtest_arguments(source, symbols, values, start, end, capital, fees, report), *options]
     trials = _run(bot, candles, market, arguments, is_exact=False)["trials"]
     frame = pd.DataFrame([{**trial.pop("parameters"), **trial} for trial in trials])
     for name in frame.columns.intersection(list(values)):
@@ -153,7 +153,7 @@ def search(
     return frame
 
 
-def _arguments(
+def backtest_arguments(
     source: PathLike | Sequence[PathLike] | None,
     symbols: str | Sequence[str] | None,
     values: Mapping[str, str],

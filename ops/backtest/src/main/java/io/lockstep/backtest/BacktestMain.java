@@ -16,6 +16,7 @@ import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.Plan;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.backtest.search.SearchPart;
+import io.lockstep.backtest.search.TrialService;
 import io.lockstep.codecs.Release;
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.command.ReadArguments;
@@ -81,6 +82,10 @@ public final class BacktestMain implements Callable<Integer> {
                     "Show the progress of a long run on standard error (default: yes, except with --json outside a terminal).")
     private @Nullable Boolean showsProgress;
 
+    /** The socket of Python's {@code lockstep.optimize}. */
+    @Option(names = "--trials-from", hidden = true)
+    private @Nullable Path optimizer;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -137,6 +142,11 @@ public final class BacktestMain implements Callable<Integer> {
 
     private int run(PastMarket market, Plan plan, Search.@Nullable Options searchOptions, Backtest.Span span)
             throws IOException {
+        if (optimizer != null) {
+            TrialService.serve(optimizer, market, plan, span, result -> ResultJson.of(result, command()));
+            market.warnings().forEach(spec.commandLine().getOut()::println);
+            return 0;
+        }
         if (searchOptions != null) {
             return search(market, plan, searchOptions, span);
         }
