@@ -171,6 +171,10 @@ public enum Behaviour {
             7,
             "With the limit BUDGET_LIFETIME_NS, new risk needs an unexpired budget from the firm's risk service, and must fit into it.",
             "Limits across several cells must hold without a service on the order's path."),
+    PROTECTED_POSITIONS(
+            8,
+            "Exits work in automatic halts, return after a kill, and end with their position. A stop or close is exempt from limits, is split, or displaces other orders.",
+            "A loss limit cancelled the stops, and then rejected the order that would close the position."),
     SHARED_WALLETS(
             8,
             "A spot order must fit into its wallet together with the open orders of all the account's shards, including fees. An order for which the gateway finds no funds ends with BALANCE.",

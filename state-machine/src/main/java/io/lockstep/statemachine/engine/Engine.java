@@ -104,7 +104,7 @@ public final class Engine implements Inputs {
         final Supervision supervision = new Supervision(clock, scopes, shards, desk, levels, out);
         final Bookkeeper bookkeeper = new Bookkeeper(ledger, levels, out);
         final Tolerances tolerances = new Tolerances(levels, scopes, shards);
-        final Corrections corrections = new Corrections(assets, ledger, shards, bookkeeper, tolerances, out);
+        final Corrections corrections = new Corrections(assets, ledger, shards, bookkeeper, tolerances, desk, out);
         final Reconciliation reconciliation =
                 new Reconciliation(limits, assets, ledger, bookkeeper, levels, shards, tolerances, supervision, out);
         final Executions executions =

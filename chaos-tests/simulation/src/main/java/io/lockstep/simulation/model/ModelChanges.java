@@ -84,16 +84,22 @@ final class ModelChanges {
     /** Halting cancels, also where it is halted already. */
     RejectReason enter(ModelScope scope, TradingState state) {
         scope.state = state;
-        if (state == TradingState.HALTED) {
-            orders.cancelAll(scope);
+        scope.isKilled = state == TradingState.HALTED;
+        if (scope.isKilled) {
+            orders.exits().halt(scope);
         }
         return RejectReason.NONE;
     }
 
     /** The engine itself stops a shard. */
     void halt(ModelShard shard) {
-        if (shard.scope.state != TradingState.HALTED) {
-            enter(shard.scope, TradingState.HALTED);
+        halt(shard.scope);
+    }
+
+    void halt(ModelScope scope) {
+        if (scope.state != TradingState.HALTED) {
+            scope.state = TradingState.HALTED;
+            orders.exits().halt(scope);
         }
     }
 
@@ -200,6 +206,10 @@ final class ModelChanges {
     }
 
     RejectReason adjust(String person, Input.Adjust adjust) {
+        return adjust(person, adjust, () -> {});
+    }
+
+    RejectReason adjust(String person, Input.Adjust adjust, Runnable onBooked) {
         if (world.scope(Scope.ACCOUNT, adjust.account()) == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
@@ -210,11 +220,13 @@ final class ModelChanges {
         }
         final LedgerKey from = new LedgerKey(LedgerKind.ADJUSTMENTS, adjust.account(), adjust.asset());
         final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, adjust.account(), adjust.asset());
-        return propose(
-                person,
-                () -> world.ledger.move(from, wallet, whole(adjust.amount())).post()
-                        ? RejectReason.NONE
-                        : RejectReason.CAPACITY);
+        return propose(person, () -> {
+            if (!world.ledger.move(from, wallet, whole(adjust.amount())).post()) {
+                return RejectReason.CAPACITY;
+            }
+            onBooked.run();
+            return RejectReason.NONE;
+        });
     }
 
     RejectReason moveFunds(Input.MoveFunds move) {
@@ -260,8 +272,8 @@ final class ModelChanges {
         scope.day = today;
         final boolean isLost = isMore(scope, RiskLimit.DAILY_LOSS_UNITS, scope.dayStart.subtract(profit))
                 || isMore(scope, RiskLimit.DRAWDOWN_UNITS, scope.peak.subtract(profit));
-        if (isLost && scope.state != TradingState.HALTED) {
-            enter(scope, TradingState.HALTED);
+        if (isLost) {
+            halt(scope);
         }
     }
 

@@ -36,7 +36,11 @@ final class ModelCorrections {
                 || correct.reason().isBlank()) {
             return RejectReason.INVALID_VALUE;
         }
-        return changes.adjust(person, new Input.Adjust(correct.account(), correct.asset(), correct.amount()));
+        return changes.adjust(
+                person,
+                new Input.Adjust(correct.account(), correct.asset(), correct.amount()),
+                () -> world.differences.corrected(
+                        ModelReconciliation.wallet(correct.account(), correct.asset()), whole(correct.amount())));
     }
 
     private RejectReason correctPosition(String person, Input.Correct correct) {

@@ -61,6 +61,9 @@ public final class ModelOrder {
     /** It was let through, so that its risk is reserved. */
     boolean started;
 
+    /** It is a close for which resting orders had to make room. */
+    boolean displaces;
+
     boolean expired;
 
     /** It never reached the venue, and waits for its next try. */

@@ -29,6 +29,10 @@ final class ModelOrders {
         this.worker = worker;
     }
 
+    ModelExits exits() {
+        return worker.exits;
+    }
+
     RejectReason submit(Input.Submit submit) {
         final List<Input.Leg> legs = submit.legs();
         if (legs.size() != submit.kind().legs()) {
@@ -56,9 +60,21 @@ final class ModelOrders {
         }
         for (int i = 0; i < legs.size(); i++) {
             final RejectReason reason = check(strategy, shard(legs.get(i)), legs.get(i), isHeld(kind, i));
+            if (kind == ListKind.SINGLE && exits().admits(shard(legs.get(i)), strategy, legs.get(i), reason)) {
+                final ModelOrder close = new ModelOrder(ids.get(i), shard(legs.get(i)), strategy, legs.get(i));
+                close.displaces = true;
+                world.open.put(close.id, close);
+                worker.begin(close, true);
+                worker.release(close);
+                return RejectReason.NONE;
+            }
             if (reason != RejectReason.NONE) {
                 return reason;
             }
+        }
+        final Input.Leg first = legs.getFirst();
+        if (first.type() == OrderType.LIMIT && exits().awaitsRoom(shard(first), first.side())) {
+            return RejectReason.REDUCING;
         }
         final List<ModelOrder> orders = new ArrayList<>();
         for (int i = 0; i < legs.size(); i++) {
@@ -138,7 +154,11 @@ final class ModelOrders {
         if (!held && !ModelOrder.waitsForPrice(leg.type())) {
             return risk.checkNew(shard, strategy, leg, leg.quantity());
         }
-        if (world.narrowest(shard, strategy) == TradingState.HALTED) {
+        final boolean protects = !held
+                && ModelExitRules.isUrgent(leg)
+                && !exits().rules.isKilled(shard, strategy)
+                && leg.quantity() <= exits().rules.held(shard, leg.side());
+        if (world.narrowest(shard, strategy) == TradingState.HALTED && !protects) {
             return RejectReason.HALTED;
         }
         final long price = shard.instrument.price(leg.triggerBy(), leg.side());

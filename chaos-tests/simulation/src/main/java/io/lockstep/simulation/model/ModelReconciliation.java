@@ -47,7 +47,7 @@ final class ModelReconciliation {
         return new LedgerKey(LedgerKind.WALLET, account, asset);
     }
 
-    private static LedgerKey contracts(ModelShard shard) {
+    static LedgerKey contracts(ModelShard shard) {
         return new LedgerKey(LedgerKind.CONTRACTS, shard.id, shard.instrument.quantityAsset());
     }
 
@@ -128,8 +128,10 @@ final class ModelReconciliation {
     }
 
     private void agree(LedgerKey key, BigInteger difference) {
+        world.differences.found(key, difference);
         failures.remove(key);
         if (difference.abs().compareTo(allowance(key)) <= 0) {
+            world.differences.found(key, BigInteger.ZERO);
             if (difference.signum() != 0) {
                 world.ledger
                         .move(new LedgerKey(LedgerKind.ROUNDING, key.owner(), key.asset()), key, difference)
@@ -171,6 +173,7 @@ final class ModelReconciliation {
         if (isUnopened(key)) {
             open(key, atVenue);
         } else if (differs(key, difference)) {
+            world.differences.found(key, difference);
             halt(account, key);
         } else {
             agree(key, difference);
@@ -281,8 +284,13 @@ final class ModelReconciliation {
                 }
             } else if (matches) {
                 agree(key, difference);
-            } else if (failures.merge(key, 1, Integer::sum) >= FAILURES_TO_HALT && differs(key, difference)) {
-                halt(account, key);
+            } else if (failures.merge(key, 1, Integer::sum) >= FAILURES_TO_HALT) {
+                if (differs(key, difference)) {
+                    world.differences.found(key, difference);
+                    halt(account, key);
+                } else if (uncertain.stream().noneMatch(booking -> booking.changes.containsKey(key))) {
+                    world.differences.found(key, difference);
+                }
             }
         }
     }

@@ -96,6 +96,7 @@ final class ModelReports {
         final Side side = order == null ? fill.side() : order.leg.side();
         final String feeAsset = fill.feeAsset().isEmpty() ? shard.instrument.settleAsset() : fill.feeAsset();
         world.values.assets.add(feeAsset);
+        final BigInteger lotsBefore = world.positionLots(shard);
         final boolean isCountable =
                 order == null || Amounts.fits(whole(order.filled()).add(whole(fill.lots())));
         if (!isCountable || !book(shard, side, fill, feeAsset)) {
@@ -111,7 +112,8 @@ final class ModelReports {
         if (fill.origin() == FillOrigin.LIQUIDATION || fill.origin() == FillOrigin.DELEVERAGING) {
             changes.halt(shard);
         }
-        worker.trimReduceOnly(shard);
+        worker.exits.trimReduceOnly(shard);
+        worker.exits.traded(shard, lotsBefore);
         return RejectReason.NONE;
     }
 
@@ -119,7 +121,7 @@ final class ModelReports {
         final RiskLimit rate = RiskLimit.EXECUTIONS_PER_WINDOW;
         for (ModelScope scope : world.scopesOf(order.shard, order.strategy)) {
             if (!scope.permits(rate, world.nowNs) && scope.state != TradingState.HALTED) {
-                changes.enter(scope, TradingState.HALTED);
+                changes.halt(scope);
             }
             scope.count(rate, world.nowNs);
         }
@@ -171,8 +173,14 @@ final class ModelReports {
     /** A trade that operators entered: it has no fee. */
     boolean bookCorrection(ModelShard shard, long lots, long price) {
         final Holding before = new Holding(world.position(shard), world.cost(shard));
+        final BigInteger lotsBefore = world.positionLots(shard);
         exchange(shard, before, shard.instrument.units(whole(lots)), price, null);
-        return world.ledger.post();
+        if (!world.ledger.post()) {
+            return false;
+        }
+        world.ledger.lastPosted().forEach(world.differences::corrected);
+        worker.exits.traded(shard, lotsBefore);
+        return true;
     }
 
     /** What is held, and what it cost. */

@@ -26,9 +26,11 @@ final class ModelRisk {
     private static final int MOST_ATTEMPTS = 65_535;
 
     private final ModelWorld world;
+    private final ModelExitRules exits;
 
     ModelRisk(ModelWorld world) {
         this.world = world;
+        exits = new ModelExitRules(world);
     }
 
     /**
@@ -56,6 +58,16 @@ final class ModelRisk {
         /** At market the far side of the book. */
         long valuedAt() {
             return !isAtMarket() ? price : side() == Side.BUY ? shard.instrument.ask : shard.instrument.bid;
+        }
+
+        /** Whether it would trade with an order of ours, of any shard of the instrument, that may be on the venue's book. */
+        boolean hits(ModelOrder other) {
+            return !leg.postOnly()
+                    && other.isLive()
+                    && !other.isAtMarket()
+                    && other.leg.side() != side()
+                    && other.shard.instrument == shard.instrument
+                    && side().sign() * Long.compare(valuedAt(), other.attemptPrice) >= 0;
         }
 
         long firstPart() {
@@ -87,9 +99,17 @@ final class ModelRisk {
     }
 
     private RejectReason checkWhole(Wish wish) {
-        RejectReason reason = quantity(wish.shard, wish.leg, wish.lots, wish.firstPart());
-        reason = reason == RejectReason.NONE ? attempt(wish, wish.firstPart()) : reason;
-        return reason == RejectReason.NONE ? position(wish) : reason;
+        return check(wish, wish.firstPart(), true);
+    }
+
+    private RejectReason check(Wish asked, long firstPart, boolean addsRisk) {
+        final boolean isExit = exits.isExit(asked);
+        final Wish wish = isExit ? exits.part(asked) : asked;
+        final long part = isExit ? wish.lots : firstPart;
+        RejectReason reason =
+                isExit && part == 0 ? RejectReason.REDUCE_ONLY : quantity(wish.shard, wish.leg, wish.lots, part);
+        reason = reason == RejectReason.NONE ? attempt(wish, part) : reason;
+        return reason == RejectReason.NONE && addsRisk ? position(wish) : reason;
     }
 
     /** One more attempt; what is left must still fit the rules. */
@@ -97,20 +117,16 @@ final class ModelRisk {
         if (order.attempt >= MOST_ATTEMPTS) {
             return RejectReason.ATTEMPTS_EXHAUSTED;
         }
-        final RejectReason reason = quantity(order.shard, order.leg, lots, lots);
-        if (reason != RejectReason.NONE) {
-            return reason;
-        }
-        return attempt(
-                new Wish(order.shard, order.strategy, order.leg, order.price, lots, order.reserved(), order), lots);
+        return check(
+                new Wish(order.shard, order.strategy, order.leg, order.price, lots, order.reserved(), order),
+                lots,
+                false);
     }
 
     /** Another price and quantity for an order that was let through. */
     RejectReason checkChange(ModelOrder order, long price, long lots) {
         final Wish wish = new Wish(order.shard, order.strategy, order.leg, price, lots, order.reserved(), order);
-        RejectReason reason = quantity(order.shard, order.leg, lots, wish.firstPart());
-        reason = reason == RejectReason.NONE ? attempt(wish, wish.firstPart()) : reason;
-        return reason == RejectReason.NONE && wish.additional() > 0 ? position(wish) : reason;
+        return check(wish, wish.firstPart(), wish.additional() > 0);
     }
 
     RejectReason quantity(ModelShard shard, Input.Leg leg, long lots, long part) {
@@ -129,19 +145,11 @@ final class ModelRisk {
                 : ModelFilters.marketQuantity(shard.instrument, leg, lots, part);
     }
 
-    /** Whether it, with all others of its side, only makes the position smaller. */
-    private boolean reduces(Wish wish) {
-        final BigInteger closable =
-                world.positionLots(wish.shard).multiply(whole(-wish.side().sign()));
-        final BigInteger others = whole(world.working(wish.shard, wish.side()) - wish.reserved);
-        return closable.signum() > 0 && whole(wish.lots).add(others).compareTo(closable) <= 0;
-    }
-
     private RejectReason attempt(Wish wish, long part) {
         final ModelShard shard = wish.shard;
         final var rules = shard.instrument.rules;
         final TradingState state = world.narrowest(shard, wish.strategy);
-        if (state == TradingState.HALTED) {
+        if (state == TradingState.HALTED && !exits.passesHalt(wish)) {
             return RejectReason.HALTED;
         }
         if (!shard.account.isLeased()) {
@@ -150,7 +158,7 @@ final class ModelRisk {
         if (rules.status() != InstrumentStatus.TRADING || (rules.expiryNs() != 0 && world.nowNs >= rules.expiryNs())) {
             return RejectReason.INSTRUMENT_CLOSED;
         }
-        final boolean reduces = reduces(wish);
+        final boolean reduces = exits.reduces(wish);
         if (state != TradingState.ACTIVE && !reduces) {
             return RejectReason.REDUCING;
         }
@@ -162,12 +170,13 @@ final class ModelRisk {
         if (world.inDoubt(shard) > 0 && !reduces) {
             return RejectReason.SHARD_IN_DOUBT;
         }
-        RejectReason reason = price(wish);
-        reason = reason == RejectReason.NONE ? notional(wish, part) : reason;
-        if (reason != RejectReason.NONE) {
+        RejectReason reason = exits.isForced(wish) ? RejectReason.NONE : price(wish);
+        final boolean isUnpriced = exits.isForced(wish) && wish.valuedAt() <= 0;
+        reason = reason == RejectReason.NONE && !isUnpriced ? notional(wish, part) : reason;
+        if (reason != RejectReason.NONE || exits.isExit(wish)) {
             return reason;
         }
-        if (hitsOwnOrder(wish)) {
+        if (world.open.values().stream().anyMatch(wish::hits)) {
             return RejectReason.SELF_TRADE;
         }
         return world.permits(RiskLimit.ORDERS_PER_WINDOW, shard, wish.strategy)
@@ -224,13 +233,13 @@ final class ModelRisk {
                 && notional.compareTo(whole(rules.maxNotionalUnits())) > 0;
         final boolean isAboveOwn =
                 notional.compareTo(whole(wish.shard.scope.limit(RiskLimit.MAX_ORDER_NOTIONAL_UNITS))) > 0;
-        if (isAboveVenue || !fits(notional) || (isAboveOwn && !reduces(wish))) {
+        if (isAboveVenue || !fits(notional) || (isAboveOwn && !exits.reduces(wish))) {
             return RejectReason.NOTIONAL_ABOVE_MAXIMUM;
         }
         final boolean isImmediate = wish.isAtMarket()
                 || wish.leg.timeInForce() == TimeInForce.IOC
                 || wish.leg.timeInForce() == TimeInForce.FOK;
-        final boolean closes = wish.leg.reduceOnly() || (isImmediate && reduces(wish));
+        final boolean closes = wish.leg.reduceOnly() || (isImmediate && exits.reduces(wish));
         final boolean mayBeSmall =
                 (closes && !wish.shard.instrument.isSpot()) || (wish.isAtMarket() && !filters.marketHasMinNotional());
         final BigInteger smallest = wish.leg.algorithm() == Algorithm.ICEBERG
@@ -241,23 +250,9 @@ final class ModelRisk {
                 : RejectReason.NONE;
     }
 
-    /** An order of ours on the other side, of any shard of the instrument, that may be on the venue's book. */
-    private boolean hitsOwnOrder(Wish wish) {
-        if (wish.leg.postOnly()) {
-            return false;
-        }
-        final int sign = wish.side().sign();
-        return world.open.values().stream()
-                .anyMatch(other -> other.isLive()
-                        && !other.isAtMarket()
-                        && other.leg.side() != wish.side()
-                        && other.shard.instrument == wish.shard.instrument
-                        && sign * Long.compare(wish.valuedAt(), other.attemptPrice) >= 0);
-    }
-
     private RejectReason position(Wish wish) {
         final ModelShard shard = wish.shard;
-        if (wish.leg.reduceOnly() && !reduces(wish)) {
+        if (wish.leg.reduceOnly() && !exits.reduces(wish)) {
             return RejectReason.REDUCE_ONLY;
         }
         final BigInteger sign = whole(wish.side().sign());
@@ -269,6 +264,9 @@ final class ModelRisk {
         if ((shard.side == PositionSide.LONG && direction < 0) || (shard.side == PositionSide.SHORT && direction > 0)) {
             return RejectReason.POSITION_SIDE;
         }
+        if (exits.isExit(wish)) {
+            return RejectReason.NONE;
+        }
         if (reached.compareTo(whole(shard.scope.limit(RiskLimit.MAX_POSITION_LOTS))) > 0
                 || shard.instrument.units(reached).compareTo(whole(Long.MAX_VALUE)) > 0) {
             return RejectReason.POSITION_LIMIT;
@@ -276,7 +274,7 @@ final class ModelRisk {
         if (isDuplicate(wish)) {
             return RejectReason.DUPLICATE_ORDER;
         }
-        final boolean reduces = reduces(wish);
+        final boolean reduces = exits.reduces(wish);
         for (ModelScope scope : world.scopesOf(shard, wish.strategy)) {
             final RejectReason reason = scope(scope, wish, reduces);
             if (reason != RejectReason.NONE) {

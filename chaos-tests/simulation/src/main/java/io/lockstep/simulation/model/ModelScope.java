@@ -17,6 +17,10 @@ public final class ModelScope {
     public final Scope kind;
     public final int id;
     public TradingState state = TradingState.ACTIVE;
+
+    /** Whether its halt also holds back exits. */
+    boolean isKilled;
+
     final Map<RiskLimit, Long> limits = new EnumMap<>(RiskLimit.class);
     private final Map<RiskLimit, List<Long>> counted = new EnumMap<>(RiskLimit.class);
 

@@ -24,7 +24,7 @@ final class ModelStops {
 
     /** So are the exits of brackets. */
     boolean isReliedOn(ModelOrder order) {
-        return ModelBrackets.isExit(order) || closes(order);
+        return ModelBrackets.isExit(order) || closes(order) || order.displaces;
     }
 
     boolean closes(ModelOrder order) {
@@ -59,7 +59,7 @@ final class ModelStops {
         return whole(world.working(order.shard, order.leg.side()) - order.reserved());
     }
 
-    private void fit(ModelOrder order) {
+    void fit(ModelOrder order) {
         final BigInteger held = held(order);
         if (held == null) {
             return;
@@ -72,7 +72,7 @@ final class ModelStops {
 
     /** It asks for no more than there is. What rests beside it and has the same owner must go where that is not enough for both. */
     boolean mustWait(ModelOrder due) {
-        fit(due);
+
         final BigInteger held = held(due);
         if (held == null || hasOthers(due) || whole(due.leaves()).compareTo(held.subtract(others(due))) <= 0) {
             return false;

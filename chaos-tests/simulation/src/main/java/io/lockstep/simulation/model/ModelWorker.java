@@ -6,11 +6,8 @@ import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.RequestState;
-import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
-import java.math.BigInteger;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The life of an order: its attempts one after the other, and what it does to the others of its list. */
@@ -22,10 +19,12 @@ final class ModelWorker {
     private final ModelBrackets brackets;
     private final ModelStops stops;
     private final ModelRetries retries;
+    final ModelExits exits;
 
     ModelWorker(ModelWorld world, ModelRisk risk) {
         this.world = world;
         this.risk = risk;
+        exits = new ModelExits(world, this);
         brackets = new ModelBrackets(world, this);
         stops = new ModelStops(world, this);
         retries = new ModelRetries(world, risk, this);
@@ -69,9 +68,16 @@ final class ModelWorker {
         order.waits = false;
         world.unschedule(order.slice);
         order.slice = null;
-        if (ModelBrackets.isExit(order)) {
+        final boolean persists = exits.persists(order);
+        if (persists) {
+            exits.fit(order);
+        }
+        if (!persists && ModelBrackets.isExit(order)) {
             brackets.fit(order);
-        } else if (stops.closes(order) && stops.mustWait(order)) {
+        } else if (stops.isReliedOn(order)) {
+            stops.fit(order);
+        }
+        if (stops.closes(order) && stops.mustWait(order)) {
             order.waits = true;
             return;
         }
@@ -85,20 +91,24 @@ final class ModelWorker {
     }
 
     private void refuse(ModelOrder order, RejectReason reason) {
-        if (stops.mayPass(order, reason)) {
-            tryLater(order, reason);
+        if (exits.outlasts(order, reason) || stops.mayPass(order, reason)) {
+            order.started = false;
+            final boolean displaces =
+                    exits.persists(order) && exits.displace(order.shard, order.strategy, order.leg, order.leaves());
+            tryLater(
+                    order, displaces ? RejectReason.REDUCE_ONLY : reason, displaces ? TRY_AGAIN_NS / 10 : TRY_AGAIN_NS);
         } else {
             ended(order, OrderState.CANCELLED, reason);
         }
     }
 
-    private void tryLater(ModelOrder order, RejectReason reason) {
+    private void tryLater(ModelOrder order, RejectReason reason, long pauseNs) {
         order.waits = true;
         order.started = false;
         order.state = OrderState.WAITING;
         order.reason = reason;
         world.unschedule(order.slice);
-        order.slice = world.schedule(world.nowNs + TRY_AGAIN_NS, Alarm.Kind.SLICE, order.id);
+        order.slice = world.schedule(world.nowNs + pauseNs, Alarm.Kind.SLICE, order.id);
     }
 
     /** What it was to do later is due. */
@@ -143,7 +153,7 @@ final class ModelWorker {
 
     void place(ModelOrder order, long lots) {
         order.started = true; // a fill that is told late may end the wait for another try
-        order.beginAttempt(lots, world.nowNs);
+        order.beginAttempt(exits.prepare(order, lots), world.nowNs);
         order.shard.account.requests++;
         world.count(RiskLimit.ORDERS_PER_WINDOW, order.shard, order.strategy);
     }
@@ -247,7 +257,7 @@ final class ModelWorker {
         } else if (!wasToChange && retries.applyTo(order) && !stops.isReliedOn(order)) {
             retries.pause(order);
         } else {
-            nextOrEnd(order, wasToChange);
+            nextOrEnd(order, wasToChange || (order.attemptFilled > 0 && order.started && exits.isResent(order)));
         }
     }
 
@@ -265,11 +275,11 @@ final class ModelWorker {
                 && order.retriesLeft > 0;
         if (!isChanged
                 && !isRetry
-                && (order.retriesLeft > 0 || order.attemptState == OrderState.NOT_SENT)
+                && (order.retriesLeft > 0 || exits.isResent(order) || order.attemptState == OrderState.NOT_SENT)
                 && stops.isReliedOn(order)
                 && order.attemptState != OrderState.FILLED) {
             order.retriesLeft = Math.max(0, order.retriesLeft - 1);
-            tryLater(order, RejectReason.NONE);
+            tryLater(order, RejectReason.NONE, TRY_AGAIN_NS);
             return;
         }
         if (!isChanged && !isRetry && order.attemptState != OrderState.FILLED) {
@@ -352,30 +362,6 @@ final class ModelWorker {
         } else {
             change(order, order.aim == ModelOrder.Aim.CHANGE ? order.aimPrice : order.price, quantity);
         }
-    }
-
-    /** The position has changed: reduce-only orders may ask for no more than there is to close, the oldest first. */
-    void trimReduceOnly(ModelShard shard) {
-        final BigInteger position = world.positionLots(shard);
-        BigInteger left = position.abs();
-        final int closing = -position.signum();
-        for (ModelOrder order : List.copyOf(world.open.values())) {
-            if (order.shard != shard || !order.leg.reduceOnly() || order.reserved() <= 0 || order.hasEnded()) {
-                continue;
-            }
-            if (sign(order.leg.side()) != closing || left.signum() == 0) {
-                end(order, RejectReason.REDUCE_ONLY);
-            } else if (BigInteger.valueOf(order.wantedLeft()).compareTo(left) > 0 && order.aim != ModelOrder.Aim.END) {
-                final long price = order.aim == ModelOrder.Aim.CHANGE ? order.aimPrice : order.price;
-                change(order, price, Math.addExact(order.filled(), left.longValueExact()));
-            }
-            final long takes = order.hasEnded() ? 0 : Math.max(0, order.leaves());
-            left = left.subtract(BigInteger.valueOf(takes).min(left));
-        }
-    }
-
-    private static int sign(Side side) {
-        return side == Side.BUY ? 1 : -1;
     }
 
     private @Nullable ModelOrder open(@Nullable ModelOrder order) {

@@ -51,6 +51,7 @@ public final class ModelWorld {
     public final TreeMap<Long, ModelOrder> open = new TreeMap<>();
     public final Map<Long, ModelOrder> ended = new LinkedHashMap<>();
     public final ModelLedger ledger = new ModelLedger();
+    final ModelDifferences differences = new ModelDifferences();
     final Values values = new Values(this);
     public final ModelMargins margins = new ModelMargins(this);
 

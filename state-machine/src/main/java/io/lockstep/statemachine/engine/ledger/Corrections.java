@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.TradingState;
@@ -15,6 +16,7 @@ public final class Corrections {
     private final Slots<Shard> shards;
     private final Bookkeeper bookkeeper;
     private final Tolerances tolerances;
+    private final OrderDesk desk;
     private final Outputs out;
 
     public Corrections(
@@ -23,7 +25,9 @@ public final class Corrections {
             Slots<Shard> shards,
             Bookkeeper bookkeeper,
             Tolerances tolerances,
+            OrderDesk desk,
             Outputs out) {
+        this.desk = desk;
         this.assets = assets;
         this.ledger = ledger;
         this.shards = shards;
@@ -65,6 +69,8 @@ public final class Corrections {
         }
         final ShardAccounts accounts = shard.accounts();
         final long unitsBefore = shard.position().units();
+        final long netBefore = shard.position().lots();
+        final long sharedBefore = shard.owners().sharedLots(shard);
         final long walletBefore = accounts.wallet.lowUnits();
         if (!bookkeeper.bookPositionAdjustment(shard, by.amount(), by.priceTicks(), changeId)) {
             return RejectReason.CAPACITY;
@@ -73,6 +79,7 @@ public final class Corrections {
         accounts.heldQuantity.comparison().corrected(by.amountUnits());
         accounts.wallet.comparison().corrected(accounts.wallet.lowUnits() - walletBefore);
         out.positionChanged(shard);
+        desk.endExits(shard, netBefore, sharedBefore);
         return RejectReason.NONE;
     }
 

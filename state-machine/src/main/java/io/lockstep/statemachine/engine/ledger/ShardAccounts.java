@@ -81,4 +81,9 @@ public final class ShardAccounts {
     public Position position() {
         return position;
     }
+
+    /** The venue's quantity less the ledger's at the last comparison: of the contracts, or on spot of the base asset. */
+    public long heldDifferenceUnits() {
+        return heldQuantity.comparison().differenceUnits();
+    }
 }

@@ -115,4 +115,8 @@ public final class Attempt {
         venueOrderId = newVenueOrderId;
         venueCode = newVenueCode;
     }
+
+    boolean isWorthRetrying() {
+        return state == OrderState.EXPIRED || state == OrderState.NOT_SENT;
+    }
 }

@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine.order;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 
 /**
@@ -64,6 +65,44 @@ final class ClosingOrders {
         closing.terms.reduceOnly = true;
         closing.retriesLeft = Proposal.STOP_RETRIES;
         displaceExits(closing);
+        worker.begin(closing, true);
+        worker.release(closing);
+    }
+
+    /** Whether a rejected market order closes a position that resting orders have reserved. They now give way. */
+    boolean displaces(Proposal proposal, RejectReason reason) {
+        final boolean isCurable = switch (reason) {
+            case REDUCE_ONLY,
+                    BALANCE,
+                    HALTED,
+                    REDUCING,
+                    SHARD_IN_DOUBT,
+                    SELF_TRADE,
+                    ORDER_RATE,
+                    OPEN_ORDERS,
+                    POSITION_LIMIT,
+                    POSITION_SIDE,
+                    PRICES_NOT_LIVE,
+                    NO_BUDGET,
+                    FIRM_LOSS,
+                    QUANTITY_ABOVE_MAXIMUM,
+                    NOTIONAL_ABOVE_MAXIMUM -> true;
+            case STALE_BOOK -> ExitRules.isOperatorClose(proposal.strategyId(), proposal.terms());
+            default -> false;
+        };
+        return isCurable
+                && proposal.terms().type == OrderType.MARKET
+                && worker.lists()
+                        .exits
+                        .isSendable(proposal.shard(), proposal.strategyId(), proposal.terms(), proposal.quantityLots())
+                && worker.lists().displacement.makeRoom(proposal.shard(), proposal.side(), proposal.quantityLots());
+    }
+
+    /** Opens the order of a proposal that {@link #displaces} others. It is marked as its own child. */
+    void openDisplacing(Proposal proposal) {
+        final SyntheticOrder closing = orders.add(proposal.orderId());
+        closing.begin(proposal.shard(), proposal.strategyId(), proposal.terms());
+        closing.childId = closing.orderId;
         worker.begin(closing, true);
         worker.release(closing);
     }

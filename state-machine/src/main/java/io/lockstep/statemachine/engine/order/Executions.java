@@ -116,6 +116,8 @@ public final class Executions implements Leases.Listener {
                 : assets.idOf(fill.feeAssetHead(), fill.feeAssetTail());
         final long signedLots = side.sign() * fill.quantityLots();
         final long unitsBefore = shard.position().units();
+        final long netBefore = shard.position().lots();
+        final long sharedBefore = shard.owners().sharedLots(shard);
         final long feesBefore = shard.position().feesUnits();
         final boolean isCountable = order == null || Money.add(order.filledLots, fill.quantityLots()) != Money.OVERFLOW;
         if (!isCountable
@@ -151,6 +153,7 @@ public final class Executions implements Leases.Listener {
             onExchangeMade(shard, fill);
         }
         desk.trimReduceOnly(shard);
+        desk.endExits(shard, netBefore, sharedBefore);
         return RejectReason.NONE;
     }
 
@@ -225,7 +228,7 @@ public final class Executions implements Leases.Listener {
         attempt.cancelRequest = RequestState.nextOfCancel(cancelBefore, event, next.isFinal());
         order.shard().changeInDoubt(doubts(next) - doubts(from));
         if (next.isFinal() && !from.isFinal()) {
-            OrderWorker.quote(order, -1);
+            LiveAttempts.quote(order, -1);
         }
         if (next != OrderState.PENDING && next != OrderState.IN_DOUBT) {
             desk.worker().settlePlace(attempt);

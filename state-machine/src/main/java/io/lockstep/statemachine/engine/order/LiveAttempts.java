@@ -23,4 +23,11 @@ final class LiveAttempts {
             order.newQuantityLots = order.terms.quantityLots;
         }
     }
+
+    /** Adds the attempt to the book's own quotes, or with a negative number removes it. */
+    static void quote(SyntheticOrder order, int delta) {
+        if (!order.terms.type.isAtMarket()) {
+            order.shard().book().ownQuotes().change(order.terms.side, order.attempt.priceTicks, delta);
+        }
+    }
 }

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.time.EngineClock;
@@ -66,13 +67,22 @@ final class OrderChecks {
         if (!held && !terms.type.isTriggered()) {
             return risk.checkOrder(shard, proposal.strategyId(), terms, terms.quantityLots);
         }
-        if (risk.isHalted(shard, proposal.strategyId())) {
+        if (risk.isHalted(shard, proposal.strategyId()) && (held || !protectsInHalt(proposal))) {
             return RejectReason.HALTED;
         }
-        if (!held && TriggerList.isReached(terms, TriggerList.price(shard.book(), terms.triggerBy, terms.side))) {
+        final boolean mayBeDue = held
+                || (shard.owners().find(proposal.strategyId()) != null && levels.has(Behaviour.PROTECTED_POSITIONS));
+        if (!mayBeDue && TriggerList.isReached(terms, TriggerList.price(shard.book(), terms.triggerBy, terms.side))) {
             return RejectReason.TRIGGER_PRICE;
         }
         return checkShape(shard, terms, terms.priceTicks, terms.quantityLots);
+    }
+
+    private boolean protectsInHalt(Proposal stop) {
+        final Shard shard = stop.shard();
+        return ExitRules.isUrgent(stop.terms())
+                && !risk.exitRules().areSuspended(shard, stop.strategyId())
+                && stop.quantityLots() <= shard.owners().closableLots(shard, stop.strategyId(), stop.side());
     }
 
     /** What can be said of an order that is not sent yet. */

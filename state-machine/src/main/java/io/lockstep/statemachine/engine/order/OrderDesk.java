@@ -93,6 +93,9 @@ public final class OrderDesk {
             return reason;
         }
 
+        if (worker.lists().displacement.isReserved(legs[0].shard(), legs[0].terms())) {
+            return RejectReason.REDUCING;
+        }
         // From here on the orders must succeed.
         for (int leg = 0; leg < count; leg++) {
             opened[leg] = orders.add(legs[leg].orderId());
@@ -218,6 +221,12 @@ public final class OrderDesk {
         worker.checkAndStart(order);
     }
 
+    /** Triggers a waiting order whose price has already passed. */
+    public void trigger(SyntheticOrder order) {
+        triggers.remove(order);
+        worker.trigger(order);
+    }
+
     /** Gives a waiting trailing stop a distance, and the best price so far; 0 if there is none yet. */
     public void trail(SyntheticOrder order, long trailingPpm, long bestTicks) {
         triggers.remove(order);
@@ -230,6 +239,20 @@ public final class OrderDesk {
     /** Cancels every open order within a scope; those first that the end of another would bring to life. */
     public void cancelAll(RiskScope scope) {
         cancelAll(scope, false);
+    }
+
+    /** Cancels the orders of a halted scope, except for its exits. */
+    public void halt(RiskScope scope) {
+        if (levels.has(Behaviour.PROTECTED_POSITIONS)) {
+            worker.lists().exits.onHalt(scope);
+        } else {
+            cancelAll(scope);
+        }
+    }
+
+    /** To be called after a trade or a correction, with the lots of the shard and of its shared part before it. */
+    public void endExits(Shard shard, long netBefore, long sharedBefore) {
+        worker.lists().exits.onTrade(shard, netBefore, sharedBefore);
     }
 
     /** A strategy acts no more: what it has open is cancelled, but for the stops and targets of a position that it leaves. */
@@ -323,7 +346,11 @@ public final class OrderDesk {
         SyntheticOrder order = orders.firstOpen();
         while (order != null) {
             final SyntheticOrder next = orders.after(order);
-            if (order.shard() == shard && order.terms.reduceOnly && order.reservedLots > 0) {
+            if (order.shard() == shard
+                    && order.terms.reduceOnly
+                    && order.reservedLots > 0
+                    && !(levels.has(Behaviour.PROTECTED_POSITIONS)
+                            && shard.owners().isOffset(order))) {
                 final boolean closes =
                         order.terms.side.sign() * shard.position().lots() < 0;
                 trim(order, closes ? closable : 0);

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine.order;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.risk.RiskEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,13 +16,17 @@ final class OrderLists {
     private final Levels levels;
     private final Brackets brackets;
     private final DueStops dueStops;
+    final PositionExits exits;
+    final Displacement displacement;
 
-    OrderLists(SyntheticOrders orders, OrderWorker worker, Levels levels) {
+    OrderLists(SyntheticOrders orders, OrderWorker worker, RiskEngine risk, Levels levels) {
         this.orders = orders;
         this.worker = worker;
         this.levels = levels;
         brackets = new Brackets(orders, worker, levels);
         dueStops = new DueStops(orders, worker);
+        exits = new PositionExits(orders, worker, risk, levels);
+        displacement = new Displacement(orders, worker, exits);
     }
 
     private boolean isCovered(SyntheticOrder order) {
@@ -38,11 +43,20 @@ final class OrderLists {
 
     /** Whether somebody relies on an order that is due to close something, so that it is not given up lightly. */
     boolean isReliedOn(SyntheticOrder order) {
-        return isCoveredExit(order) || ClosingOrders.isClosing(order) || (keepsDueStops() && DueStops.closes(order));
+        return isCoveredExit(order)
+                || exits.isPersistent(order)
+                || ClosingOrders.isClosing(order)
+                || (keepsDueStops() && DueStops.closes(order));
     }
 
     /** An order is due. @return whether another one must leave the book first; it is told to */
     boolean mustWaitForRoom(SyntheticOrder order) {
+        if (exits.isPersistent(order)) {
+            exits.fit(order);
+            if (order.terms.reduceOnly) {
+                return !ClosingOrders.isClosing(order) && dueStops.mustWait(order);
+            }
+        }
         if (isCoveredExit(order)) {
             Brackets.fit(order);
         } else if (isReliedOn(order)) {
@@ -52,8 +66,18 @@ final class OrderLists {
         return false;
     }
 
+    /** Whether an exit has to wait for the resting orders that it now displaces. */
+    boolean displaces(SyntheticOrder order) {
+        return exits.isPersistent(order)
+                && exits.isSendable(order.shard(), order.strategyId, order.terms, order.leavesLots())
+                && displacement.makeRoom(order.shard(), order.terms.side, order.leavesLots());
+    }
+
     /** Whether an order that may not be sent now is to be tried again. */
     boolean mayPass(SyntheticOrder order, RejectReason reason) {
+        if (exits.outlasts(order, reason)) {
+            return true;
+        }
         return isReliedOn(order)
                 && (brackets.mayPass(order, reason) || (keepsDueStops() && DueStops.mayPass(order, reason)));
     }
@@ -61,7 +85,7 @@ final class OrderLists {
     /** Whether an order of which an attempt came to nothing is to be tried again; for one that was never sent it needs no retry. */
     boolean isTriedAgain(SyntheticOrder order) {
         final boolean wasNeverSent = order.attempt.state == OrderState.NOT_SENT && keepsDueStops();
-        return (order.retriesLeft > 0 || wasNeverSent) && isReliedOn(order);
+        return (order.retriesLeft > 0 || wasNeverSent || exits.isResent(order)) && isReliedOn(order);
     }
 
     /** Whether a triggered order's partner must leave the book first; it is told to. */

@@ -21,6 +21,7 @@ import io.lockstep.statemachine.engine.time.Timers;
  */
 final class OrderWorker {
     private static final long TRY_AGAIN_NS = 1_000_000_000;
+    private static final long DISPLACING_NS = 100_000_000;
 
     private final EngineClock clock;
     private final Limits limits;
@@ -57,7 +58,7 @@ final class OrderWorker {
         this.outbox = outbox;
         this.out = out;
         this.listener = listener;
-        lists = new OrderLists(orders, this, levels);
+        lists = new OrderLists(orders, this, risk, levels);
         unsent = new UnsentOrders(clock, timers, levels, this);
     }
 
@@ -126,18 +127,20 @@ final class OrderWorker {
     /** It may not be sent now. */
     private void refuse(SyntheticOrder order, RejectReason reason) {
         if (lists.mayPass(order, reason)) {
-            tryLater(order, reason);
+            reserve(order, 0);
+            final boolean displaces = lists.displaces(order);
+            tryLater(order, displaces ? RejectReason.REDUCE_ONLY : reason, displaces ? DISPLACING_NS : TRY_AGAIN_NS);
         } else {
             end(order, OrderState.CANCELLED, reason);
         }
     }
 
-    private void tryLater(SyntheticOrder order, RejectReason reason) {
+    private void tryLater(SyntheticOrder order, RejectReason reason, long pauseNs) {
         reserve(order, 0);
         if (lists.keepsDueStops()) {
             timers.cancel(order.sliceTimerId); // of its next slice
         }
-        order.sliceTimerId = timers.schedule(clock.nowNs() + TRY_AGAIN_NS, TimerKind.ORDER_SLICE, order.orderId);
+        order.sliceTimerId = timers.schedule(clock.nowNs() + pauseNs, TimerKind.ORDER_SLICE, order.orderId);
         if (order.state != OrderState.WAITING || order.reason != reason) {
             order.state = OrderState.WAITING;
             order.reason = reason;
@@ -256,16 +259,17 @@ final class OrderWorker {
             end(order, order.expired ? OrderState.EXPIRED : OrderState.CANCELLED, order.reason);
         } else if (order.terms.algorithm == Algorithm.TWAP && attempt.state != OrderState.REJECTED) {
             awaitSlice(order);
-        } else if (attempt.state == OrderState.FILLED) {
-            nextAttempt(order); // a part was shown, and is gone
+        } else if (attempt.state == OrderState.FILLED
+                || (attempt.filledLots > 0 && order.reservedLots > 0 && lists.exits.isResent(order))) {
+            nextAttempt(order); // a part was filled
         } else if (unsent.mayRetry(order) && !lists.isReliedOn(order)) {
             unsent.awaitRetry(order);
-        } else if (order.retriesLeft > 0 && isWorthRetrying(attempt.state)) {
+        } else if (order.retriesLeft > 0 && attempt.isWorthRetrying()) {
             order.retriesLeft--;
             nextAttempt(order);
         } else if (lists.isTriedAgain(order)) {
             order.retriesLeft = Math.max(0, order.retriesLeft - 1);
-            tryLater(order, RejectReason.NONE);
+            tryLater(order, RejectReason.NONE, TRY_AGAIN_NS);
         } else {
             end(order, attempt.state, unsent.cause(order));
         }
@@ -293,10 +297,6 @@ final class OrderWorker {
             outbox.settle(attempt.cancelEntry);
             attempt.cancelEntry = null;
         }
-    }
-
-    private static boolean isWorthRetrying(OrderState state) {
-        return state == OrderState.EXPIRED || state == OrderState.NOT_SENT;
     }
 
     /** Asks the venue to take an attempt off the book that is to go, unless it is asked already. */
@@ -346,12 +346,16 @@ final class OrderWorker {
 
     void sendAttempt(SyntheticOrder order, long lots) {
         final Shard shard = order.shard();
+        final long exitLots = risk.exitPartLots(order, lots);
+        if (exitLots > 0) {
+            lists.displacement.cancelCrossing(order);
+        }
         unsent.beforeAttempt(order);
-        order.attempt.begin(order.attempt.number + 1, order.terms.priceTicks, lots);
+        order.attempt.begin(order.attempt.number + 1, order.terms.priceTicks, exitLots > 0 ? exitLots : lots);
         order.state = OrderState.PENDING;
         reserve(order, order.leavesLots());
         scopes.count(Rate.ORDERS, shard, order.strategyId, clock.nowNs());
-        quote(order, 1);
+        LiveAttempts.quote(order, 1);
         order.attempt.placeEntry = outbox.place(order, shard.limit(RiskLimit.PLACE_WITHIN_NS));
         changed(order);
     }
@@ -371,13 +375,6 @@ final class OrderWorker {
         orders.moveToEnded(order);
         changed(order);
         lists.onEnd(order);
-    }
-
-    /** The attempt may lie on the venue's book from now on, or with a negative number no longer. */
-    static void quote(SyntheticOrder order, int delta) {
-        if (!order.terms.type.isAtMarket()) {
-            order.shard().book().ownQuotes().change(order.terms.side, order.attempt.priceTicks, delta);
-        }
     }
 
     static void reserve(SyntheticOrder order, long lots) {

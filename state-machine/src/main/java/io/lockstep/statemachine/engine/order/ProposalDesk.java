@@ -96,6 +96,12 @@ public final class ProposalDesk {
             desk.closingOrders().open(first);
             return RejectReason.NONE;
         }
+        if (kind == ListKind.SINGLE
+                && first.terms().reduceOnly
+                && desk.closingOrders().displaces(first, reason)) {
+            desk.closingOrders().openDisplacing(first);
+            return RejectReason.NONE;
+        }
         return reason;
     }
 
@@ -122,7 +128,12 @@ public final class ProposalDesk {
     /** Decides at once on a market order or an exit for a portfolio, whether or not its strategy is running. */
     public RejectReason openForPortfolio(Proposal proposal) {
         legs[0] = proposal;
-        return report(proposal, desk.open(ListKind.SINGLE, legs, 1));
+        final RejectReason reason = desk.open(ListKind.SINGLE, legs, 1);
+        if (desk.closingOrders().displaces(proposal, reason)) {
+            desk.closingOrders().openDisplacing(proposal);
+            return report(proposal, RejectReason.NONE);
+        }
+        return report(proposal, reason);
     }
 
     private RejectReason report(Proposal proposal, RejectReason reason) {

@@ -134,7 +134,7 @@ public final class SyntheticOrders {
         } else {
             shard.countReduceOnly(order.terms.reduceOnly ? 1 : 0);
             if (order.attempt.number > 0 && !order.attempt.state.isFinal()) {
-                OrderWorker.quote(order, 1);
+                LiveAttempts.quote(order, 1);
             }
         }
     }

@@ -84,8 +84,10 @@ public final class Outbox {
             out.cancelAttempt(account, entry, previousSequence);
         } else if (entry.epoch == account.epoch) {
             final SyntheticOrder order = entry.order();
-            entry.reduceOnly =
-                    order.terms().isReduceOnly() || (levels.has(Behaviour.CLOSING_ORDERS) && order.onlyCloses());
+            entry.reduceOnly = (order.terms().isReduceOnly()
+                            && !(levels.has(Behaviour.PROTECTED_POSITIONS)
+                                    && order.shard().owners().isOffset(order)))
+                    || (levels.has(Behaviour.CLOSING_ORDERS) && order.onlyCloses());
             out.placeOrder(account, entry, previousSequence);
         } else {
             out.resolveOrder(account, entry, previousSequence);

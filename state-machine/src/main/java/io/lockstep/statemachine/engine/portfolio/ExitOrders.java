@@ -44,7 +44,7 @@ final class ExitOrders {
                 }
             } else if (orderId != SyntheticOrder.NONE) {
                 final boolean wasCancelled = order == null || !order.isTriggered();
-                if (wasCancelled && !isHalted(leg) && !exits.isChanged(kind)) {
+                if (wasCancelled && !isSuspended(leg) && !exits.isChanged(kind)) {
                     exits.setLevel(kind, 0);
                 }
                 forget(leg, kind, order);
@@ -52,8 +52,8 @@ final class ExitOrders {
         }
     }
 
-    private boolean isHalted(PortfolioLeg leg) {
-        return risk.isHalted(leg.shard(), leg.portfolio().strategyId());
+    private boolean isSuspended(PortfolioLeg leg) {
+        return risk.exitRules().areSuspended(leg.shard(), leg.portfolio().strategyId());
     }
 
     private void beginCloseOut(PortfolioLeg leg, @Nullable SyntheticOrder triggered) {
@@ -195,22 +195,23 @@ final class ExitOrders {
                 desk.trail(order, leg.exits().level(kind), order.extremeTicks());
             }
         } else if (order.terms().triggerTicks() != triggerTicks(leg, kind)) {
-            if (isReached(leg, kind)) {
+            if (isReached(leg, kind) && !risk.exitRules().apply()) {
                 beginCloseOut(leg, null);
             } else {
                 desk.amend(order, 0, 0, triggerTicks(leg, kind));
+                triggerIfReached(leg, kind, order);
             }
         }
     }
 
     private void place(PortfolioLeg leg, ExitKind kind) {
         final Exits exits = leg.exits();
-        if (isHalted(leg)) {
+        if (isSuspended(leg)) {
             exits.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
             return;
         }
         final boolean trails = kind == ExitKind.TRAILING_STOP;
-        if (!trails && isReached(leg, kind)) {
+        if (!trails && isReached(leg, kind) && !risk.exitRules().apply()) {
             beginCloseOut(leg, null);
             return;
         }
@@ -228,6 +229,16 @@ final class ExitOrders {
             final long ticks = OrderSizes.touchTicks(leg.shard(), -exits.side());
             final boolean isBest = exits.bestTicks() == 0 || exits.side() * (ticks - exits.bestTicks()) > 0;
             desk.trail(order, exits.level(kind), isBest ? ticks : exits.bestTicks());
+        } else if (order != null) {
+            triggerIfReached(leg, kind, order);
+        }
+    }
+
+    /** The exit's own order closes the position, so that fills and reports show its kind. */
+    private void triggerIfReached(PortfolioLeg leg, ExitKind kind, SyntheticOrder order) {
+        if (isReached(leg, kind)) {
+            desk.trigger(order);
+            beginCloseOut(leg, order);
         }
     }
 

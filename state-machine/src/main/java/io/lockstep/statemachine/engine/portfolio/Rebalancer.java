@@ -15,6 +15,7 @@ import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.engine.time.Timers;
 
 /**
  * Turns the targets and exits of portfolio strategies into orders. It runs after an input's proposals, for the legs that have changed.
@@ -145,12 +146,27 @@ public final class Rebalancer {
             if (wasLast) {
                 target.drop();
             }
+        } else if (reductionLots(leg) != 0
+                && isClosing(leg)
+                && !areExitsSuspended(leg)
+                && has(leg, Behaviour.PROTECTED_POSITIONS)) {
+            if (order.filledLots() == 0) {
+                backOff(leg, true);
+            }
         } else if (isHalted(leg)
                 || (order.state() == OrderState.REJECTED && order.side().sign() * leg.lots() >= 0)) {
             target.drop();
         } else {
             backOff(leg, false);
         }
+    }
+
+    private static boolean isClosing(PortfolioLeg leg) {
+        return leg.target().isClosingOut() || leg.target().value() == 0;
+    }
+
+    private boolean areExitsSuspended(PortfolioLeg leg) {
+        return risk.exitRules().areSuspended(leg.shard(), leg.portfolio().strategyId());
     }
 
     private boolean isHalted(PortfolioLeg leg) {
@@ -219,7 +235,15 @@ public final class Rebalancer {
         }
         final SyntheticOrder exit = exits.triggered(leg);
         final long lots = reductionLots(leg);
-        if (exit != null) {
+        if (exit != null && awaitsMinimum(leg, exit)) {
+            if (exit.sliceTimerId() == Timers.NONE) {
+                strategies.note(
+                        leg.portfolio().strategyId(),
+                        leg.shard(),
+                        "exit delayed: the position is below the venue's minimum order");
+                desk.start(exit);
+            }
+        } else if (exit != null) {
             exits.startTriggered(leg, exit);
         } else if (lots == 0) {
             target.setCloseOut(Target.CloseOut.NONE);
@@ -229,6 +253,17 @@ public final class Rebalancer {
                     !target.isClosingOut() && leg.lots() + part == OrderSizes.toStep(leg.shard(), target.value());
             send(leg, part, isLast, true);
         }
+    }
+
+    /** An exit that is worth too little waits for a better price, unless the strategy wants to trade the leg again. */
+    private boolean awaitsMinimum(PortfolioLeg leg, SyntheticOrder exit) {
+        return leg.side() == 0
+                && exit.state() == OrderState.WAITING
+                && exit.filledLots() == 0
+                && exit.leavesLots() == -exit.side().sign() * leg.lots()
+                && !leg.isInvested()
+                && leg.firstLimitOrder() == null
+                && has(leg, Behaviour.PROTECTED_POSITIONS);
     }
 
     private void increase(PortfolioLeg leg) {
@@ -276,7 +311,9 @@ public final class Rebalancer {
     private void send(PortfolioLeg leg, long lots, boolean isLast, boolean isReduction) {
         final Target target = leg.target();
         final RejectReason gate = risk.closed(leg.shard(), leg.portfolio().strategyId());
-        if (target.failures() > 0 && (isTemporary(gate) || (gate == RejectReason.HALTED && target.isClosingOut()))) {
+        if (target.failures() > 0
+                && (isTemporary(gate)
+                        || (gate == RejectReason.HALTED && target.isClosingOut() && areExitsSuspended(leg)))) {
             target.setRetryNs(proposer.wakeAfter(leg, RETRY_NS)); // the first rejection has reported the obstacle
             return;
         }

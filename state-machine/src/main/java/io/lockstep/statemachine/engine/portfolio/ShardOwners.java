@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine.portfolio;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import org.jspecify.annotations.Nullable;
 
@@ -88,5 +89,40 @@ public final class ShardOwners {
                 leg.position().bookFunding(part == Money.OVERFLOW ? 0 : part);
             }
         }
+    }
+
+    /** The part of the position that belongs to operators and tick strategies. */
+    public long sharedLots(Shard shard) {
+        long units = shard.position().units();
+        for (int id = 0; id < legs.end(); id++) {
+            final PortfolioLeg leg = find(id);
+            units -= leg == null ? 0 : leg.position().units();
+        }
+        return units / shard.instrument().unitsPerLot();
+    }
+
+    /** The quantity that an owner can close with orders on a side; not positive if there is none. */
+    public long closableLots(Shard shard, int strategyId, Side side) {
+        final PortfolioLeg leg = find(strategyId);
+        return leg != null
+                ? -side.sign() * leg.lots()
+                : Math.max(-side.sign() * shard.position().lots(), -side.sign() * sharedLots(shard));
+    }
+
+    /** The quantity that all owners together can close with orders on a side. Opposite positions do not offset it. */
+    public long closableLots(Shard shard, Side side) {
+        long lots = Math.max(0, -side.sign() * sharedLots(shard));
+        for (int id = 0; id < legs.end(); id++) {
+            final PortfolioLeg leg = find(id);
+            lots += leg == null ? 0 : Math.max(0, -side.sign() * leg.lots());
+        }
+        return Math.max(lots, -side.sign() * shard.position().lots());
+    }
+
+    /** Whether an order closes more than the venue's net position, because a portfolio strategy holds the opposite one. */
+    public boolean isOffset(SyntheticOrder order) {
+        final long netLots = -order.side().sign() * order.shard().position().lots();
+        return order.leavesLots() > netLots
+                && order.leavesLots() <= closableLots(order.shard(), order.strategyId(), order.side());
     }
 }

@@ -17,8 +17,6 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
-import io.lockstep.statemachine.engine.risk.StateCause;
-import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.time.Timers;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -176,7 +174,7 @@ public final class Protection {
     }
 
     private static boolean isKilled(@Nullable RiskScope scope) {
-        return scope != null && scope.state() == TradingState.HALTED && scope.cause() == StateCause.COMMAND;
+        return scope != null && scope.suspendsExits();
     }
 
     private static boolean isBelowMinimum(Instrument instrument, long lots, long ticks) {

@@ -1,8 +1,10 @@
 package io.lockstep.statemachine.engine.risk;
 
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import org.jspecify.annotations.Nullable;
 
 /** What is being checked: an order, or one more attempt of it. Used again for the next. */
@@ -22,6 +24,17 @@ final class CheckedOrder {
     /** Whether it is one of the open orders already. */
     boolean isOpen;
 
+    /** Whether it is an open order of a bracket or an OCO. */
+    boolean isLinked;
+
+    /** See {@link ExitRules#classify}. */
+    boolean isExit;
+
+    void begin(SyntheticOrder of, long price, long newLots, long reserved) {
+        begin(of.shard(), of.strategyId(), of.terms(), price, newLots, reserved);
+        isLinked = of.listKind() == ListKind.BRACKET || of.listKind() == ListKind.OCO;
+    }
+
     void begin(Shard newShard, int newStrategyId, OrderTerms newTerms, long price, long newLots, long reserved) {
         shard = newShard;
         strategyId = newStrategyId;
@@ -31,6 +44,8 @@ final class CheckedOrder {
         partLots = newLots;
         reservedLots = reserved;
         isOpen = false;
+        isLinked = false;
+        isExit = false;
     }
 
     Shard shard() {
@@ -64,10 +79,23 @@ final class CheckedOrder {
         return Math.max(0, lots - reservedLots);
     }
 
-    /** Whether it, with all others on its side, can only bring the position closer to nothing. */
+    boolean isOperatorClose() {
+        return isExit && ExitRules.isOperatorClose(strategyId, terms());
+    }
+
+    /** What other orders on its side have reserved. */
+    long othersLots() {
+        return shard().exposure().workingLots(side()) - reservedLots;
+    }
+
+    /** Whether it reduces its owner's position or the shard's. */
     boolean reduces() {
+        return isExit || reducesShard();
+    }
+
+    /** Whether it, with all others on its side, can only bring the position closer to nothing. */
+    boolean reducesShard() {
         final long closable = -side().sign() * shard().position().lots();
-        final long others = shard().exposure().workingLots(side()) - reservedLots;
-        return closable > 0 && lots <= closable - others;
+        return closable > 0 && lots <= closable - othersLots();
     }
 }

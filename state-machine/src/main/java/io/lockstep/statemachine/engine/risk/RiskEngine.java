@@ -29,6 +29,7 @@ public final class RiskEngine {
     private final Checks checks;
     private final VenueFilters venueFilters;
     private final BudgetChecks budgetChecks;
+    private final ExitRules exitRules;
     private final CheckedOrder order = new CheckedOrder();
 
     public RiskEngine(
@@ -42,6 +43,7 @@ public final class RiskEngine {
         this.scopes = scopes;
         this.levels = levels;
         checks = new Checks();
+        exitRules = new ExitRules(scopes, levels);
         venueFilters = new VenueFilters(levels, checks);
         budgetChecks = new BudgetChecks(clock, scopes.budget(), portfolio.useOf(scopes.budget()), checks);
         scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, orders, checks);
@@ -52,6 +54,17 @@ public final class RiskEngine {
         checks.attach(trace);
     }
 
+    public ExitRules exitRules() {
+        return exitRules;
+    }
+
+    /** The part of a checked quantity that an exit sends at once; 0 if the order is not an exit. */
+    public long exitPartLots(SyntheticOrder of, long lots) {
+        order.begin(of, of.priceTicks(), lots, of.reservedLots());
+        exitRules.classify(order);
+        return order.isExit ? order.lots : 0;
+    }
+
     /** A new order. */
     public RejectReason checkOrder(Shard shard, int strategyId, OrderTerms terms, long lots) {
         order.begin(shard, strategyId, terms, terms.priceTicks(), lots, 0);
@@ -60,14 +73,14 @@ public final class RiskEngine {
 
     /** One that waited and is now to be sent; what was counted of it when it was opened does not count against it. */
     public RejectReason checkWaiting(SyntheticOrder of) {
-        order.begin(of.shard(), of.strategyId(), of.terms(), of.priceTicks(), of.leavesLots(), 0);
+        order.begin(of, of.priceTicks(), of.leavesLots(), 0);
         order.isOpen = true;
         return checkWhole();
     }
 
     /** An order that never reached the venue, and still has its reservation: every check applies again. */
     public RejectReason checkRetry(SyntheticOrder of) {
-        order.begin(of.shard(), of.strategyId(), of.terms(), of.priceTicks(), of.leavesLots(), of.reservedLots());
+        order.begin(of, of.priceTicks(), of.leavesLots(), of.reservedLots());
         order.isOpen = true;
         return checkWhole();
     }
@@ -83,15 +96,15 @@ public final class RiskEngine {
 
     /** One more attempt of an order that is open: the instrument's rules may have changed, or what is left be too little. */
     public RejectReason checkAttempt(SyntheticOrder of, long lots) {
-        order.begin(of.shard(), of.strategyId(), of.terms(), of.priceTicks(), lots, of.reservedLots());
+        order.begin(of, of.priceTicks(), lots, of.reservedLots());
         checks.begin(order);
-        final RejectReason reason = quantity(of.shard(), of.terms(), lots, lots);
+        final RejectReason reason = partQuantity();
         return reason == RejectReason.NONE ? attempt() : reason;
     }
 
     /** An open order is to have another price and quantity. */
     public RejectReason checkReplace(SyntheticOrder of, long priceTicks, long lots) {
-        order.begin(of.shard(), of.strategyId(), of.terms(), priceTicks, lots, of.reservedLots());
+        order.begin(of, priceTicks, lots, of.reservedLots());
         checks.begin(order);
         RejectReason reason = wholeQuantity();
         if (reason == RejectReason.NONE) {
@@ -119,7 +132,7 @@ public final class RiskEngine {
         if (restLots <= 0 || !levels.has(Behaviour.SMALL_REMAINDERS)) {
             return partLots;
         }
-        order.begin(of.shard(), of.strategyId(), of.terms(), of.priceTicks(), restLots, of.reservedLots());
+        order.begin(of, of.priceTicks(), restLots, of.reservedLots());
         return venueFilters.isTooSmall(order) && VenueFilters.fitsOneOrder(order, of.leavesLots())
                 ? of.leavesLots()
                 : partLots;
@@ -157,6 +170,14 @@ public final class RiskEngine {
 
     private RejectReason wholeQuantity() {
         order.partLots = VenueFilters.firstPartLots(order.shard(), order.terms(), order.lots);
+        return partQuantity();
+    }
+
+    private RejectReason partQuantity() {
+        exitRules.classify(order);
+        if (order.isExit && order.lots == 0) {
+            return RejectReason.REDUCE_ONLY; // the venue confirms nothing to close
+        }
         return quantity(order.shard(), order.terms(), order.lots, order.partLots);
     }
 
@@ -184,8 +205,11 @@ public final class RiskEngine {
         if (reason == RejectReason.NONE) {
             reason = price();
         }
-        if (reason == RejectReason.NONE) {
+        if (reason == RejectReason.NONE && !(order.isOperatorClose() && order.valuedTicks() <= 0)) {
             reason = notional();
+        }
+        if (order.isExit) {
+            return reason;
         }
         if (reason == RejectReason.NONE && !crossesNoOwnOrder()) {
             reason = RejectReason.SELF_TRADE;
@@ -201,7 +225,8 @@ public final class RiskEngine {
     private RejectReason trading() {
         final Shard shard = order.shard();
         final TradingState state = scopes.narrowest(shard, order.strategyId);
-        if (!checks.show(Check.TRADING_STATE, state.ordinal(), 1, state != TradingState.HALTED)) {
+        if (!checks.show(
+                Check.TRADING_STATE, state.ordinal(), 1, state != TradingState.HALTED || exitRules.passesHalt(order))) {
             return RejectReason.HALTED;
         }
         if (!checks.flag(Check.GATEWAY, shard.account().isLeased())) {
@@ -233,7 +258,7 @@ public final class RiskEngine {
         final long ageNs = clock.nowNs() - book.updatedNs();
         final boolean isKnown = book.feedState() != FeedState.STALE && book.bidTicks() > 0;
         final long mostNs = shard.limit(RiskLimit.STALE_AFTER_NS);
-        if (!checks.show(Check.BOOK_AGE_NS, ageNs, mostNs, isKnown && ageNs <= mostNs)) {
+        if (!checks.show(Check.BOOK_AGE_NS, ageNs, mostNs, (isKnown && ageNs <= mostNs) || order.isOperatorClose())) {
             return RejectReason.STALE_BOOK;
         }
         if (order.terms().type().isAtMarket()) {
@@ -281,7 +306,7 @@ public final class RiskEngine {
 
     /** What only closes a derivative's position has no least value at the venue. */
     private boolean mayBeSmall(Instrument instrument) {
-        final boolean closes = order.terms().isReduceOnly() || (order.terms().isImmediate() && order.reduces());
+        final boolean closes = order.terms().isReduceOnly() || (order.terms().isImmediate() && order.reducesShard());
         return closes && !instrument.kind().isSpot() && levels.has(Behaviour.CLOSING_ORDERS);
     }
 
@@ -306,6 +331,9 @@ public final class RiskEngine {
         final long reached = Money.add(held, shard.exposure().workingLots(side) + order.additionalLots());
         if (!checks.show(Check.POSITION_SIDE, reached, 0, shard.positionSide().permits(side.sign() * reached))) {
             return RejectReason.POSITION_SIDE;
+        }
+        if (order.isExit) {
+            return RejectReason.NONE;
         }
         final long bookableLots = levels.has(Behaviour.LARGE_BALANCES)
                 ? Long.MAX_VALUE / shard.instrument().unitsPerLot()

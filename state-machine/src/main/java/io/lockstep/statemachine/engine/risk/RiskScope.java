@@ -133,4 +133,13 @@ public final class RiskScope {
         dayStartUnits = newDayStartUnits;
         peakUnits = newPeakUnits;
     }
+
+    /** Whether it is halted by a kill or after a loss of records. Every other halt lets exits work. */
+    public boolean suspendsExits() {
+        return state == TradingState.HALTED
+                && (cause == null
+                        || cause == StateCause.COMMAND
+                        || cause == StateCause.LOG_LOSS
+                        || cause == StateCause.SEND_JOURNAL_LOSS);
+    }
 }

@@ -35,7 +35,7 @@ public final class Supervision {
         scope.setCause(isRecorded ? cause : null);
         out.tradingStateChanged(scope, cause);
         if (state == TradingState.HALTED) {
-            desk.cancelAll(scope);
+            desk.halt(scope);
         }
     }
 

@@ -5,7 +5,7 @@ public enum TradingState {
     ACTIVE,
     /** Only what makes a position smaller, and never through zero. */
     REDUCING,
-    /** Nothing but cancelling; working orders were cancelled when it began. */
+    /** No new risk: entries are cancelled. See {@link RiskScope#suspendsExits} for exits. */
     HALTED;
 
     /** Whether it permits less than another. */

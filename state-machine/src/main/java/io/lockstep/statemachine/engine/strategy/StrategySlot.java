@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.strategy;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
@@ -111,5 +112,16 @@ public final class StrategySlot {
     /** Whether it is told what happens, and its proposals are heard. */
     boolean isActive() {
         return state == StrategyState.RUNNING || state == StrategyState.EXITING;
+    }
+
+    /** Closes the positions of a stopped or faulted portfolio without running its code. Returns whether the action does that. */
+    boolean exitWhileStopped(StrategyAction action) {
+        final StrategyPortfolio held = portfolio();
+        final boolean isExit = action == StrategyAction.FORCE_EXIT || action == StrategyAction.GRACEFUL_EXIT;
+        if (held == null || !isExit || isActive() || !context().has(Behaviour.PROTECTED_POSITIONS)) {
+            return false;
+        }
+        held.closeAll();
+        return true;
     }
 }

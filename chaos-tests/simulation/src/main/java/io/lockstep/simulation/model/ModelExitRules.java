@@ -1,0 +1,107 @@
+package io.lockstep.simulation.model;
+
+import static io.lockstep.simulation.model.Amounts.whole;
+
+import io.lockstep.simulation.model.ModelLedger.LedgerKey;
+import io.lockstep.simulation.model.ModelRisk.Wish;
+import io.lockstep.statemachine.engine.order.Algorithm;
+import io.lockstep.statemachine.engine.order.ListKind;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.TimeInForce;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.risk.TradingState;
+import java.math.BigInteger;
+
+/** What the risk checks grant an order that closes a position. */
+final class ModelExitRules {
+    private final ModelWorld world;
+
+    ModelExitRules(ModelWorld world) {
+        this.world = world;
+    }
+
+    static boolean isUrgent(Input.Leg leg) {
+        return leg.algorithm() == Algorithm.NONE && leg.type() != OrderType.LIMIT;
+    }
+
+    static boolean isClose(int strategy, Input.Leg leg) {
+        return strategy == ModelWorld.OPERATORS
+                && leg.reduceOnly()
+                && leg.type() == OrderType.MARKET
+                && leg.timeInForce() == TimeInForce.IOC;
+    }
+
+    static long step(ModelShard shard) {
+        return Math.max(shard.instrument.rules.quantityStepLots(), shard.instrument.filters.marketStep());
+    }
+
+    long held(ModelShard shard, Side side) {
+        return world.positionLots(shard).longValueExact() * -side.sign();
+    }
+
+    boolean isKilled(ModelShard shard, int strategy) {
+        return world.scopesOf(shard, strategy).stream().anyMatch(scope -> scope.isKilled);
+    }
+
+    /** Whether it, with all others of its side, only makes the position smaller. */
+    boolean reduces(Wish wish) {
+        final long held = held(wish.shard(), wish.side());
+        return held > 0 && whole(wish.lots()).add(others(wish)).compareTo(whole(held)) <= 0;
+    }
+
+    private BigInteger others(Wish wish) {
+        return whole(world.working(wish.shard(), wish.side()) - wish.reserved());
+    }
+
+    boolean isExit(Wish wish) {
+        return isUrgent(wish.leg()) && wish.lots() > 0 && reduces(wish);
+    }
+
+    boolean isForced(Wish wish) {
+        return isExit(wish) && isClose(wish.strategy(), wish.leg());
+    }
+
+    boolean passesHalt(Wish wish) {
+        final ModelOrder self = wish.self();
+        final boolean isTarget = self != null
+                && (self.list == ListKind.OCO || self.list == ListKind.BRACKET)
+                && reduces(wish)
+                && wish.lots() <= confirmed(wish);
+        return isKilled(wish.shard(), wish.strategy()) ? isForced(wish) : isExit(wish) || isTarget;
+    }
+
+    private long confirmed(Wish wish) {
+        final ModelShard shard = wish.shard();
+        final LedgerKey key = shard.instrument.isSpot()
+                ? ModelReconciliation.wallet(shard.account.id, shard.instrument.quantityAsset())
+                : ModelReconciliation.contracts(shard);
+        final BigInteger difference = world.differences.of(key);
+        if (world.narrowest(shard, wish.strategy()) != TradingState.HALTED
+                || difference.signum() != wish.side().sign()) {
+            return Long.MAX_VALUE;
+        }
+        return ModelLedger.clamp(world.ledger.balance(key))
+                .add(difference)
+                .multiply(whole(-wish.side().sign()))
+                .divide(shard.instrument.units(BigInteger.ONE))
+                .subtract(others(wish))
+                .max(BigInteger.ZERO)
+                .longValueExact();
+    }
+
+    /** The largest of the fewest equal parts that the limits allow. */
+    Wish part(Wish exit) {
+        final ModelShard shard = exit.shard();
+        final long step = step(shard);
+        long lots = Math.min(exit.lots(), confirmed(exit) - confirmed(exit) % step);
+        long max = Math.min(shard.scope.limit(RiskLimit.MAX_ORDER_LOTS), shard.instrument.rules.maxQuantityLots());
+        if (shard.instrument.filters.marketMax() > 0) {
+            max = Math.min(max, shard.instrument.filters.marketMax());
+        }
+        if (max >= step && lots > max && lots % step == 0) {
+            lots = step * Math.ceilDiv(lots / step, Math.ceilDiv(lots, max - max % step));
+        }
+        return new Wish(shard, exit.strategy(), exit.leg(), exit.price(), lots, exit.reserved(), exit.self());
+    }
+}

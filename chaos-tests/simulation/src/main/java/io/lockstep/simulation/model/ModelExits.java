@@ -1,0 +1,244 @@
+package io.lockstep.simulation.model;
+
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.order.Algorithm;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.TimeInForce;
+import io.lockstep.statemachine.engine.risk.TradingState;
+import java.math.BigInteger;
+import java.util.List;
+
+/** Stops, targets and closes: they last as long as their position, and other orders give way to them. */
+final class ModelExits {
+    final ModelExitRules rules;
+    private final ModelWorld world;
+    private final ModelWorker worker;
+
+    ModelExits(ModelWorld world, ModelWorker worker) {
+        this.world = world;
+        this.worker = worker;
+        rules = new ModelExitRules(world);
+    }
+
+    private long held(ModelOrder order) {
+        final long held = rules.held(order.shard, order.leg.side());
+        return held - held % ModelExitRules.step(order.shard);
+    }
+
+    private static boolean couldExit(ModelOrder order) {
+        final boolean isUrgent = ModelExitRules.isUrgent(order.leg);
+        return !order.held
+                && order.leg.algorithm() == Algorithm.NONE
+                && switch (order.list) {
+                    case SINGLE -> isUrgent;
+                    case OCO -> true;
+                    case OTO -> isUrgent && order.parent != null;
+                    case BRACKET -> order.parent != null;
+                };
+    }
+
+    private boolean isExit(ModelOrder order) {
+        final boolean sellsCoins = ModelOrder.waitsForPrice(order.leg.type())
+                && order.shard.instrument.isSpot()
+                && order.leg.side() == Side.SELL;
+        return couldExit(order)
+                && held(order) > 0
+                && (order.leg.reduceOnly() || sellsCoins || order.leaves() <= held(order));
+    }
+
+    boolean persists(ModelOrder order) {
+        return isExit(order)
+                && (order.leg.type() == OrderType.MARKET
+                        ? order.displaces || ModelBrackets.isExit(order)
+                        : order.leg.type() != OrderType.LIMIT);
+    }
+
+    boolean isResent(ModelOrder order) {
+        return persists(order) && (order.isAtMarket() || order.attemptState == OrderState.REJECTED);
+    }
+
+    void fit(ModelOrder exit) {
+        if (exit.leg.reduceOnly() || world.narrowest(exit.shard, exit.strategy) == TradingState.HALTED) {
+            exit.quantity -= Math.max(0, exit.leaves() - held(exit));
+        }
+    }
+
+    boolean outlasts(ModelOrder order, RejectReason reason) {
+        if (order.leg.type() == OrderType.LIMIT) {
+            return reason == RejectReason.HALTED && isExit(order);
+        }
+        return persists(order)
+                && switch (reason) {
+                    case QUANTITY_STEP, QUANTITY_BELOW_MINIMUM, PRICE_STEP, ATTEMPTS_EXHAUSTED -> false;
+                    case NOTIONAL_BELOW_MINIMUM -> order.fills.isEmpty();
+                    default -> true;
+                };
+    }
+
+    void halt(ModelScope scope) {
+        final List<ModelOrder> within = world.open.values().stream()
+                .filter(order -> world.isWithin(order, scope))
+                .toList();
+        within.stream().filter(order -> order.held).forEach(order -> halt(order, scope.isKilled));
+        within.stream().filter(order -> !order.hasEnded()).forEach(order -> halt(order, scope.isKilled));
+    }
+
+    private void halt(ModelOrder order, boolean isKill) {
+        final boolean stays = order.aim != ModelOrder.Aim.END
+                && (order.held ? order.leg.reduceOnly() : isExit(order))
+                && (!isKill || order.leg.type() != OrderType.MARKET || ModelBrackets.isExit(order));
+        final boolean isLost = order.id <= world.lostOrderIds;
+        if (stays && isLost && !order.held && ModelOrder.waitsForPrice(order.leg.type())) {
+            final ModelOrder stop =
+                    new ModelOrder(world.newOrderId(), order.shard, order.strategy, order.leg.withReduceOnly());
+            stop.price = order.price;
+            stop.quantity = order.leaves();
+            stop.trigger = order.trigger;
+            stop.best = order.best;
+            world.open.put(stop.id, stop);
+            worker.begin(stop, false);
+        }
+        if (!stays || isLost) {
+            worker.end(order, RejectReason.NONE);
+        } else if (isKill) {
+            withdraw(order);
+        }
+    }
+
+    private void withdraw(ModelOrder order) {
+        if (order.isLive() && rests(order)) {
+            worker.change(order, order.aim == ModelOrder.Aim.CHANGE ? order.aimPrice : order.price, order.wanted());
+        }
+    }
+
+    private static boolean rests(ModelOrder order) {
+        return !order.isAtMarket()
+                && order.leg.timeInForce() != TimeInForce.IOC
+                && order.leg.timeInForce() != TimeInForce.FOK;
+    }
+
+    private List<ModelOrder> open(ModelShard shard, Side side) {
+        return world.open.values().stream()
+                .filter(order -> order.shard == shard && order.leg.side() == side)
+                .toList();
+    }
+
+    void traded(ModelShard shard, BigInteger lotsBefore) {
+        final Side side = lotsBefore.signum() > 0 ? Side.SELL : Side.BUY;
+        final long closed = lotsBefore.abs().longValueExact();
+        if (closed < ModelExitRules.step(shard) || rules.held(shard, side) >= ModelExitRules.step(shard)) {
+            return;
+        }
+        for (ModelOrder order : open(shard, side)) {
+            final boolean wasForIt = order.leg.type() == OrderType.MARKET
+                    ? order.waits && order.leg.reduceOnly()
+                    : order.leg.reduceOnly() || order.leaves() <= closed;
+            if (wasForIt && couldExit(order) && !order.hasEnded() && order.aim != ModelOrder.Aim.END) {
+                worker.end(order, ModelBrackets.isExit(order) ? RejectReason.LIST_ENDED : RejectReason.REDUCE_ONLY);
+                if (order.parent != null) {
+                    worker.end(order.parent, RejectReason.LIST_ENDED);
+                }
+            }
+        }
+    }
+
+    /** Whether a new order that was rejected is a close for which others now make room. */
+    boolean admits(ModelShard shard, int strategy, Input.Leg leg, RejectReason reason) {
+        return leg.type() == OrderType.MARKET
+                && leg.reduceOnly()
+                && switch (reason) {
+                    case REDUCE_ONLY,
+                            HALTED,
+                            REDUCING,
+                            SHARD_IN_DOUBT,
+                            SELF_TRADE,
+                            ORDER_RATE,
+                            POSITION_SIDE,
+                            PRICES_NOT_LIVE,
+                            QUANTITY_ABOVE_MAXIMUM,
+                            NOTIONAL_ABOVE_MAXIMUM -> true;
+                    case STALE_BOOK -> ModelExitRules.isClose(strategy, leg);
+                    default -> false;
+                }
+                && displace(shard, strategy, leg, leg.quantity());
+    }
+
+    boolean displace(ModelShard shard, int strategy, Input.Leg leg, long lots) {
+        final long held = rules.held(shard, leg.side());
+        if (!ModelExitRules.isUrgent(leg)
+                || !shard.account.isLeased()
+                || lots > held
+                || (rules.isKilled(shard, strategy) && !ModelExitRules.isClose(strategy, leg))) {
+            return false;
+        }
+        final List<ModelOrder> resting = open(shard, leg.side()).stream()
+                .filter(order -> order.reserved() > 0 && (rests(order) || order.leg.algorithm() == Algorithm.TWAP))
+                .toList();
+        final long free = held - lots - world.working(shard, leg.side());
+        final long room =
+                free + resting.stream().mapToLong(ModelOrder::reserved).sum();
+        if (free >= 0 || room < 0) {
+            return false;
+        }
+        for (ModelOrder order : resting) {
+            final long excess = resting.stream().mapToLong(ModelExits::kept).sum() - room;
+            if (excess > 0 && kept(order) > 0) {
+                final long left = Math.max(0, kept(order) - excess);
+                worker.resize(order, order.filled() + left - left % shard.instrument.rules.quantityStepLots());
+            }
+        }
+        return true;
+    }
+
+    private static long kept(ModelOrder order) {
+        return order.aim == ModelOrder.Aim.END ? 0 : Math.max(0, order.wantedLeft());
+    }
+
+    boolean awaitsRoom(ModelShard shard, Side side) {
+        return world.open.values().stream().anyMatch(order -> order.shard == shard && order.leg.reduceOnly())
+                && open(shard, side).stream()
+                        .anyMatch(order -> order.waits && order.reason == RejectReason.REDUCE_ONLY && persists(order));
+    }
+
+    /** Returns the quantity of the next attempt. Our orders that an exit would trade with leave the book. */
+    long prepare(ModelOrder order, long lots) {
+        final ModelRisk.Wish wish =
+                new ModelRisk.Wish(order.shard, order.strategy, order.leg, order.price, lots, order.reserved(), order);
+        if (!rules.isExit(wish)) {
+            return lots;
+        }
+        final long part = rules.part(wish).lots();
+        for (ModelOrder other : world.open.values()) {
+            if (other.aim != ModelOrder.Aim.END && wish.hits(other)) {
+                if (isExit(other)) {
+                    withdraw(other);
+                } else {
+                    worker.end(other, RejectReason.SELF_TRADE);
+                }
+            }
+        }
+        return part;
+    }
+
+    /** The position has changed: reduce-only orders may ask for no more than there is to close, the oldest first. */
+    void trimReduceOnly(ModelShard shard) {
+        final BigInteger position = world.positionLots(shard);
+        BigInteger left = position.abs();
+        final int closing = -position.signum();
+        for (ModelOrder order : List.copyOf(world.open.values())) {
+            if (order.shard != shard || !order.leg.reduceOnly() || order.reserved() <= 0 || order.hasEnded()) {
+                continue;
+            }
+            if (order.leg.side().sign() != closing || left.signum() == 0) {
+                worker.end(order, RejectReason.REDUCE_ONLY);
+            } else if (BigInteger.valueOf(order.wantedLeft()).compareTo(left) > 0 && order.aim != ModelOrder.Aim.END) {
+                final long price = order.aim == ModelOrder.Aim.CHANGE ? order.aimPrice : order.price;
+                worker.change(order, price, Math.addExact(order.filled(), left.longValueExact()));
+            }
+            final long takes = order.hasEnded() ? 0 : Math.max(0, order.leaves());
+            left = left.subtract(BigInteger.valueOf(takes).min(left));
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.lockstep.statemachine.engine.order;
+
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Book;
+
+/** Moves resting orders out of the way of an exit: those that reserve its position, and those that it would trade with. */
+final class Displacement {
+    private final SyntheticOrders orders;
+    private final OrderWorker worker;
+    private final PositionExits exits;
+
+    Displacement(SyntheticOrders orders, OrderWorker worker, PositionExits exits) {
+        this.orders = orders;
+        this.worker = worker;
+        this.exits = exits;
+    }
+
+    /** Shrinks or cancels the oldest resting orders until a quantity fits into the position. Returns whether any is in the way. */
+    boolean makeRoom(Shard shard, Side side, long lots) {
+        long missing =
+                lots + shard.exposure().workingLots(side) - shard.owners().closableLots(shard, side);
+        if (missing <= 0) {
+            return false;
+        }
+        long restingLots = 0;
+        long leavingLots = 0;
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            if (order.shard() == shard && rests(order, side)) {
+                restingLots += order.reservedLots;
+                leavingLots += order.reservedLots - keptLots(order);
+            }
+        }
+        if (missing > restingLots) {
+            return false; // other orders are already closing it
+        }
+        missing -= leavingLots;
+        final long step = shard.instrument().quantityStepLots();
+        SyntheticOrder order = orders.firstOpen();
+        while (order != null && missing > 0) {
+            final boolean yields = order.shard() == shard && rests(order, side) && keptLots(order) > 0;
+            if (yields) {
+                final long kept = Math.max(0, keptLots(order) - missing) / step * step;
+                missing -= keptLots(order) - kept;
+                worker.resize(order, order.filledLots + kept);
+            }
+            order = yields ? orders.firstOpen() : orders.after(order);
+        }
+        return true;
+    }
+
+    private static boolean rests(SyntheticOrder order, Side side) {
+        return order.terms.side == side
+                && order.reservedLots > 0
+                && (!order.terms.isImmediate() || order.terms.algorithm == Algorithm.TWAP);
+    }
+
+    private static long keptLots(SyntheticOrder order) {
+        return order.goal == SyntheticOrder.Goal.CANCEL ? 0 : Math.max(0, order.wantedLots() - order.filledLots);
+    }
+
+    /** Whether a new limit order would take the room that an exit is waiting for. */
+    boolean isReserved(Shard shard, OrderTerms terms) {
+        if (terms.type != OrderType.LIMIT
+                || (shard.reduceOnlyOrders() == 0 && shard.owners().end() == 0)) {
+            return false;
+        }
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            if (order.reason == RejectReason.REDUCE_ONLY
+                    && order.shard() == shard
+                    && order.terms.side == terms.side
+                    && order.isReady()
+                    && exits.isPersistent(order)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The exit does not wait for these cancellations: the venue's self-trade prevention covers the race. */
+    void cancelCrossing(SyntheticOrder exit) {
+        final Book book = exit.shard().book();
+        final Side side = exit.terms.side;
+        if (exit.terms.postOnly || book.ownQuotes().bestTicks(side.opposite()) <= 0) {
+            return;
+        }
+        final long ticks =
+                exit.terms.type.isAtMarket() ? TriggerList.price(book, TriggerBy.QUOTE, side) : exit.terms.priceTicks;
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            final boolean crosses = order.shard().book() == book
+                    && order.terms.side != side
+                    && !order.terms.type.isAtMarket()
+                    && !order.attempt.state.isFinal()
+                    && order.goal != SyntheticOrder.Goal.CANCEL
+                    && side.sign() * (ticks - order.attempt.priceTicks) >= 0;
+            if (crosses && exits.isExit(order)) {
+                exits.withdraw(order);
+            } else if (crosses) {
+                worker.cancel(order, RejectReason.SELF_TRADE);
+            }
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package io.lockstep.statemachine.engine.order;
+
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.risk.ExitRules;
+import io.lockstep.statemachine.engine.risk.RiskEngine;
+import io.lockstep.statemachine.engine.risk.RiskScope;
+
+/**
+ * The life of every exit, whether an operator, a bracket, an OCO, a strategy or a bot placed it: its size, its retries, halts, and its
+ * end. Below {@link Behaviour#PROTECTED_POSITIONS} no order is an exit in this sense.
+ */
+final class PositionExits {
+    private final SyntheticOrders orders;
+    private final OrderWorker worker;
+    private final RiskEngine risk;
+    private final Levels levels;
+
+    PositionExits(SyntheticOrders orders, OrderWorker worker, RiskEngine risk, Levels levels) {
+        this.orders = orders;
+        this.worker = worker;
+        this.risk = risk;
+        this.levels = levels;
+    }
+
+    /** Whether an order is a stop, a target or a close of a position that its owner holds. */
+    boolean isExit(SyntheticOrder order) {
+        if (!hasExitTerms(order) || !levels.has(Behaviour.PROTECTED_POSITIONS)) {
+            return false;
+        }
+        final long lots = closableLots(order);
+        final boolean isSpotStop = order.terms.type.isTriggered()
+                && order.terms.side == Side.SELL
+                && order.shard().instrument().kind().isSpot();
+        return lots > 0
+                && (order.terms.reduceOnly
+                        || isSpotStop
+                        || order.leavesLots() <= lots
+                        || order.shard().owners().isExit(order));
+    }
+
+    private static boolean hasExitTerms(SyntheticOrder order) {
+        final boolean isEntry = order.listKind != ListKind.SINGLE
+                && order.listKind != ListKind.OCO
+                && order.parentId == SyntheticOrder.NONE;
+        return !order.held
+                && !isEntry
+                && order.terms.algorithm == Algorithm.NONE
+                && (order.terms.type != OrderType.LIMIT
+                        || order.listKind == ListKind.BRACKET
+                        || order.listKind == ListKind.OCO);
+    }
+
+    /** Whether it is an exit that is retried until its position is closed. The sender of a plain market order decides that itself. */
+    boolean isPersistent(SyntheticOrder order) {
+        return (order.terms.type.isTriggered()
+                        || ClosingOrders.isClosing(order)
+                        || (order.terms.type == OrderType.MARKET && Brackets.isExit(order)))
+                && isExit(order);
+    }
+
+    private static long closableLots(SyntheticOrder order) {
+        final Shard shard = order.shard();
+        final long step = ExitRules.stepLots(shard);
+        final long sharedLots = -order.terms.side.sign() * shard.owners().sharedLots(shard);
+        final long lots = Brackets.isExit(order) && sharedLots >= step
+                ? sharedLots
+                : shard.owners().closableLots(shard, order.strategyId, order.terms.side);
+        return lots / step * step;
+    }
+
+    /** Whether an urgent order is within its owner's position, and neither a kill nor a missing gateway holds it back. */
+    boolean isSendable(Shard shard, int strategyId, OrderTerms terms, long lots) {
+        return levels.has(Behaviour.PROTECTED_POSITIONS)
+                && ExitRules.isUrgent(terms)
+                && shard.account().isLeased()
+                && lots <= shard.owners().closableLots(shard, strategyId, terms.side)
+                && (ExitRules.isOperatorClose(strategyId, terms)
+                        || !risk.exitRules().areSuspended(shard, strategyId));
+    }
+
+    /** Caps an exit at its position. Outside a halt, a spot stop that is not reduce-only may also sell other coins of the wallet. */
+    void fit(SyntheticOrder exit) {
+        if (exit.terms.reduceOnly || risk.isHalted(exit.shard(), exit.strategyId)) {
+            exit.terms.quantityLots = exit.filledLots + Math.min(exit.leavesLots(), closableLots(exit));
+        }
+    }
+
+    /** Whether an order waits for a failed risk check to pass. A remainder that is too small to trade does not. */
+    boolean outlasts(SyntheticOrder order, RejectReason reason) {
+        return switch (reason) {
+            case ATTEMPTS_EXHAUSTED, QUANTITY_STEP, QUANTITY_BELOW_MINIMUM, PRICE_STEP -> false;
+            case NOTIONAL_BELOW_MINIMUM -> order.filledLots == 0 && isPersistent(order);
+            case HALTED -> isPersistent(order) || (order.terms.type == OrderType.LIMIT && isExit(order));
+            default -> isPersistent(order);
+        };
+    }
+
+    /** Whether an order is sent again after an attempt that left a part unfilled. */
+    boolean isResent(SyntheticOrder order) {
+        return (order.terms.type.isAtMarket() || order.attempt.state == OrderState.REJECTED) && isPersistent(order);
+    }
+
+    /** Cancels the entries of a halted scope; first those that the end of another order would release. */
+    void onHalt(RiskScope scope) {
+        final long firstNewId = orders.nextOrderId();
+        for (int pass = 0; pass < 2; pass++) {
+            SyntheticOrder order = orders.firstOpen();
+            while (order != null) {
+                final SyntheticOrder next = orders.after(order);
+                if (order.orderId < firstNewId && OrderDesk.isWithin(order, scope) && (order.held || pass > 0)) {
+                    onHalt(order, scope.suspendsExits());
+                }
+                order = next != null && next.isEnded() ? orders.firstOpen() : next;
+            }
+        }
+    }
+
+    private void onHalt(SyntheticOrder order, boolean suspends) {
+        final boolean awaitsEntry = order.held && order.terms.reduceOnly && order.parentId != SyntheticOrder.NONE;
+        final boolean isClose = order.terms.type == OrderType.MARKET && !Brackets.isExit(order);
+        if (order.goal == SyntheticOrder.Goal.CANCEL || !(awaitsEntry || isExit(order)) || (suspends && isClose)) {
+            worker.cancel(order, RejectReason.NONE);
+        } else if (order.orderId < orders.firstSafeId()) {
+            reissue(order);
+        } else if (suspends) {
+            withdraw(order);
+        }
+    }
+
+    /** Takes an exit off the venue's book. It is sent again as soon as the risk checks allow. */
+    void withdraw(SyntheticOrder exit) {
+        if (!exit.attempt.state.isFinal() && !exit.terms.isImmediate()) {
+            worker.replace(exit, exit.wantedTicks(), exit.wantedLots());
+        }
+    }
+
+    /** Lost records may have used the order's next client order id, so a stop continues under a new id. Portfolios place theirs again. */
+    private void reissue(SyntheticOrder old) {
+        if (old.terms.type.isTriggered() && !old.held && !old.shard().owners().isExit(old) && orders.hasRoom(1)) {
+            final SyntheticOrder stop = orders.add(orders.newOrderId());
+            stop.begin(old.shard(), old.strategyId, old.terms);
+            stop.terms.quantityLots = old.leavesLots();
+            stop.terms.reduceOnly = true;
+            stop.extremeTicks = old.extremeTicks;
+            worker.begin(stop, false);
+        }
+        worker.cancel(old, RejectReason.NONE);
+    }
+
+    /** Ends the exits of a position that a trade has closed or reversed. A portfolio ends its own, together with their levels. */
+    void onTrade(Shard shard, long netBefore, long sharedBefore) {
+        if (!levels.has(Behaviour.PROTECTED_POSITIONS) || shard.scope().openOrders() == 0) {
+            return;
+        }
+        final Side side = shard.position().lots() < netBefore ? Side.SELL : Side.BUY;
+        final long step = ExitRules.stepLots(shard);
+        final boolean isFlat = shard.owners().closableLots(shard, SyntheticOrder.NO_STRATEGY, side) < step;
+        final long closedLots = Math.max(-side.sign() * sharedBefore, isFlat ? -side.sign() * netBefore : 0);
+        if (closedLots < step || -side.sign() * shard.owners().sharedLots(shard) >= step) {
+            return;
+        }
+        SyntheticOrder order = orders.firstOpen();
+        while (order != null) {
+            final boolean ends = order.shard() == shard
+                    && order.terms.side == side
+                    && order.goal != SyntheticOrder.Goal.CANCEL
+                    && endsWith(order, closedLots, isFlat);
+            if (ends) {
+                end(order);
+            }
+            order = ends ? orders.firstOpen() : orders.after(order);
+        }
+    }
+
+    private static boolean endsWith(SyntheticOrder order, long closedLots, boolean isFlat) {
+        return hasExitTerms(order)
+                && order.shard().owners().find(order.strategyId) == null
+                && (order.terms.type != OrderType.MARKET || order.isReady())
+                && (Brackets.isExit(order)
+                        || (order.terms.reduceOnly && isFlat)
+                        || (order.leavesLots() <= closedLots && order.terms.type != OrderType.MARKET));
+    }
+
+    /** The rest of a bracket's entry ends too, because it would have no exit. */
+    private void end(SyntheticOrder exit) {
+        final long entryId = exit.parentId;
+        worker.cancel(exit, Brackets.isExit(exit) ? RejectReason.LIST_ENDED : RejectReason.REDUCE_ONLY);
+        final SyntheticOrder entry = orders.findOpen(entryId);
+        if (entry != null) {
+            worker.cancel(entry, RejectReason.LIST_ENDED);
+        }
+    }
+}
