@@ -245,6 +245,8 @@ public final class AlertLog implements OutputSink {
             return thrown.getClass().getName();
         }
         final StackTraceElement[] stack = thrown.getStackTrace();
-        return (thrown + (stack.length == 0 ? "" : " at " + stack[0])).replaceAll("\\p{Cntrl}", " ");
+        final String location = strategy.faultLocation();
+        return (thrown + (stack.length == 0 || !location.isEmpty() ? location : " at " + stack[0]))
+                .replaceAll("\\p{Cntrl}", " ");
     }
 }

@@ -36,6 +36,21 @@ final class EndlessStrategyTest {
         Object[] all = null; while (true) { all = new Object[] {all}; }                          | loop
         long[] all = new long[(int) n + 2_000_000_000];                                          | loop
         int[][] all = new int[100_000][100_000];                                                 | loop
+        double[][] all = new double[9_000][9_000];                                               | loop
+        double[][][] all = new double[1_000][1_000][1_000];                                      | loop
+        long[] all = new long[90_000_000];                                                       | loop
+        long[] all = new long[1_000_000]; while (true) { all = all.clone(); }                    | loop
+        String text = ""; while (true) { text += n + " "; }                                      | loop
+        String text = "a"; while (true) { text = text.concat(text); }                            | loop
+        var text = new StringBuilder("a"); while (true) { text.append(text); }                   | loop
+        work(new StringBuilder(2_000_000_000).length());                                         | loop
+        work("ab".repeat(1_000_000_000).length());                                               | loop
+        String text = "a".repeat(1_000_000); while (text.indexOf("b") < 0) { n++; }              | loop
+        var x = new java.math.BigDecimal("1.01"); while (true) { x = x.multiply(x); }            | loop
+        work(java.math.BigInteger.TEN.pow(100_000_000).signum());                                | loop
+        long m = n; try { while (m > 0) { work(m); } } finally { work(n); }                      | loop
+        try { long[] all = new long[90_000_000]; } catch (RuntimeException e) { n++; }           | loop
+        try { work(deeper(n)); } catch (RuntimeException e) { n++; }                             | deep
         work(deeper(n));                                                                         | deep
         work(new Node(n).n);                                                                     | deep
         java.util.function.LongUnaryOperator again = this::deeper; work(again.applyAsLong(n));   | deep
@@ -57,7 +72,10 @@ final class EndlessStrategyTest {
             long sum = 0;
             for (int i = 0; i < 1_000_000; i++) { sum += i % 2 == 0 ? work(i) : -1; }
             for (int i = 0; i < 1_000; i++) { try { fail(i); } catch (ArithmeticException e) { sum++; } }
-            long[][] table = new long[3][4];
+            var text = new StringBuilder();
+                for (int i = 0; i < 100_000; i++) { text.append(i % 10 + ",").substring(i, i + 1); }
+                sum += text.toString().length() - new java.math.BigDecimal("10").pow(5).longValue() * 2;
+                long[][] table = new long[3][4];
             table[2][3] = sum + depth(400);
             if (count.get() == 0) { count.set(context.buy(table[2][3] - 249_999_000_400L).market().orderId()); }
             """);
@@ -73,7 +91,7 @@ final class EndlessStrategyTest {
             package demo;
             import io.lockstep.statemachine.engine.Shard;
             import io.lockstep.statemachine.engine.strategy.*;
-            public final class Endless implements Strategy {
+            @FloatingPoint public final class Endless implements Strategy {
                 private final StrategyContext context;
                 private final Variable count;
                 public Endless(StrategyContext context) { this.context = context; count = context.variable(0); }

@@ -171,6 +171,10 @@ public enum Behaviour {
             7,
             "With the limit BUDGET_LIFETIME_NS, new risk needs an unexpired budget from the firm's risk service, and must fit into it.",
             "Limits across several cells must hold without a service on the order's path."),
+    METERED_SIZES(
+            8,
+            "A jar strategy faults if one callback allocates more than 64 MB. Library calls cost steps by their size, and an exhausted budget cannot be caught.",
+            "A large array or a growing text stopped every member."),
     PROTECTED_POSITIONS(
             8,
             "Exits work in automatic halts, return after a kill, and end with their position. A stop or close is exempt from limits, is split, or displaces other orders.",

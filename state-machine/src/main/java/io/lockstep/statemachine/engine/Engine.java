@@ -179,6 +179,7 @@ public final class Engine implements Inputs {
 
     @Override
     public void onTime(long timeNs) {
+        levels.endRestore();
         clock.advance(timeNs);
         outbox.cause(0);
         while (strategies.agenda().nextDueNs() <= clock.nowNs()) {

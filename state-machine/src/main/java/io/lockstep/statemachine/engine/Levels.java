@@ -19,6 +19,7 @@ public final class Levels {
 
     private final int[] known = new int[MEMBERS];
     private int current = FIRST;
+    private boolean isRestoring;
 
     public int current() {
         return current;
@@ -87,10 +88,20 @@ public final class Levels {
 
     /** For snapshots: what a snapshot without a level holds is of the first. */
     public void restore(int level) {
+        isRestoring = true;
         for (int id = 0; id < MEMBERS; id++) {
             known[id] = UNHEARD;
         }
         begin(level);
+    }
+
+    /** True from {@link #restore} until the next input. */
+    public boolean isRestoring() {
+        return isRestoring;
+    }
+
+    void endRestore() {
+        isRestoring = false;
     }
 
     /** For snapshots. */

@@ -42,6 +42,11 @@ final class JarClasses extends ClassLoader {
         steps = new StepCounting(this::open, classes::containsKey);
     }
 
+    /** Another loader of the same classes, with its own static fields. */
+    JarClasses fresh() {
+        return new JarClasses(classes);
+    }
+
     /** A class of the jar or of what it uses, to be looked at. */
     private @Nullable InputStream open(ClassDesc type) {
         final String name =

@@ -73,6 +73,10 @@ public final class StrategyFolder implements StrategyFactory {
             found = kinds().stream()
                     .filter(known -> known.id().equals(kind))
                     .findFirst()
+                    .or(() -> read.keySet().stream()
+                            .flatMap(file -> StrategyJar.namedByLog(file, kind).stream())
+                            .filter(known -> known.id().equals(kind))
+                            .findFirst())
                     .orElseThrow(
                             () -> new MissingStrategyError(
                                     "the log has the strategy " + kind + ", but no jar in " + where
@@ -92,7 +96,7 @@ public final class StrategyFolder implements StrategyFactory {
         final Path part = DurableFiles.createDirectories(folder).resolve("upload-" + UUID.randomUUID() + ".part");
         try {
             Files.write(part, content, StandardOpenOption.CREATE_NEW);
-            final List<StrategyKind> kinds = StrategyJar.read(part).kinds();
+            final List<StrategyKind> kinds = StrategyJar.admit(part).kinds();
             final Path file = folder.resolve(kinds.getFirst().id() + JAR);
             if (!wanted.matches(file.getFileName())) {
                 throw new IOException(file.getFileName() + " does not match the setting strategies = " + where

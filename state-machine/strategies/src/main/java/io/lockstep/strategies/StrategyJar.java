@@ -3,7 +3,10 @@ package io.lockstep.strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.strategies.check.Finding;
+import io.lockstep.strategies.check.HiddenState;
 import io.lockstep.strategies.check.JarCheck;
+import io.lockstep.strategies.check.Linkage;
+import io.lockstep.strategies.steps.Steps;
 import io.lockstep.strategyapi.PortfolioStrategy;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
@@ -21,12 +24,44 @@ public record StrategyJar(Path file, String version, List<StrategyKind> kinds) {
     public static StrategyJar read(Path file) {
         final JarClasses classes = JarClasses.read(file);
         check(file, classes);
-        return of(file, classes);
+        Steps.beginLoading(true);
+        final StrategyJar jar = of(file, classes);
+        final List<Finding> unresolved = Linkage.findings(classes.classes(), classes);
+        if (!unresolved.isEmpty()) {
+            throw new StrategyJarException(file, "its classes do not match", unresolved);
+        }
+        return jar;
+    }
+
+    /** Like {@link #read}, with the stricter rules for a jar that is being built or deployed. */
+    public static StrategyJar admit(Path file) {
+        final StrategyJar jar = read(file);
+        requireDeterministic(file, HiddenState.findings(JarClasses.read(file).classes()));
+        return jar;
     }
 
     /** One that traded: what is demanded of new jars since then does not matter to it. */
     static StrategyJar kept(Path file) {
-        return of(file, JarClasses.read(file));
+        return unchecked(file, JarClasses.read(file));
+    }
+
+    static StrategyJar unchecked(Path file, JarClasses classes) {
+        Steps.beginLoading(false);
+        return of(file, classes);
+    }
+
+    /** The strategies of a jar that fails {@link #read}, if the log names its version: an older build accepted it. */
+    static List<StrategyKind> namedByLog(Path file, String kind) {
+        try {
+            final JarClasses classes = JarClasses.read(file);
+            if (!kind.endsWith(classes.version())) {
+                return List.of();
+            }
+            check(file, classes);
+            return unchecked(file, classes).kinds();
+        } catch (StrategyJarException _) {
+            return List.of(); // the folder has reported why
+        }
     }
 
     private static StrategyJar of(Path file, JarClasses classes) {
@@ -56,8 +91,12 @@ public record StrategyJar(Path file, String version, List<StrategyKind> kinds) {
         } catch (IllegalArgumentException e) {
             throw new StrategyJarException(file + ": " + e.getMessage(), e);
         }
+        requireDeterministic(file, findings);
+    }
+
+    private static void requireDeterministic(Path file, List<Finding> findings) {
         if (!findings.isEmpty()) {
-            throw new StrategyJarException(file, findings);
+            throw new StrategyJarException(file, "it is not deterministic", findings);
         }
     }
 
@@ -79,7 +118,10 @@ public record StrategyJar(Path file, String version, List<StrategyKind> kinds) {
         } catch (NoSuchMethodException e) {
             return null;
         } catch (ClassNotFoundException | LinkageError e) {
-            throw new StrategyJarException(file + ": the class " + className + " cannot be loaded: " + e, e);
+            throw new StrategyJarException(
+                    file + ": the class " + className + " cannot be loaded: "
+                            + (e instanceof ExceptionInInitializerError ? e.getCause() : e),
+                    e);
         }
     }
 

@@ -74,7 +74,8 @@ public record StrategyKind(String name, String version, Path jar, Constructor<?>
     /** @throws RuntimeException what its constructor throws: it cannot trade where it was put, and says so on every member */
     Strategy create(StrategyContext context) {
         return isPortfolio()
-                ? new HostedStrategy(context, portfolio -> (PortfolioStrategy) construct(portfolio), Steps.limiter())
+                ? new HostedStrategy(
+                        context, portfolio -> (PortfolioStrategy) construct(portfolio), Steps.limiter(context))
                 : new CountedStrategy(context, given -> (Strategy) construct(given));
     }
 

@@ -41,6 +41,7 @@ final class VirtualLog implements OutputSink {
     private final ExpandableArrayBuffer said = new ExpandableArrayBuffer(1 << 16);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private EventSink events = (_, _, _) -> {};
+    private final RestoreProbe restores = new RestoreProbe();
     private final EngineHost host;
     private final Engine engine;
     private @Nullable EventTap tap;
@@ -81,6 +82,7 @@ final class VirtualLog implements OutputSink {
     }
 
     private void onInput() {
+        restores.beforeInput(host);
         if (tap != null) {
             tap.onInput(nowNs);
         }

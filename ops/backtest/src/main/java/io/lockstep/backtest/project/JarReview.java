@@ -1,5 +1,6 @@
 package io.lockstep.backtest.project;
 
+import io.lockstep.strategies.StrategyJar;
 import io.lockstep.strategies.StrategyJars;
 import io.lockstep.strategies.StrategyKind;
 import java.io.PrintWriter;
@@ -21,6 +22,7 @@ final class JarReview {
 
     /** @throws io.lockstep.strategies.StrategyJarException if the jar is not deterministic, or a constructor throws */
     void run(Path jar, PrintWriter out) {
+        StrategyJar.admit(jar);
         final StrategyJars jars = StrategyJars.of(jar);
         ConstructorCheck.run(jars, symbols);
         out.println(jar + " passed all checks. Its strategies, with the version that the log records:");

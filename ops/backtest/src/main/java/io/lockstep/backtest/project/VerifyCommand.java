@@ -1,6 +1,7 @@
 package io.lockstep.backtest.project;
 
 import io.lockstep.backtest.BacktestMain;
+import io.lockstep.backtest.cell.RestoreProbe;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.LastDayOptions;
 import io.lockstep.strategies.StrategyJar;
@@ -88,11 +89,23 @@ final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        StrategyJar.read(Path.of(jar.replaceFirst("(?<=\\.jar):.*", "")));
+        StrategyJar.admit(Path.of(jar.replaceFirst("(?<=\\.jar):.*", "")));
         final Path folder = Files.createTempDirectory("lockstep-verify-");
         try {
             final boolean hasTraded = run(folder.resolve("usual"), List.of());
-            run(folder.resolve("other"), OTHER_JVM);
+            final Path lost = folder.resolve("lost-state.txt");
+            run(
+                    folder.resolve("other"),
+                    Stream.concat(OTHER_JVM.stream(), Stream.of("-D" + RestoreProbe.RESULT_FILE + "=" + lost))
+                            .toList());
+            if (Files.exists(lost)) {
+                spec.commandLine()
+                        .getErr()
+                        .println(
+                                "NOT DETERMINISTIC: the strategy has state that a restarted member loses. Keep it in declared variables.\n"
+                                        + Files.readString(lost));
+                return 1;
+            }
             final String difference = difference(folder.resolve("usual"), folder.resolve("other"));
             if (difference != null) {
                 spec.commandLine()
@@ -117,7 +130,10 @@ final class VerifyCommand implements Callable<Integer> {
 
     /** @return whether it traded */
     private boolean run(Path report, List<String> jvmOptions) throws IOException {
-        say(jvmOptions.isEmpty() ? "1 of 2: default JVM …" : "2 of 2: JVM with different settings …");
+        say(
+                jvmOptions.isEmpty()
+                        ? "1 of 2: default JVM …"
+                        : "2 of 2: JVM with different settings, and snapshot restores …");
         final List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());

@@ -90,6 +90,29 @@ final class StrategyMainTest {
         assertThat(said.toString()).contains("is not an amount of SOL");
     }
 
+    /** The static check cannot tell whose array a call returns. */
+    @Test
+    void shouldFindStateThatARestoreLoses() throws IOException {
+        final Path jar = JarBuilder.build("Counter", """
+                import io.lockstep.strategyapi.*;
+                public final class Counter implements PortfolioStrategy {
+                    private final PerInstrument<long[]> seen;
+                    public Counter(Portfolio portfolio) { seen = portfolio.each(coin -> new long[1]); }
+                    public void onQuote(Instrument coin) { long[] step = {1}; seen.of(coin)[0] += step[0]; }
+                }
+                """, folder);
+        final StringBuilder quotes =
+                new StringBuilder("timestamp,best_bid_price,best_bid_qty,best_ask_price,best_ask_qty\n");
+        for (int i = 0; i < 50; i++) {
+            quotes.append(1_704_067_200_000L + i * 1_000L).append(",1000.01,1.001,1000.02,1.001\n");
+        }
+
+        assertThat(run("verify", jar, "--source", Files.writeString(folder.resolve("BTCUSDT-quotes.csv"), quotes)))
+                .as(said.toString())
+                .isEqualTo(1);
+        assertThat(said.toString()).contains("NOT DETERMINISTIC", "after a restore Counter.seen[0][0] is 0");
+    }
+
     @Test
     void shouldSayWhatIsMissing() {
         assertThat(run("check", folder.resolve("no.jar"))).isNotZero();

@@ -162,7 +162,7 @@ final class RiskConditions {
         return limit == RiskLimit.DAILY_LOSS_UNITS ? "daily loss" : "drawdown";
     }
 
-    /** Calls no method of the exception, because that could be the strategy's own code. */
+    /** Omits the exception's message, because reading it could run the strategy's own code. */
     private Alert fault(StrategySlot strategy) {
         final RuntimeException thrown = strategy.lastFault();
         return new Alert(
@@ -171,7 +171,9 @@ final class RiskConditions {
                 Severity.CRITICAL,
                 labels.of(Scope.STRATEGY, strategy.strategyId()),
                 "Strategy " + strategy.name() + " has faulted",
-                (thrown == null ? "It was" : "It threw " + thrown.getClass().getName() + " and was")
+                (thrown == null
+                                ? "It was"
+                                : "It threw " + thrown.getClass().getName() + strategy.faultLocation() + " and was")
                         + " stopped. Its positions stay open. The members' logs have the details.");
     }
 

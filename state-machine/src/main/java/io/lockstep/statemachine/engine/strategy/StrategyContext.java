@@ -371,4 +371,9 @@ public final class StrategyContext {
     public Slots<Calculation> calculations() {
         return calculations;
     }
+
+    /** For the engine: whether the strategy is being constructed from a snapshot. */
+    public boolean restoresSnapshot() {
+        return levels.isRestoring();
+    }
 }

@@ -58,6 +58,28 @@ public final class StrategySlot {
         return lastFault;
     }
 
+    /**
+     * The strategy's own class and line in {@link #lastFault}, as " at …"; empty if unknown. Calls no method of an exception class
+     * from a jar, because that code could change the strategy's state.
+     */
+    public String faultLocation() {
+        if (lastFault == null) {
+            return "";
+        }
+        final ClassLoader loader = lastFault.getClass().getClassLoader();
+        if (loader != null && !loader.equals(StrategySlot.class.getClassLoader())) {
+            return "";
+        }
+        final StackTraceElement[] stack = lastFault.getStackTrace();
+        for (StackTraceElement frame : stack) {
+            if (frame.getClassLoaderName() == null
+                    && frame.getModuleName() == null) { // only a jar's loader has no name
+                return " at " + frame;
+            }
+        }
+        return "";
+    }
+
     void setLastFault(RuntimeException thrown) {
         lastFault = thrown;
     }

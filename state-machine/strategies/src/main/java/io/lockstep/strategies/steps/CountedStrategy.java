@@ -19,7 +19,7 @@ public final class CountedStrategy implements Strategy {
     /** Its constructor may not take for ever either, whatever the log's level: none that traded did. */
     public CountedStrategy(StrategyContext context, Function<StrategyContext, Strategy> constructor) {
         this.context = context;
-        Steps.now().begin(true);
+        Steps.limiter(context).run();
         counted = constructor.apply(context);
     }
 
@@ -29,7 +29,7 @@ public final class CountedStrategy implements Strategy {
     }
 
     private Strategy next() {
-        Steps.now().begin(context.has(Behaviour.ENDLESS_STRATEGIES));
+        Steps.now().begin(context.has(Behaviour.ENDLESS_STRATEGIES), context.has(Behaviour.METERED_SIZES));
         return counted;
     }
 

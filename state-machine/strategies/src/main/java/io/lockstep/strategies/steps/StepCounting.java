@@ -1,6 +1,7 @@
 package io.lockstep.strategies.steps;
 
 import java.io.InputStream;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassFile.ClassHierarchyResolverOption;
 import java.lang.classfile.ClassHierarchyResolver;
@@ -11,6 +12,7 @@ import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
+import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -57,12 +59,21 @@ public final class StepCounting {
 
     /** @return the class with counted steps; as it is where it cannot be read, or where a method would become too long for Java */
     public byte[] count(byte[] type) {
+        return count(type, true);
+    }
+
+    private byte[] count(byte[] type, boolean withSizes) {
         try {
             return classFile.transformClass(
-                    classFile.parse(type),
-                    ClassTransform.transformingMethodBodies(CodeTransform.ofStateful(Method::new)));
+                    classFile.parse(type), ClassTransform.transformingMethods((method, element) -> {
+                        if (element instanceof CodeAttribute code) {
+                            method.transformCode(code, new Method(code, withSizes));
+                        } else {
+                            method.with(element);
+                        }
+                    }));
         } catch (IllegalArgumentException e) {
-            return type;
+            return withSizes ? count(type, false) : type;
         }
     }
 
@@ -70,13 +81,24 @@ public final class StepCounting {
     private final class Method implements CodeTransform {
         private final Set<Label> handlers = new HashSet<>();
         private final Set<Label> passed = new HashSet<>();
+        private final CodeAttribute original;
+        private final boolean withSizes;
         private int steps;
         private int depth;
+
+        Method(CodeAttribute original, boolean withSizes) {
+            this.original = original;
+            this.withSizes = withSizes;
+        }
 
         @Override
         public void atStart(CodeBuilder code) {
             steps = code.allocateLocal(TypeKind.REFERENCE);
             depth = code.allocateLocal(TypeKind.INT);
+            // Without a line for this prologue, the fault of an endless recursion would have none.
+            original.findAttribute(Attributes.lineNumberTable())
+                    .flatMap(table -> table.lineNumbers().stream().findFirst())
+                    .ifPresent(first -> code.lineNumber(first.lineNumber()));
             code.invokestatic(STEPS, "now", NOW)
                     .dup()
                     .astore(steps)
@@ -87,13 +109,31 @@ public final class StepCounting {
         @Override
         public void accept(CodeBuilder code, CodeElement element) {
             before(code, element);
-            code.with(element);
+            if (withSizes) {
+                new SizeMetering(steps).before(code, element);
+            }
+            if (element instanceof ExceptionCatch caught) {
+                keepHandlerOutside(code, caught);
+            } else {
+                code.with(element);
+            }
             if (element instanceof LabelTarget target) {
                 passed.add(target.label());
                 if (handlers.contains(target.label())) {
                     backTo(code, 0);
                     spend(code, 1);
                 }
+            }
+        }
+
+        /** The range of a {@code finally} can include its own handler, which would catch an exhausted budget forever. */
+        private void keepHandlerOutside(CodeBuilder code, ExceptionCatch caught) {
+            final int start = original.labelToBci(caught.tryStart());
+            final int handler = original.labelToBci(caught.handler());
+            if (handler < start || handler >= original.labelToBci(caught.tryEnd())) {
+                code.with(caught);
+            } else if (start < handler) {
+                code.exceptionCatch(caught.tryStart(), caught.handler(), caught.handler(), caught.catchType());
             }
         }
 

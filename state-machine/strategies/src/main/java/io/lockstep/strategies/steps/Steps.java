@@ -1,6 +1,9 @@
 package io.lockstep.strategies.steps;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a strategy of a jar may still do for one event. All members count the same, so an endless loop ends everywhere at the
@@ -18,11 +21,19 @@ public final class Steps {
     /** Calls within calls: a thread's stack has room for a few thousand. */
     static final int DEEPEST = 500;
 
+    /** Of arrays, text and big numbers, including garbage. */
+    static final int MAX_BYTES = 64 << 20;
+
+    private static final int ARRAY_HEADER_BYTES = 16;
+
     private static final ThreadLocal<Steps> OF_THREAD = ThreadLocal.withInitial(Steps::new);
 
     private int left;
     private int depth;
     private boolean isLimited;
+    private boolean metersSizes;
+    private double bytes;
+    private @Nullable IllegalStateException exhausted;
 
     private Steps() {}
 
@@ -32,11 +43,13 @@ public final class Steps {
     }
 
     /** Another event. Logs of old levels have strategies that were never stopped for this. */
-    Steps begin(boolean limited) {
+    void begin(boolean limited, boolean withSizes) {
+        metersSizes = withSizes;
+        bytes = 0;
+        exhausted = null;
         left = MOST;
         depth = 0;
         isLimited = limited;
-        return this;
     }
 
     /** A method begins. @return how deep in others it is */
@@ -70,6 +83,26 @@ public final class Steps {
         now().spend(Math.clamp((long) rows * (columns + OBJECT), OBJECT, MOST));
     }
 
+    /** Charges memory before it is allocated. A double, because products of lengths overflow a long. */
+    public void allocate(double newBytes) {
+        bytes += newBytes;
+        if (metersSizes && bytes > MAX_BYTES) {
+            throw ended("more than " + (MAX_BYTES >> 20)
+                    + " MB allocated in one callback: check for an endless loop, or use smaller arrays and texts");
+        }
+    }
+
+    /** Charges the steps of a library call. */
+    public void work(double steps) {
+        if (metersSizes) {
+            spend((int) Math.min(steps, MOST + 1.0));
+        }
+    }
+
+    public static double arrayBytes(double elementBytes, int length) {
+        return ARRAY_HEADER_BYTES + elementBytes * Math.max(0, length);
+    }
+
     private void stop() {
         if (isLimited) {
             left = 0; // whoever catches this does not get far
@@ -79,16 +112,28 @@ public final class Steps {
     }
 
     /** Thrown where the strategy's code is, which people look for. */
-    private static IllegalStateException ended(String why) {
+    private IllegalStateException ended(String why) {
+        if (exhausted != null) {
+            return exhausted;
+        }
         final IllegalStateException end = new IllegalStateException(why);
         end.setStackTrace(Stream.of(end.getStackTrace())
-                .dropWhile(frame -> frame.getClassName().equals(Steps.class.getName()))
+                .dropWhile(frame -> frame.getClassName().startsWith(Steps.class.getPackageName()))
                 .toArray(StackTraceElement[]::new));
+        if (metersSizes) {
+            left = 0; // every exception handler spends a step, and so throws it again
+            exhausted = end;
+        }
         return end;
     }
 
-    /** Grants a strategy the steps for one call. */
-    public static Runnable limiter() {
-        return () -> now().begin(true);
+    /** Grants a strategy the steps for one call. A constructor that ran at an older level must also succeed in a restore. */
+    public static Runnable limiter(StrategyContext context) {
+        return () -> now().begin(true, context.has(Behaviour.METERED_SIZES) && !context.restoresSnapshot());
+    }
+
+    /** Grants the steps for a jar's static initializers. */
+    public static void beginLoading(boolean limited) {
+        now().begin(limited, limited);
     }
 }
