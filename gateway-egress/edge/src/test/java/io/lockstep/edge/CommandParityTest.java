@@ -38,6 +38,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -222,6 +224,25 @@ final class CommandParityTest {
         assertThat(request("operator", close, "Idempotency-Key", "close").body())
                 .contains("the position is still open");
         assertThat(commands(apiCell)).isEmpty();
+    }
+
+    @Test
+    void shouldListThePositionsThatAKillLeavesOrCloseThem() {
+        assertThat(commandLine("operator", "submit --shard 1 SELL 0.09 --stop 1000 --reduce-only"))
+                .isZero();
+        assertThat(commandLine("operator", "kill")).isZero();
+        assertThat(printed.toString()).contains("0.27 BTC on BTCUSDT.usdm#1 (unassigned), stop 1000 KILLED");
+        assertThat(commandLine("operator", "cancel-all")).isZero();
+        assertThat(printed.toString()).contains("UNPROTECTED: 0.27 BTC", "CANCELLED");
+        assertThat(commandLine("operator", "kill --flatten --strategy 1")).isEqualTo(2);
+
+        try (ScheduledExecutorService venue = Executors.newSingleThreadScheduledExecutor()) {
+            final var _ = venue.scheduleWithFixedDelay(() -> run(cliCell, 1), 0, 20, TimeUnit.MILLISECONDS);
+            assertThat(commandLine("operator", "kill --flatten"))
+                    .as("%s", printed)
+                    .isZero();
+        }
+        assertThat(printed.toString()).contains("all positions are closed").doesNotContain("stay open");
     }
 
     private String fill(String text) {

@@ -171,7 +171,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
     }
 
     /** Opens a session; the principal is role and name, as FEED:feed. */
-    LogWriter.Ingress open(String principal, Session session) {
+    synchronized LogWriter.Ingress open(String principal, Session session) {
         sessions.add(session);
         final int id = sessions.size();
         position += 64;
@@ -195,7 +195,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
     }
 
     /** All that the writer has, and the answers to it. */
-    void send(LogWriter writer, LogWriter.Ingress ingress) {
+    synchronized void send(LogWriter writer, LogWriter.Ingress ingress) {
         while (writer.poll(nowNs, ingress) > 0) {
             deliver();
         }

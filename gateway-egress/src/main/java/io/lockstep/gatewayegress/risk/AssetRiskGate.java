@@ -48,6 +48,7 @@ public final class AssetRiskGate {
     private final BudgetGate budget = new BudgetGate();
     private long balancesKnownNs;
     private @Nullable String tripped;
+    private @Nullable String lastShortfall;
 
     /**
      * A gate that is open.
@@ -116,12 +117,13 @@ public final class AssetRiskGate {
             return null;
         }
         final long lockedUnits = funds.lockedUnits(asset);
+        final String why = request.id() + " needs more " + asset + " than the venue reports as available"
+                + (lockedUnits > 0
+                        ? "; " + Decimals.text(lockedUnits, UNIT_EXPONENT) + " " + asset + " is locked there"
+                        : "");
+        lastShortfall = why;
         return new Refusal(
-                request.committedTimeNs() < balancesKnownNs ? NotSentCause.NOT_READY : NotSentCause.FUNDS,
-                request.id() + " needs more " + asset + " than the venue reports as available"
-                        + (lockedUnits > 0
-                                ? "; " + Decimals.text(lockedUnits, UNIT_EXPONENT) + " " + asset + " is locked there"
-                                : ""));
+                request.committedTimeNs() < balancesKnownNs ? NotSentCause.NOT_READY : NotSentCause.FUNDS, why);
     }
 
     private boolean onlyCloses(PlaceRequest request, VenueShard shard) {
@@ -279,6 +281,11 @@ public final class AssetRiskGate {
     /** What closed the gate for good; null where nothing did. */
     public @Nullable String closedBecause() {
         return tripped;
+    }
+
+    /** Describes the latest order that lacked funds; null if none did. */
+    public @Nullable String lastShortfall() {
+        return lastShortfall;
     }
 
     public BudgetGate budget() {

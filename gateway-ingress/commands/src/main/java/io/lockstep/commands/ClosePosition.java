@@ -6,4 +6,8 @@ import io.lockstep.commands.json.Numeric;
 /** Closes a shard's position with reduce-only market orders. */
 @Doc("Closes a shard's position with reduce-only market orders")
 public record ClosePosition(
-        @Doc("The shard's name or number") @Numeric String shard) implements OperatorCommand {}
+        @Doc("The shard's name or number") @Numeric String shard,
+
+        @Doc("Close it even if the market data is stale, at an unknown price")
+        boolean force)
+        implements OperatorCommand {}

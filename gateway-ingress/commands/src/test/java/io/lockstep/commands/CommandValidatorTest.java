@@ -103,7 +103,7 @@ final class CommandValidatorTest {
             cell.status = new CellQueries.ShardStatus(position, step, venueMax, 1, 2);
             cell.limits.put(Target.of(FixedCell.SPOT), Map.of(RiskLimit.MAX_ORDER_LOTS, ownMax));
 
-            final List<OrderTerms> orders = validator.closingOrders(new ClosePosition("0")).stream()
+            final List<OrderTerms> orders = validator.closingOrders(new ClosePosition("0", false)).stream()
                     .map(ValidOrder::terms)
                     .toList();
 
@@ -124,10 +124,10 @@ final class CommandValidatorTest {
     @Test
     void shouldReportThePartOfAPositionThatStaysOpen() {
         cell.status = new CellQueries.ShardStatus(1_003, 10, Long.MAX_VALUE, 1, 2);
-        assertThat(validator.validate(new ClosePosition("0")).warnings())
+        assertThat(validator.validate(new ClosePosition("0", false)).warnings())
                 .containsExactly("0.00003 BTC stays open, because it is less than the quantity step.");
         cell.status = new CellQueries.ShardStatus(-1_500, 10, 10, 1, 2);
-        assertThat(validator.validate(new ClosePosition("0")).warnings())
+        assertThat(validator.validate(new ClosePosition("0", false)).warnings())
                 .singleElement()
                 .asString()
                 .contains("0.005 BTC stays open", "Repeat");
@@ -199,5 +199,13 @@ final class CommandValidatorTest {
         assertThat(explanation(new DefineStrategy("5", "größe", "momentum", "0", null)))
                 .startsWith("name must have 1 to 32 ASCII");
         assertThat(explanation(new RaiseCapacity(Limit.SHARDS, "65001"))).startsWith("SHARDS must be at most 65000");
+    }
+
+    @Test
+    void shouldCloseOnStalePricesOnlyWithForce() {
+        cell.status = new CellQueries.ShardStatus(10, 10, 10, 1, 2);
+        cell.isStale = true;
+        assertThat(explanation(new ClosePosition("0", false))).contains("stale", "disks", "--force");
+        assertThat(validator.validate(new ClosePosition("0", true)).inputs()).hasSize(1);
     }
 }

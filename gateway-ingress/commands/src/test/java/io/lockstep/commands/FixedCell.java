@@ -41,6 +41,7 @@ final class FixedCell implements CellQueries {
 
     final Map<Target, Map<RiskLimit, Long>> limits = new HashMap<>();
     int level = STATUS_LEVEL;
+    boolean isStale;
     ShardStatus status = new ShardStatus(0, 1, Long.MAX_VALUE, 6_000_000, 6_000_001);
 
     CommandValidator validator() {
@@ -89,5 +90,10 @@ final class FixedCell implements CellQueries {
     @Override
     public Optional<OpenOrder> openOrder(long orderId) {
         return Optional.empty();
+    }
+
+    @Override
+    public boolean hasStalePrices(Directory.Shard shard) {
+        return isStale;
     }
 }

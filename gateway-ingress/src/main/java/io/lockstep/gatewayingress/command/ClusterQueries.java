@@ -251,4 +251,9 @@ final class ClusterQueries implements CellQueries {
     public Optional<OpenOrder> openOrder(long orderId) {
         return Optional.empty();
     }
+
+    @Override
+    public boolean hasStalePrices(Directory.Shard shard) {
+        return positions().stream().anyMatch(each -> each.shardId() == shard.id() && each.hasStalePrices());
+    }
 }

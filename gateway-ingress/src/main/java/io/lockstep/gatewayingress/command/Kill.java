@@ -27,6 +27,7 @@ final class Kill {
     private final PrintWriter err;
     private final LocalGateways gateways;
     private @Nullable Path deploymentFile;
+    private boolean flattens;
 
     Kill(OperatorConfig config, CommandMain.Connector connector, PrintWriter out, PrintWriter err) {
         this.config = config;
@@ -42,15 +43,19 @@ final class Kill {
         return this;
     }
 
-    /** @return the exit code: 0 if the halt is in the log */
+    Kill flattening(boolean isWanted) {
+        flattens = isWanted;
+        return this;
+    }
+
+    /** @return the exit code: 0 if the halt is in the log, and the positions are closed if that was requested */
     int run(HaltTrading command) {
         final String killFileName = killFileName(command);
         if (killFileName != null) {
             gateways.stop(RuntimeDirectory.parents(), killFileName);
         }
         try {
-            halt(command, connector.connect(config));
-            return 0;
+            return halt(command, connector.connect(config));
         } catch (IOException | RuntimeException e) {
             err.println("lockstep command: " + e.getMessage());
             reportGateways(killFileName != null);
@@ -58,13 +63,15 @@ final class Kill {
         }
     }
 
-    private void halt(HaltTrading command, Desk desk) throws IOException {
+    private int halt(HaltTrading command, Desk desk) throws IOException {
         try {
             final Commands commands = new Commands(desk, config.timeoutNs());
             out.println(commands.execute(command));
             final Target target = commands.target(command);
             afterHalt(new CancelConfirmation(desk, commands), target);
+            final boolean isDone = !flattens || flatten(commands, target);
             listPositions(commands, target);
+            return isDone ? 0 : 1;
         } finally {
             desk.close();
         }
@@ -90,6 +97,20 @@ final class Kill {
                     confirmation.await(target, CONFIRMATION_TIMEOUT_NS));
         } catch (IOException e) {
             err.println("WARNING: trading is halted, but the cancellations could not be confirmed: " + e.getMessage());
+        }
+    }
+
+    private boolean flatten(Commands commands, Target target) {
+        try {
+            final List<String> failures = Flatten.run(commands, target, out);
+            list("NOT CLOSED, although trading is halted:", failures);
+            if (failures.isEmpty()) {
+                out.println(target.name() + ": all positions are closed");
+            }
+            return failures.isEmpty();
+        } catch (IOException e) {
+            err.println("Trading is halted, but positions may still be open: " + e.getMessage());
+            return false;
         }
     }
 

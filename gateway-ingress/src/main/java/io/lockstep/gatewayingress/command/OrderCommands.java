@@ -258,9 +258,12 @@ final class OrderCommands {
                 description = "The shard, by name (BTCUSDT.spot#0) or number.")
         String shard;
 
+        @Option(names = "--force", description = "Close it even if the market data is stale, at an unknown price.")
+        boolean force;
+
         @Override
         OperatorCommand bind() {
-            return new ClosePosition(shard);
+            return new ClosePosition(shard, force);
         }
     }
 

@@ -32,13 +32,25 @@ final class RiskCommands {
         @ArgGroup
         ScopeOptions scope = new ScopeOptions();
 
+        @Option(
+                names = "--flatten",
+                description =
+                        "Also close all positions at market, even on stale prices. Exits with 1 if one stays open.")
+        boolean flatten;
+
         @Override
         public Integer call() {
+            if (flatten && scope.strategy != null) {
+                throw usageError(
+                        "--flatten closes whole shards, so it cannot be combined with --strategy. Use: ./lockstep command exit "
+                                + scope.strategy + " --force");
+            }
             final HaltTrading halt = new HaltTrading(scope.shard, scope.account(), scope.strategy);
             return parent.dispatchKill(
                     Routing.of(halt),
                     call -> new Kill(call.config(), parent.connector(), call.out(), call.err())
                             .withDeployment(call.cell().deploymentFile())
+                            .flattening(flatten)
                             .run(halt));
         }
     }

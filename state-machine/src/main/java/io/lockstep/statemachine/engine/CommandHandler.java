@@ -163,7 +163,7 @@ final class CommandHandler implements CommandInputs {
 
     @Override
     public RejectReason onPositionsQuery(long sessionId) {
-        out.ownedPositions(sessionId, new Protection(shards, orders, scopes, clock.nowNs()).positions());
+        out.ownedPositions(sessionId, new Protection(shards, orders, scopes, levels, clock.nowNs()).positions());
         return RejectReason.NONE;
     }
 

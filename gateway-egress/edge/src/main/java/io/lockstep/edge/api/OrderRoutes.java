@@ -77,7 +77,7 @@ final class OrderRoutes {
 
     private Envelope<List<ClosingOrder>> closingOrders(Call call) {
         final List<ValidOrder> orders =
-                Problem.unlessInvalid(() -> validator.closingOrders(new ClosePosition(call.path("shard"))));
+                Problem.unlessInvalid(() -> validator.closingOrders(new ClosePosition(call.path("shard"), false)));
         return replica.ask(host -> Envelope.of(
                 host,
                 orders.stream()

@@ -5,7 +5,7 @@ import { exact, scopeName } from './format.js';
 import { call, cell, command, explain, note } from './live.js';
 
 export async function haltEverything() {
-  const text = 'All open orders are cancelled and new orders are rejected. Positions stay open. Resuming needs the approval of a second user.';
+  const text = 'All open orders are cancelled and new orders are rejected. Positions stay open, and their stops are suspended. Resuming needs the approval of a second user.';
   if (await confirmed(cell.name ? `Halt all trading in all ${cell.names.length} cells?` : 'Halt all trading?', text, 'Halt everything')) {
     await command('Halt trading', 'POST', '/v1/halts', {}, () => 'All trading halted');
   }
@@ -38,6 +38,10 @@ export async function closePosition(position) {
   const text = `${orders.length === 1 ? 'A reduce-only market order' : `${orders.length} reduce-only market orders`} will ${orders[0].side.toLowerCase()}
     ${orders.map(({ quantity }) => exact(quantity)).join(' + ')} ${position.quantityAsset}. Strategies that run on this market can open a new position.`;
   if (await confirmed(`Close the position in ${name}?`, text, 'Close at market')) {
-    await command(`Close ${name}`, 'POST', '/v1/closing-orders', { shard: position.shard }, () => `Closing ${name} at market`);
+    const close = (/** @type {boolean} */ force) => command(`Close ${name}`, 'POST', '/v1/closing-orders', { shard: position.shard, force }, () => `Closing ${name} at market`);
+    const isStale = (await close(false)).problem?.reason === 'STALE_BOOK';
+    if (isStale && (await confirmed(`Close ${name} without current prices?`, 'The market data is stale, so the price of the fill is unknown.', 'Close anyway'))) {
+      await close(true);
+    }
   }
 }

@@ -68,4 +68,7 @@ public interface CellQueries {
 
     /** Empty if the order has ended, or if this source cannot look up orders. */
     Optional<OpenOrder> openOrder(long orderId);
+
+    /** Whether the market data of a shard with an open position is too old for an order. */
+    boolean hasStalePrices(Directory.Shard shard);
 }

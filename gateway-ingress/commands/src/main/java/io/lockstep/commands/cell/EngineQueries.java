@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.ledger.Tolerances;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.OrderFilters;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -168,5 +169,11 @@ public final class EngineQueries implements CellQueries {
         return read(state -> Optional.ofNullable(state.orders().findOpen(orderId))
                 .map(order ->
                         new OpenOrder(order.shard().shardId(), order.terms().type())));
+    }
+
+    @Override
+    public boolean hasStalePrices(Directory.Shard shard) {
+        return read(state -> Protection.hasStalePrices(
+                state.shards().get(shard.id()), state.clock().nowNs()));
     }
 }

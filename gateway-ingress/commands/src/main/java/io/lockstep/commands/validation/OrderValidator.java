@@ -132,6 +132,13 @@ final class OrderValidator {
                             + (positionLots == 0 ? "" : ", less than the quantity step"),
                     "There is nothing to close.");
         }
+        if (!close.force() && cell.hasStalePrices(shard)) {
+            throw InvalidCommandException.rejected(
+                    RejectReason.STALE_BOOK,
+                    "the market data of " + shard.name()
+                            + " is stale (STALE_BOOK): its feed is down, or the members' disks are nearly full",
+                    "To close at an unknown price, add --force (API: force).");
+        }
         final long lots =
                 orders.stream().mapToLong(order -> order.terms().quantityLots()).sum();
         if (lots < positionLots) {

@@ -52,6 +52,11 @@ public interface Cell {
     /** Why gateways send nothing any more; empty where all do. */
     List<String> closedGates();
 
+    /** For each account, the latest order that its gateway rejected for lack of funds. */
+    default List<String> shortfalls() {
+        return List.of();
+    }
+
     /** What an operator can do. */
     Commands commands();
 

@@ -225,6 +225,15 @@ public final class PaperCell implements Cell {
     }
 
     @Override
+    public List<String> shortfalls() {
+        return gateways.stream()
+                .map(PaperGateway::lastShortfall)
+                .filter(Objects::nonNull)
+                .map(Objects::requireNonNull)
+                .toList();
+    }
+
+    @Override
     public List<String> closedGates() {
         return gateways.stream()
                 .map(PaperGateway::closedBecause)

@@ -105,6 +105,11 @@ final class PaperGateway {
         return gate.closedBecause();
     }
 
+    @Nullable
+    String lastShortfall() {
+        return gate.lastShortfall();
+    }
+
     PaperSession session() {
         return session;
     }

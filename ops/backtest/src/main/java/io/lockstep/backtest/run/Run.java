@@ -274,6 +274,7 @@ final class Run {
                     + ", during which positions stay open at the last price: select a period with --from and --to");
         }
         noteEndedData();
+        cell.shortfalls().forEach(why -> notes.add("orders without funds were not sent: " + why));
         if (cell.ambiguousCandles() > 0) {
             notes.add(
                     "ambiguous candles: " + cell.ambiguousCandles() + ". Each reached both the stop and the target of a"

@@ -2,6 +2,7 @@ package io.lockstep.events.alerts;
 
 import io.lockstep.codecs.Unit;
 import io.lockstep.events.stream.EventContext;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Assets;
@@ -82,6 +83,7 @@ final class RiskConditions {
     private Alert halt(RiskScope scope) {
         final boolean isHalted = scope.state() == TradingState.HALTED;
         final StateCause cause = scope.cause();
+        final boolean stopsWork = !scope.suspendsExits() && state.levels().has(Behaviour.PROTECTED_POSITIONS);
         final String loss = cause == StateCause.DAILY_LOSS
                 ? loss(scope, RiskLimit.DAILY_LOSS_UNITS)
                 : cause == StateCause.DRAWDOWN ? loss(scope, RiskLimit.DRAWDOWN_UNITS) : "";
@@ -95,6 +97,7 @@ final class RiskConditions {
                 loss
                         + (isHalted
                                 ? "Open orders are cancelled and new orders are rejected. Positions stay open."
+                                        + (stopsWork ? " Their exits still work." : "")
                                 : "Only orders that reduce a position are accepted.")
                         + " \"lockstep command show\" prints the command that resumes trading.");
     }

@@ -1,6 +1,8 @@
 package io.lockstep.statemachine.engine.protection;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -17,6 +19,7 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.time.Timers;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -27,14 +30,21 @@ public final class Protection {
     private final Slots<Shard> shards;
     private final RiskScopes scopes;
     private final long nowNs;
+    private final boolean exitsSurviveHalts;
     /** The stop that triggers first, by shard and owner. */
     private final Long2ObjectHashMap<SyntheticOrder> stops = new Long2ObjectHashMap<>();
 
     public Protection(EngineState state) {
-        this(state.shards(), state.orders(), state.scopes(), state.clock().nowNs());
+        this(
+                state.shards(),
+                state.orders(),
+                state.scopes(),
+                state.levels(),
+                state.clock().nowNs());
     }
 
-    public Protection(Slots<Shard> shards, SyntheticOrders orders, RiskScopes scopes, long nowNs) {
+    public Protection(Slots<Shard> shards, SyntheticOrders orders, RiskScopes scopes, Levels levels, long nowNs) {
+        exitsSurviveHalts = levels.has(Behaviour.PROTECTED_POSITIONS);
         this.shards = shards;
         this.scopes = scopes;
         this.nowNs = nowNs;
@@ -173,8 +183,8 @@ public final class Protection {
         return !shard.book().isFresh(nowNs, shard.limit(RiskLimit.STALE_AFTER_NS));
     }
 
-    private static boolean isKilled(@Nullable RiskScope scope) {
-        return scope != null && scope.suspendsExits();
+    private boolean isKilled(@Nullable RiskScope scope) {
+        return scope != null && (exitsSurviveHalts ? scope.suspendsExits() : scope.state() == TradingState.HALTED);
     }
 
     private static boolean isBelowMinimum(Instrument instrument, long lots, long ticks) {
