@@ -31,6 +31,7 @@ import io.lockstep.clusternode.service.SupersededSnapshots;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.clusternode.storage.LogLengths;
+import io.lockstep.codecs.BootId;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.PatientAeron;
 import io.lockstep.process.ProcessClock;
@@ -134,7 +135,7 @@ public final class Node implements AutoCloseable {
             opened.push(peers);
             peers.awaitAllPeers(surroundings::isStopping);
             marks = new LogEndMarkers(data.path());
-            marks.onStart(LogEndMarkers.bootId(), config.durability() == NodeConfig.Durability.FORCED)
+            marks.onStart(BootId.read(), config.durability() == NodeConfig.Durability.FORCED)
                     .ifPresent(reason -> state.logLoss().arm(marks, reason));
             runtime = new RuntimeDirectory("node-" + config.id());
             opened.push(runtime);

@@ -16,21 +16,10 @@ public final class LogEndMarkers {
     /** Exists until the cell has halted for the loss, or this member has caught up with a leader. Holds the reason. */
     private static final String INCOMPLETE = "log-may-be-incomplete";
 
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
-
     private final Path directory;
 
     public LogEndMarkers(Path directory) {
         this.directory = directory;
-    }
-
-    /** Empty where the operating system has none: every unclean stop then counts as a power failure. */
-    public static String bootId() {
-        try {
-            return Files.readString(BOOT_ID).strip();
-        } catch (IOException e) {
-            return "";
-        }
     }
 
     public void markAsBackup() throws IOException {

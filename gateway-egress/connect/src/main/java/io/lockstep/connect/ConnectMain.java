@@ -41,6 +41,12 @@ public final class ConnectMain implements Callable<Integer> {
                     + " Stop the other instance first.")
     private boolean rebuild;
 
+    @Option(
+            names = "--reset-order-cursor",
+            description =
+                    "After a restore, resume Kafka orders at the cell's latest snapshot. Topics, offsets and intent ids stay.")
+    private boolean resetOrderCursor;
+
     public static void main(String[] args) {
         System.exit(new CommandLine(new ConnectMain()).execute(args));
     }
@@ -51,9 +57,11 @@ public final class ConnectMain implements Callable<Integer> {
             final ConnectConfig config = ConnectConfig.load(file, overrides);
             if (rebuild && config.postgres() == null) {
                 throw new IllegalArgumentException("--rebuild refills PostgreSQL, but postgres.url is not set");
+            } else if (resetOrderCursor && config.kafkaOrders() == null) {
+                throw new IllegalArgumentException("--reset-order-cursor needs kafka.orders.enabled = true");
             }
             quietenClientLibraries();
-            return () -> WorkLoop.run("connect", () -> new ConnectProcess(config, rebuild));
+            return () -> WorkLoop.run("connect", () -> new ConnectProcess(config, rebuild, resetOrderCursor));
         });
     }
 

@@ -34,10 +34,15 @@ public final class ConnectProcess implements WorkLoop.Worker {
 
     /** @param rebuild whether the PostgreSQL connector discards its rows and starts from the beginning of the log */
     public ConnectProcess(ConnectConfig config, boolean rebuild) throws IOException {
+        this(config, rebuild, false);
+    }
+
+    /** @param resetOrderCursor whether Kafka orders discard their log cursor */
+    ConnectProcess(ConnectConfig config, boolean rebuild, boolean resetOrderCursor) throws IOException {
         maxLag = config.maxLag();
         log = new CellLog(config.log());
         try {
-            final List<Connector> connectors = connectors(config, rebuild);
+            final List<Connector> connectors = connectors(config, rebuild, resetOrderCursor);
             final CollectorRegistry metrics = new CollectorRegistry();
             metrics.register(new ConnectMetrics(() -> status().connectors()));
             statusServer = new StatusServer(
@@ -54,13 +59,14 @@ public final class ConnectProcess implements WorkLoop.Worker {
         }
     }
 
-    private List<Connector> connectors(ConnectConfig config, boolean rebuild) throws IOException {
+    private List<Connector> connectors(ConnectConfig config, boolean rebuild, boolean resetOrderCursor)
+            throws IOException {
         final List<Connector> connectors = new ArrayList<>();
         if (config.kafkaEvents() != null) {
             connectors.add(KafkaSink.connector(config.kafkaEvents(), log));
         }
         if (config.kafkaOrders() != null) {
-            connectors.add(OrderConnector.of(config.kafkaOrders(), log));
+            connectors.add(OrderConnector.of(config.kafkaOrders(), log, resetOrderCursor));
         }
         if (config.postgres() != null) {
             connectors.add(PostgresSink.connector(config.postgres(), log, rebuild));

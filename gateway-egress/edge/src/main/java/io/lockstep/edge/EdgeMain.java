@@ -16,6 +16,7 @@ import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmDirectory;
 import io.lockstep.process.discovery.ServiceKind;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -78,7 +79,8 @@ public final class EdgeMain implements Callable<Integer> {
     public Integer call() {
         return settings.runRegistered(ServiceKind.EDGE, (file, all) -> {
             final SequencedMap<FirmDirectory.Entry, EdgeConfig> cells = cells(file, all);
-            return () -> WorkLoop.run("edge", () -> new Running(cells, linkFor, resetSecondFactor));
+            return () ->
+                    WorkLoop.run("edge", () -> new Restarting(cells, new Running(cells, linkFor, resetSecondFactor)));
         });
     }
 
@@ -98,8 +100,45 @@ public final class EdgeMain implements Callable<Integer> {
         return cells;
     }
 
+    /** Replaces the edge after a restore, because its views and its clients' streams describe the lost history. */
+    private static final class Restarting implements WorkLoop.Worker {
+        private final SequencedMap<FirmDirectory.Entry, EdgeConfig> configs;
+        private @Nullable Running running;
+
+        private Restarting(SequencedMap<FirmDirectory.Entry, EdgeConfig> configs, Running first) {
+            this.configs = configs;
+            running = first;
+        }
+
+        @Override
+        public int poll() {
+            if (running != null
+                    && running.followers.stream()
+                            .anyMatch(follower -> follower.stream().hasLostHistory())) {
+                close();
+                try {
+                    running = new Running(configs, null, null);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+            return 0;
+        }
+
+        @Override
+        public IdleStrategy idle() {
+            return new SleepingMillisIdleStrategy(100);
+        }
+
+        @Override
+        public void close() {
+            CloseHelper.quietClose(running);
+            running = null;
+        }
+    }
+
     /** An edge with an observer of its own for each cell. */
-    private static final class Running implements WorkLoop.Worker {
+    private static final class Running implements AutoCloseable {
         private final List<LogFollower> followers = new ArrayList<>();
         private final Edge edge;
 
@@ -148,16 +187,6 @@ public final class EdgeMain implements Callable<Integer> {
             final ClusterDesk desk =
                     new ClusterDesk(config.cluster(), follower.aeronDirectory(), history, replica, config.principals());
             return new EdgeCell(config, replica, history, desk, contents);
-        }
-
-        @Override
-        public int poll() {
-            return 0; // all work is done by threads of its own
-        }
-
-        @Override
-        public IdleStrategy idle() {
-            return new SleepingMillisIdleStrategy(100);
         }
 
         @Override

@@ -21,6 +21,7 @@ import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -32,15 +33,19 @@ import org.slf4j.LoggerFactory;
 /** Follows one cell's log, and sends it grants. */
 final class CellConnection implements ClusterLink.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CellConnection.class);
+    private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long VIEW_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final String name;
     private final long lifetimeNs;
     private final ClusterLink link;
-    private final Observer observer;
+    private final Supplier<Observer> observers;
     private final AtomicReference<@Nullable CellView> latest = new AtomicReference<>();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[LogWriter.MAX_MESSAGE_LENGTH]);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private Observer observer;
+    private long restartedNs = System.nanoTime();
+    private volatile boolean hasFailed;
     private RejectReason lastRejection = RejectReason.NONE;
 
     CellConnection(RiskConfig.Cell cell, FirmPolicy policy, RuntimeDirectory runtime, String aeronDirectory)
@@ -53,7 +58,7 @@ final class CellConnection implements ClusterLink.Listener, AutoCloseable {
                 new KeptStrategies(runtime.file("kept-" + name).toPath()),
                 LOG::warn);
         link = new ClusterLink(cell.cluster(), principal, aeronDirectory, this);
-        observer = new Observer(
+        observers = () -> new Observer(
                 new ObservedLog(cell.cluster(), principal, Long.MAX_VALUE),
                 aeronDirectory,
                 strategies,
@@ -61,6 +66,7 @@ final class CellConnection implements ClusterLink.Listener, AutoCloseable {
                 (_, _, _) -> {},
                 new Viewer(policy),
                 new SleepingMillisIdleStrategy(20));
+        observer = observers.get();
     }
 
     /** Takes a view only at the end of the log, so that a replay of its past is not mistaken for the present. */
@@ -82,9 +88,21 @@ final class CellConnection implements ClusterLink.Listener, AutoCloseable {
 
         @Override
         public void onNewTerm(long position, long timeNs, long termId, int leaderMemberId) {}
+
+        @Override
+        public void onFailure(Throwable failure) {
+            LOG.error("cannot follow the cell {}: restarting at its latest snapshot", name, failure);
+            hasFailed = true;
+        }
     }
 
     int poll(BudgetKeeper keeper, long nowNs) {
+        if (hasFailed && System.nanoTime() - restartedNs > RESTART_NS) {
+            observer.close();
+            hasFailed = false;
+            restartedNs = System.nanoTime();
+            observer = observers.get();
+        }
         final CellView view = latest.getAndSet(null);
         if (view != null) {
             keeper.onCell(name, view, nowNs);

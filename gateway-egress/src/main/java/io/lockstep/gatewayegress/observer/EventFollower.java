@@ -9,7 +9,6 @@ import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.OutputSink;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,9 +17,6 @@ import org.slf4j.LoggerFactory;
 /** Feeds an {@link Observer}'s callbacks into an {@link EventDecoder}. The first failure ends the delivery, so no event is ever skipped. */
 final class EventFollower implements Observer.Listener, OutputSink {
     private static final Logger LOG = LoggerFactory.getLogger(EventFollower.class);
-
-    /** Allows for a difference between the members' clocks and this machine's. */
-    private static final long CLOCK_TOLERANCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final EventListener listener;
     private final StreamStart start;
@@ -53,7 +49,9 @@ final class EventFollower implements Observer.Listener, OutputSink {
         if (events == null) {
             return;
         }
-        if (position < start.after().position() && !start.cell().isEmpty() && timeNs > openedNs + CLOCK_TOLERANCE_NS) {
+        if (position < start.after().position()
+                && !start.cell().isEmpty()
+                && timeNs > openedNs + StreamStart.CLOCK_TOLERANCE_NS) {
             // The cursor is older than this stream, so a newer entry can precede it only if the log was cut and has
             // grown again.
             throw EventStreamException.cursorNotInLog(start.after());

@@ -5,6 +5,7 @@ import io.lockstep.events.Cursor;
 import io.lockstep.events.EventKind;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.EventStream;
+import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
@@ -112,6 +113,13 @@ public final class LiveEventStream implements EventStream {
     public long reportedPosition() {
         final RetentionHold current = hold;
         return current == null ? -1 : current.reported();
+    }
+
+    /** Whether the stream has stopped because the log lost its end, or was restored from a backup. */
+    public boolean hasLostHistory() {
+        return end.isCompletedExceptionally()
+                && end.exceptionNow() instanceof EventStreamException refusal
+                && refusal.reason() == EventStreamException.Reason.CURSOR_NOT_IN_LOG;
     }
 
     /** The end of the last replayed entry. */

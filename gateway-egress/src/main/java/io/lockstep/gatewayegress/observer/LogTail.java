@@ -11,6 +11,7 @@ import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogListener;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
+import io.lockstep.process.status.MemberStatus;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -26,7 +27,7 @@ final class LogTail implements AutoCloseable {
     /** Where to begin: a position behind an entry. */
     @FunctionalInterface
     interface Begin {
-        long position(AeronArchive archive, Recordings recordings) throws IOException;
+        long position(AeronArchive archive, Recordings recordings, MemberStatus member) throws IOException;
     }
 
     private static final int FRAGMENTS = 64;
@@ -34,6 +35,7 @@ final class LogTail implements AutoCloseable {
     private final AeronArchive archive;
     private final RemoteReplay received;
     private final FragmentAssembler assembler;
+    private boolean hasFailed;
 
     /**
      * Begins to read.
@@ -53,7 +55,7 @@ final class LogTail implements AutoCloseable {
             Supplier<LogListener> listener,
             Consumer<Throwable> failures)
             throws IOException {
-        final int counterId = commitPositionCounterId(cluster, memberId, Duration.ofNanos(timeoutNs));
+        final MemberStatus member = status(cluster, memberId, Duration.ofNanos(timeoutNs));
         archive = AeronArchive.connect(new AeronArchive.Context()
                 .aeron(aeron)
                 .ownsAeronClient(false)
@@ -69,9 +71,9 @@ final class LogTail implements AutoCloseable {
                     cluster,
                     recordings.logId(),
                     new ReplayParams()
-                            .position(from.position(archive, recordings))
+                            .position(from.position(archive, recordings, member))
                             .length(AeronArchive.REPLAY_ALL_AND_FOLLOW)
-                            .boundingLimitCounterId(counterId));
+                            .boundingLimitCounterId(member.commitPositionCounterId()));
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietClose(archive);
             throw e;
@@ -79,23 +81,24 @@ final class LogTail implements AutoCloseable {
         final LogFrames frames = new LogFrames(listener.get());
         assembler = new FragmentAssembler((buffer, offset, length, header) -> {
             try {
-                frames.onFrame(header.position(), FrameDescriptor.UNFRAGMENTED, buffer, offset, length);
+                if (!hasFailed) {
+                    frames.onFrame(header.position(), FrameDescriptor.UNFRAGMENTED, buffer, offset, length);
+                }
             } catch (RuntimeException | Error e) {
+                hasFailed = true;
                 failures.accept(e); // Aeron would swallow it
             }
         });
     }
 
-    /** The counter has another number in each member and each run: the member's status server tells it. */
-    private static int commitPositionCounterId(ClusterAddress cluster, int memberId, Duration timeout)
-            throws IOException {
+    /** The commit counter has another number in each member and each run: the member's status server tells it. */
+    private static MemberStatus status(ClusterAddress cluster, int memberId, Duration timeout) throws IOException {
         try (HttpClient client = HttpClient.newBuilder().connectTimeout(timeout).build()) {
-            final int id =
-                    StatusPages.status(client, cluster, memberId, timeout).commitPositionCounterId();
-            if (id < 0) {
+            final MemberStatus member = StatusPages.status(client, cluster, memberId, timeout);
+            if (member.commitPositionCounterId() < 0) {
                 throw new IOException("member " + memberId + " has committed nothing yet");
             }
-            return id;
+            return member;
         }
     }
 

@@ -7,7 +7,6 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.NullCredentialsSupplier;
 import io.lockstep.archivetools.history.Replay;
-import io.lockstep.archivetools.log.LogListener;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.ErrorLines;
@@ -16,6 +15,7 @@ import io.lockstep.process.log.CellPin;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.DifferentCellException;
 import io.lockstep.process.log.Login;
+import io.lockstep.process.status.MemberStatus;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.CorruptSnapshotException;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows the committed log with an engine of its own, on a thread of its own. When the member that it reads from dies, it
- * goes on at another, at the same position.
+ * goes on at another, at the same position. It stops if the log has another history, or its state differs from the members'.
  */
 public final class Observer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
@@ -48,6 +48,9 @@ public final class Observer implements AutoCloseable {
 
     private static final int MAX_DOUBLINGS = 3;
     private static final int NO_MEMBER = -1;
+
+    /** The archive has no error code for a replay that begins within an entry. */
+    private static final String NOT_AN_ENTRY = "does not point to a valid frame";
 
     /** Called on the observer's thread, which may read the engine's state. */
     public interface Listener {
@@ -75,9 +78,9 @@ public final class Observer implements AutoCloseable {
         /** A member belongs to another cell than the expected one. The observer tries the other members. */
         default void onDifferentCell(long expectedIdentity, long foundIdentity) {}
 
-        /** The engine or a callback threw. Unless the listener closes it, the observer continues with the next entry. */
+        /** The observer has stopped: the engine or a callback threw, its state has diverged, or the log has another history. */
         default void onFailure(Throwable failure) {
-            LOG.error("cannot process a log entry", failure);
+            LOG.error("stopped reading the log", failure);
         }
     }
 
@@ -101,6 +104,7 @@ public final class Observer implements AutoCloseable {
     private final Supplier<Replay> replays;
     private final IdleStrategy idle;
     private final Thread thread;
+    private final HistoryCheck history = new HistoryCheck();
 
     /** Held while the engine is changed. Fair, so that whoever asks waits for a few entries and not for the end of the log. */
     private final ReentrantLock turn = new ReentrantLock(true);
@@ -223,16 +227,19 @@ public final class Observer implements AutoCloseable {
                 memberId,
                 credentials,
                 timeoutNs,
-                (archive, recordings) -> begin(aeron, archive, recordings),
-                Applier::new,
-                listener::onFailure)) {
+                (archive, recordings, member) -> begin(aeron, archive, recordings, member),
+                () -> new EntryApplier(
+                        replay, history, cluster.members().size() / 2 + 1, listener, end -> position = end),
+                this::fail)) {
             LOG.info("following member {} from position {}", memberId, position);
             isFollowed = true;
             follow(tail);
         } catch (DifferentCellException e) {
             refusals.onError(e);
         } catch (IOException | AeronException | CorruptSnapshotException e) {
-            if (e instanceof ArchiveException refusal && REFUSALS.containsKey(refusal.errorCode())) {
+            if (e instanceof ArchiveException && String.valueOf(e.getMessage()).contains(NOT_AN_ENTRY)) {
+                fail(history.mismatch());
+            } else if (e instanceof ArchiveException refusal && REFUSALS.containsKey(refusal.errorCode())) {
                 refusals.onError(new IOException("member " + memberId + REFUSALS.get(refusal.errorCode())));
             }
             LOG.debug("member {} cannot be followed: {}", memberId, e.toString());
@@ -241,8 +248,17 @@ public final class Observer implements AutoCloseable {
         return isFollowed;
     }
 
+    private void fail(Throwable failure) {
+        running = false;
+        listener.onFailure(failure);
+    }
+
     /** Resumes at the current position, unless a snapshot is closer to the start position or the log no longer has the next entry. */
-    private long begin(Aeron aeron, AeronArchive archive, Recordings recordings) throws IOException {
+    private long begin(Aeron aeron, AeronArchive archive, Recordings recordings, MemberStatus member)
+            throws IOException {
+        if (member.role() == MemberStatus.Role.JOINING && member.commitPosition() < position) {
+            throw new IOException("the member has not caught up yet");
+        }
         final boolean hasLeftLatestSnapshot = position > 0 && source.startPosition() == Long.MAX_VALUE;
         final long wanted = hasLeftLatestSnapshot ? position : Math.max(position, source.startPosition());
         Map.Entry<Long, Long> before = recordings.snapshots().floorEntry(wanted);
@@ -256,7 +272,7 @@ public final class Observer implements AutoCloseable {
         } else if (position < recordings.logBegin()) {
             load(aeron, archive, recordings.requireSnapshot(), recordings.logBegin(), wanted);
         }
-        return position;
+        return history.onConnect(recordings.logBegin(), member.commitPosition());
     }
 
     /** @param minPosition the snapshot was taken here or later */
@@ -268,6 +284,8 @@ public final class Observer implements AutoCloseable {
         try {
             replay = fromSnapshot;
             position = Math.max(fromSnapshot.host().position(), minPosition);
+            history.onSnapshotLoaded(
+                    position, fromSnapshot.host().state().clock().nowNs());
             if (position > wanted) {
                 LOG.warn(
                         "the member no longer has the log from position {}: resuming at its snapshot at {}",
@@ -289,7 +307,7 @@ public final class Observer implements AutoCloseable {
             turn.lock();
             try {
                 frames = tail.poll();
-                if (frames == 0 && !isCaughtUp) {
+                if (frames == 0 && !isCaughtUp && history.isVerified()) {
                     listener.onCaughtUp(replay.host());
                 }
             } finally {
@@ -302,63 +320,6 @@ public final class Observer implements AutoCloseable {
             }
             isCaughtUp = frames == 0;
             idle.idle(frames);
-        }
-    }
-
-    /** Applies each entry, and surrounds it with the listener's callbacks. */
-    private final class Applier implements LogListener {
-        private void begin(long newPosition, long timeNs) {
-            listener.onEntry(replay.host(), newPosition, timeNs);
-        }
-
-        private void end(long newPosition) {
-            position = newPosition;
-            listener.onApplied(replay.host());
-        }
-
-        @Override
-        public void onMessage(
-                long newPosition, long timeNs, long sessionId, DirectBuffer buffer, int offset, int length) {
-            begin(newPosition, timeNs);
-            listener.onInput(timeNs, buffer, offset, length);
-            replay.onMessage(newPosition, timeNs, sessionId, buffer, offset, length);
-            end(newPosition);
-        }
-
-        @Override
-        public void onSessionOpened(long newPosition, long timeNs, long sessionId, byte[] encodedPrincipal) {
-            begin(newPosition, timeNs);
-            replay.onSessionOpened(newPosition, timeNs, sessionId, encodedPrincipal);
-            end(newPosition);
-        }
-
-        @Override
-        public void onSessionClosed(long newPosition, long timeNs, long sessionId) {
-            begin(newPosition, timeNs);
-            replay.onSessionClosed(newPosition, timeNs, sessionId);
-            end(newPosition);
-        }
-
-        @Override
-        public void onTimer(long newPosition, long timeNs) {
-            begin(newPosition, timeNs);
-            replay.onTimer(newPosition, timeNs);
-            end(newPosition);
-        }
-
-        @Override
-        public void onNewTerm(long newPosition, long timeNs, long termId, int leaderMemberId, int newestLevel) {
-            begin(newPosition, timeNs);
-            replay.onNewTerm(newPosition, timeNs, termId, leaderMemberId, newestLevel);
-            listener.onNewTerm(newPosition, timeNs, termId, leaderMemberId);
-            end(newPosition);
-        }
-
-        @Override
-        public void onSnapshot(long newPosition, long timeNs) {
-            begin(newPosition, timeNs);
-            replay.onSnapshot(newPosition, timeNs);
-            end(newPosition);
         }
     }
 

@@ -1,10 +1,12 @@
 package io.lockstep.gatewayegress.outbox;
 
+import io.lockstep.codecs.BootId;
 import io.lockstep.process.ProcessClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,10 +15,11 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * What this gateway has sent, or was about to: a line is written before each send, so that after a crash "it is not in
- * the journal" proves that it never left. It survives the process, not a power cut; its age says since when it knows.
+ * the journal" proves that it never left. It is not fsynced, so it proves nothing about the time before a reboot.
  *
  * <p>File: a header of 16 bytes (magic, creation time in nanoseconds), then records of 24 bytes: shard and attempt (4
  * bytes each), order id (8), their checksum (8). A record that is cut off or does not match was never acted upon.
@@ -41,6 +44,7 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
     private final FileChannel lock;
     private final Set<AttemptId> sent = new HashSet<>();
     private final ByteBuffer record = ByteBuffer.allocate(RECORD);
+    private final long firstOpenSinceBootNs;
     private FileChannel channel;
     private long knowsSinceNs;
     private long highestOrderId;
@@ -51,15 +55,15 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
 
     /** Opens the journal of a gateway, whose process is the only one that may have it open. */
     public SendJournal(Path directory, int gatewayId) throws IOException {
-        this(directory, gatewayId, ProcessClock::epochNs);
+        this(directory, gatewayId, ProcessClock::epochNs, BootId.read(), FileChannel::write);
     }
 
-    /** @param clock the log's, in nanoseconds since the epoch, as near as this machine knows it */
+    /** For a simulated machine, which never reboots. Its clock is in nanoseconds since the epoch. */
     public SendJournal(Path directory, int gatewayId, LongSupplier clock) throws IOException {
-        this(directory, gatewayId, clock, FileChannel::write);
+        this(directory, gatewayId, clock, "simulated", FileChannel::write);
     }
 
-    SendJournal(Path directory, int gatewayId, LongSupplier clock, Disk disk) throws IOException {
+    SendJournal(Path directory, int gatewayId, LongSupplier clock, String bootId, Disk disk) throws IOException {
         this.clock = clock;
         this.disk = disk;
         Files.createDirectories(directory);
@@ -70,6 +74,23 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
         read(previous);
         channel = open();
         read(file);
+        firstOpenSinceBootNs =
+                firstOpenSinceBoot(directory.resolve("sent-" + gatewayId + ".boot"), bootId, clock.getAsLong());
+    }
+
+    /** The marker holds that time and the boot id. It needs no fsync: one that is missing or incomplete counts as a reboot. */
+    private static long firstOpenSinceBoot(Path marker, String bootId, long nowNs) {
+        try {
+            final String stored = Files.exists(marker) ? Files.readString(marker, StandardCharsets.ISO_8859_1) : "";
+            if (!bootId.isEmpty() && stored.endsWith(" " + bootId)) {
+                return Long.parseLong(stored.substring(0, stored.indexOf(' ')));
+            }
+            Files.writeString(marker, nowNs + " " + bootId);
+        } catch (IOException | NumberFormatException e) {
+            LoggerFactory.getLogger(SendJournal.class)
+                    .warn("cannot use {}, so the venue is queried for all earlier attempts: {}", marker, e.toString());
+        }
+        return nowNs;
     }
 
     private static FileChannel lock(Path lockFile) throws IOException {
@@ -163,7 +184,7 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
 
     @Override
     public boolean provesNotSent(AttemptId id, long committedTimeNs) {
-        return committedTimeNs > knowsSinceNs && !sent.contains(id);
+        return committedTimeNs > Math.max(knowsSinceNs, firstOpenSinceBootNs) && !sent.contains(id);
     }
 
     @Override

@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a gateway can prove after a crash. */
 final class SendJournalTest {
@@ -23,8 +26,10 @@ final class SendJournalTest {
     /** Bytes that the disk still takes. */
     private int room = Integer.MAX_VALUE;
 
+    private String bootId = "first";
+
     private SendJournal open() throws IOException {
-        return new SendJournal(directory, 1, ProcessClock::epochNs, this::write);
+        return new SendJournal(directory, 1, ProcessClock::epochNs, bootId, this::write);
     }
 
     private int write(FileChannel journal, ByteBuffer bytes, long position) throws IOException {
@@ -51,6 +56,37 @@ final class SendJournalTest {
         try (SendJournal journal = open()) {
             assertThat(journal.provesNotSent(id(1), laterNs)).isFalse();
             assertThat(journal.provesNotSent(id(2), laterNs)).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"first, second, true", "'', '', true", "first, first, false"})
+    void shouldProveNothingFromBeforeAPossiblePowerCut(String before, String after, boolean hasMarker)
+            throws IOException {
+        bootId = before;
+        final long createdNs;
+        final long committedNs;
+        try (SendJournal journal = open()) {
+            createdNs = journal.knowsSinceNs();
+            committedNs = ProcessClock.epochNs();
+            journal.beforeSend(id(1));
+        }
+        try (RandomAccessFile file = new RandomAccessFile(file(), "rw")) {
+            file.setLength(HEADER);
+        }
+        if (!hasMarker) {
+            Files.delete(directory.resolve("sent-1.boot"));
+        }
+        bootId = after;
+        for (int start = 0; start < 2; start++) {
+            try (SendJournal journal = open()) {
+                assertThat(journal.provesNotSent(id(1), committedNs)).isFalse();
+                assertThat(journal.provesNotSent(id(2), ProcessClock.epochNs() + 1))
+                        .isTrue();
+                assertThat(journal.knowsSinceNs())
+                        .as("a new age would halt the cell")
+                        .isEqualTo(createdNs);
+            }
         }
     }
 

@@ -114,7 +114,7 @@ final class EventDecoderTest {
         final List<Event> all = log.events(Event.class);
         for (int i = 0; i < all.size(); i++) {
             final Event last = all.get(i);
-            final StreamStart start = StreamStart.resume(last.header().cell(), last.cursor());
+            final StreamStart start = StreamStart.resume(last.header().cell(), last.cursor(), last.timeNs());
             final List<Event> rest = all.subList(i + 1, all.size());
             assertThat(log.events(ALL, start, 0)).isEqualTo(rest);
             assertThat(log.events(
@@ -153,6 +153,15 @@ final class EventDecoderTest {
         for (final Cursor cursor : List.of(Cursor.endOf(550), new Cursor(550, 1))) {
             assertThatThrownBy(() -> log.events(ALL, StreamStart.resume(cell, cursor), 0))
                     .hasMessageStartingWith("the log has no entry at position 550");
+        }
+    }
+
+    @Test
+    void shouldRefuseACursorWhoseEntryHasAnotherTimestamp() {
+        final Fill fill = log.events(Fill.class).getFirst();
+        for (final Cursor cursor : List.of(fill.cursor(), Cursor.endOf(fill.position()))) {
+            final StreamStart start = StreamStart.resume(fill.header().cell(), cursor, fill.timeNs() - 1);
+            assertThatThrownBy(() -> log.events(ALL, start, 0)).hasMessageContaining("restored from a backup");
         }
     }
 

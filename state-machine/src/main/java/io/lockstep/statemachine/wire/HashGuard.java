@@ -28,6 +28,7 @@ public final class HashGuard {
     private int next;
     private long agreed;
     private long contradicted;
+    private int maxContradicting;
 
     /** @param memberId -1 for one that is no member: it compares, and never stops itself */
     public HashGuard(int memberId) {
@@ -76,6 +77,7 @@ public final class HashGuard {
                 contradicting[checkpoint] = 0;
             }
             contradicting[checkpoint] |= 1L << reporter;
+            maxContradicting = Math.max(maxContradicting, Long.bitCount(contradicting[checkpoint]));
         }
         judge(checkpoint, false);
     }
@@ -134,6 +136,11 @@ public final class HashGuard {
     /** Reports that said otherwise: any is an alarm. */
     public long contradicted() {
         return contradicted;
+    }
+
+    /** Whether so many members have agreed on another hash at some checkpoint. */
+    public boolean isContradictedBy(int members) {
+        return maxContradicting >= members;
     }
 
     private static String hex(long hash) {

@@ -22,6 +22,17 @@ final class HashGuardTest {
     }
 
     @Test
+    void shouldCountTheMembersThatContradictAReader() {
+        final HashGuard reader = new HashGuard(-1);
+        reader.onCheckpoint(100, LIVE_NS, 7);
+        reader.onReport(1, 100, 8);
+        reader.onReport(1, 100, 8);
+        assertThat(reader.isContradictedBy(2)).isFalse();
+        reader.onReport(2, 100, 8);
+        assertThat(reader.isContradictedBy(2)).isTrue();
+    }
+
+    @Test
     void shouldStopWhenTwoOthersAgreeOnAnotherHash() {
         guard.onCheckpoint(100, LIVE_NS, 7);
         guard.onReport(1, 100, 8);

@@ -85,6 +85,14 @@ final class BudgetKeeperTest {
     }
 
     @Test
+    void shouldGrantABudgetToARestoredCell() {
+        run();
+        cells.set(1, new FirmCell("b", 1, nowNs, new SplittableRandom(1), _ -> {}));
+        run();
+        assertThat(shares(0)).containsExactly(500L, 500L);
+    }
+
+    @Test
     void shouldDivideWhatTheVenuesLeaveOfALimit() {
         run();
         assertThat(shares(0)).containsExactly(500L, 500L);

@@ -25,15 +25,17 @@ final class CommandHistory implements EventListener {
     /** The log after an entry, with the source's last sequence number and current writer. */
     record Progress(String cell, long position, long timeNs, long lastSequence, long writerId) {}
 
-    private record Logged(InputResult result, long previousPosition, long seenNs) {}
+    private record Logged(InputResult result, Progress previous, long seenNs) {}
 
     private final int sourceId;
+    private final StreamStart start;
     private final Map<Long, Logged> byWriterId = new ConcurrentHashMap<>();
     private @Nullable EventContext context;
     private volatile Progress progress;
 
     CommandHistory(int sourceId, StreamStart start) {
         this.sourceId = sourceId;
+        this.start = start;
         progress = new Progress(start.cell(), start.after().position(), 0, 0, 0);
     }
 
@@ -53,7 +55,7 @@ final class CommandHistory implements EventListener {
     @Override
     public void onEvent(Event event) {
         if (event instanceof InputResult result && result.sourceId() == sourceId && !result.repeated()) {
-            byWriterId.putIfAbsent(result.writerId(), new Logged(result, progress.position(), System.nanoTime()));
+            byWriterId.putIfAbsent(result.writerId(), new Logged(result, progress, System.nanoTime()));
         }
     }
 
@@ -83,9 +85,10 @@ final class CommandHistory implements EventListener {
                 .values()
                 .removeIf(logged -> isReported.test(logged.result().writerId())
                         || System.nanoTime() - logged.seenNs() > MAX_UNREPORTED_NS);
-        final Cursor cursor = byWriterId.values().stream()
-                .map(logged -> Cursor.endOf(logged.previousPosition()))
-                .reduce(Cursor.endOf(read.position()), (a, b) -> a.compareTo(b) <= 0 ? a : b);
-        return StoredCursor.of(read.cell(), cursor);
+        final Progress first = byWriterId.values().stream()
+                .map(Logged::previous)
+                .reduce(read, (a, b) -> a.position() <= b.position() ? a : b);
+        final long timeNs = first.position() == start.after().position() ? start.timeNs() : first.timeNs();
+        return StoredCursor.of(read.cell(), Cursor.endOf(first.position()), timeNs);
     }
 }

@@ -12,6 +12,7 @@ import io.lockstep.events.EpochNanos;
 import io.lockstep.events.EventJson;
 import io.lockstep.process.ProcessClock;
 import java.io.IOException;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,9 +28,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Turns each record of the intent topic into a result or a dead letter, and commits these with the record's offset. */
 final class IntentConsumer {
+    private static final Logger LOG = LoggerFactory.getLogger(IntentConsumer.class);
     private static final ObjectMapper JSON = EventJson.newMapper();
     private static final List<Header> RESULT_HEADERS = KafkaSink.headers(IntentResult.class.getSimpleName());
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(50);
@@ -99,12 +103,16 @@ final class IntentConsumer {
         transactions.clients().readSince(settings.resultTopic(), idsSince, record -> {
             try {
                 final IntentResult result = JSON.readValue(record.value(), IntentResult.class);
+                if (result == null || result.intentId() == null || result.status() == null) {
+                    throw new IOException("incomplete result");
+                }
                 remember(result, Instant.ofEpochMilli(record.timestamp()));
-            } catch (IOException | IllegalArgumentException e) {
-                throw new IllegalStateException(
-                        "offset " + record.offset() + " of " + record.topic() + "-" + record.partition()
-                                + " is not a result: only the connector may write to this topic",
-                        e);
+            } catch (IOException | IllegalArgumentException | DateTimeException e) {
+                LOG.warn(
+                        "skipped offset {} of {}-{}, which is not a result: only the connector may write to this topic",
+                        record.offset(),
+                        record.topic(),
+                        record.partition());
             }
         });
     }

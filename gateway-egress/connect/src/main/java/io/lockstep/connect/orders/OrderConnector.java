@@ -26,16 +26,18 @@ public final class OrderConnector implements Connector {
 
     private final OrderSettings settings;
     private final Executors executors;
+    private boolean isResetDue;
 
-    OrderConnector(OrderSettings settings, Executors executors) {
+    OrderConnector(OrderSettings settings, boolean resetCursor, Executors executors) {
+        isResetDue = resetCursor;
         this.settings = settings;
         this.executors = executors;
     }
 
     /** @throws IOException if the principals file lacks the principal */
-    public static Connector of(OrderSettings settings, CellLog log) throws IOException {
+    public static Connector of(OrderSettings settings, CellLog log, boolean resetCursor) throws IOException {
         log.sender(settings.principal(), settings.sourceId()).close();
-        return new OrderConnector(settings, start -> new ClusterExecutor(settings, log, start));
+        return new OrderConnector(settings, resetCursor, start -> new ClusterExecutor(settings, log, start));
     }
 
     @Override
@@ -60,12 +62,17 @@ public final class OrderConnector implements Connector {
     }
 
     private void consume(KafkaTransactions transactions, ConnectorState state) throws IOException {
-        final OrderCursor cursor = Objects.requireNonNullElse(
+        OrderCursor cursor = Objects.requireNonNullElse(
                 transactions.readCursor(OrderCursor.class),
                 new OrderCursor(
                         StoredCursor.of("", Cursor.START),
                         Map.of(),
                         IntentConsumer.now().minus(settings.duplicateWindow())));
+        if (isResetDue) {
+            cursor = new OrderCursor(StoredCursor.of("", Cursor.START), cursor.offsets(), cursor.idsSince());
+            transactions.commit(List.of(), cursor);
+            isResetDue = false;
+        }
         try (IntentExecutor executor = executors.open(cursor.log().resumeOr(StreamStart.LATEST_SNAPSHOT));
                 KafkaConsumer<byte[], byte[]> intents = transactions.clients().reader()) {
             new IntentConsumer(settings, transactions, intents, executor, state, cursor).run();

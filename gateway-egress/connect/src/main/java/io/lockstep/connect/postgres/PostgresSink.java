@@ -105,12 +105,13 @@ public final class PostgresSink implements EventSink {
 
     private StoredCursor readCursor() throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT cell, log_position, log_index FROM log_cursor")) {
+                ResultSet row = statement.executeQuery("SELECT cell, log_position, log_index,"
+                        + " CASE entry_position WHEN log_position THEN entry_time_ns ELSE 0 END FROM log_cursor")) {
             if (!row.next()) {
                 throw new SQLException(
                         "the table " + schema + ".log_cursor is empty: drop the schema, and it is rebuilt");
             }
-            return new StoredCursor(row.getString(1), row.getLong(2), row.getInt(3));
+            return new StoredCursor(row.getString(1), row.getLong(2), row.getInt(3), row.getLong(4));
         }
     }
 
@@ -125,6 +126,10 @@ public final class PostgresSink implements EventSink {
         final boolean hasStarted = batch.cursor().position() > 0;
         final boolean rebuilds = hasStarted && isRebuildDue.get();
         final StoredCursor next = hasStarted ? StoredCursor.of(batch) : stored;
+        if (rebuilds && !stored.cell().isEmpty() && !stored.cell().equals(next.cell())) {
+            throw new SQLException("--rebuild would delete the history of another cell, " + stored.cell()
+                    + ": set a new postgres.schema, or drop the schema " + schema + " first");
+        }
         moveCursor(next);
         if (rebuilds) {
             execute(Stream.of(Table.values()).map(Table::sqlName).collect(Collectors.joining(", ", "TRUNCATE ", "")));
@@ -142,12 +147,15 @@ public final class PostgresSink implements EventSink {
 
     private void moveCursor(StoredCursor next) throws SQLException {
         try (PreparedStatement update = connection.prepareStatement("UPDATE log_cursor SET cell = ?, log_position = ?,"
-                + " log_index = ?, updated_at = now() WHERE log_position = ? AND log_index = ?")) {
+                + " log_index = ?, entry_position = ?, entry_time_ns = ?, updated_at = now()"
+                + " WHERE log_position = ? AND log_index = ?")) {
             update.setString(1, next.cell());
             update.setLong(2, next.position());
             update.setInt(3, next.index());
-            update.setLong(4, stored.position());
-            update.setInt(5, stored.index());
+            update.setLong(4, next.position());
+            update.setLong(5, next.timeNs());
+            update.setLong(6, stored.position());
+            update.setInt(7, stored.index());
             if (update.executeUpdate() != 1) {
                 throw new SQLException("another writer has changed " + schema + ".log_cursor");
             }

@@ -69,7 +69,7 @@ final class GapFillingStream implements EventStream {
                 throw EventStreamException.gap(from, to);
             }
             final StreamStart gapStart =
-                    from < start.after().position() ? start : StreamStart.resume(start.cell(), Cursor.endOf(from));
+                    from <= start.after().replayFrom() ? start : StreamStart.resume(start.cell(), Cursor.endOf(from));
             isFilling = true;
             try (EventStream opened = archive.open(gapStart, to)) {
                 files = opened;

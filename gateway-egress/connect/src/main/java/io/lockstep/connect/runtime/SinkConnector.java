@@ -69,7 +69,7 @@ public record SinkConnector(
                 next = batch.events().size() == MAX_BATCH ? encoder.submit(() -> encodeNext(poller, sink)) : null;
                 current.transaction().commit();
                 poller.acknowledge(batch.cursor());
-                if (batch.timeNs() > 0) {
+                if (!batch.cursor().equals(start.after()) && batch.timeNs() > 0) {
                     state.onProgress(
                             batch.cursor().position(),
                             batch.timeNs(),

@@ -35,7 +35,7 @@ public final class TraceSink implements EventSink {
 
     /** The content of the state file. */
     record State(StoredCursor cursor, Map<String, OpenSpan> openSpans) {
-        static final State INITIAL = new State(new StoredCursor("", 0, 0), Map.of());
+        static final State INITIAL = new State(new StoredCursor("", 0, 0, 0), Map.of());
 
         State {
             Objects.requireNonNull(cursor, "cursor");

@@ -8,6 +8,7 @@ import io.lockstep.connect.runtime.ConnectorStatus;
 import io.lockstep.connect.runtime.ConnectorThread;
 import io.lockstep.connect.runtime.StoredCursor;
 import io.lockstep.events.Cursor;
+import io.lockstep.events.stream.StreamStart;
 import io.lockstep.services.Await;
 import io.lockstep.services.Kcat;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class OrderConnectorTest {
     private final List<String> executed = new CopyOnWriteArrayList<>();
+    private final List<StreamStart> starts = new CopyOnWriteArrayList<>();
     private final AtomicBoolean failsOnce = new AtomicBoolean(true);
 
     private final class RecordingExecutor implements IntentExecutor {
@@ -61,11 +63,13 @@ final class OrderConnectorTest {
                 .formatted(id, Instant.now().plusSeconds(600));
     }
 
-    private void process(List<String> records) throws Exception {
+    private void process(boolean resetCursor, List<String> records) throws Exception {
         final OrderSettings settings = Objects.requireNonNull(
                 SharedKafka.config("orders.", "kafka.orders.enabled=true").kafkaOrders());
-        try (ConnectorThread connector =
-                new ConnectorThread(new OrderConnector(settings, _ -> new RecordingExecutor()))) {
+        try (ConnectorThread connector = new ConnectorThread(new OrderConnector(settings, resetCursor, start -> {
+            starts.add(start);
+            return new RecordingExecutor();
+        }))) {
             Await.until("the connector", () -> connector.status().state() == ConnectorStatus.Phase.ACTIVE);
             SharedKafka.kcat().write("orders.cmd.order.v1", records);
             Await.until("all results", () -> connector.status().records() >= records.size());
@@ -75,12 +79,23 @@ final class OrderConnectorTest {
 
     @Test
     void shouldGiveEachRecordOneResultOrDeadLetterAcrossRestarts() throws Exception {
-        process(List.of(cancel("a"), "not json", cancel("unknown-outcome"), cancel("a"), "x".repeat(900_000)));
+        process(false, List.of(cancel("a"), "not json", cancel("unknown-outcome"), cancel("a"), "x".repeat(900_000)));
         executed.clear();
-        process(List.of(cancel("a"), cancel("b")));
+        assertThat(starts.getLast().after()).isEqualTo(Cursor.endOf(32));
+        final List<String> foreign = List.of(
+                cancel("b"),
+                "test",
+                "null",
+                "{\"event\":\"IntentResult\"}",
+                "{\"event\":\"IntentResult\",\"time\":\"noon\"}");
+        SharedKafka.kcat().write("orders.evt.trading.intent.v1", foreign);
+        process(true, List.of(cancel("a"), cancel("b")));
+        assertThat(starts.getLast()).isEqualTo(StreamStart.LATEST_SNAPSHOT);
 
         assertThat(executed).containsExactly("b");
-        final List<Kcat.Message> results = SharedKafka.kcat().read("orders.evt.trading.intent.v1");
+        final List<Kcat.Message> results = SharedKafka.kcat().read("orders.evt.trading.intent.v1").stream()
+                .filter(message -> !foreign.contains(message.value()))
+                .toList();
         assertThat(results).extracting(Kcat.Message::key).containsExactlyInAnyOrder("a", "unknown-outcome", "b");
         assertThat(results)
                 .allSatisfy(result -> assertThat(result.value()).contains("\"status\":\"ACCEPTED\",\"orderId\":7"));

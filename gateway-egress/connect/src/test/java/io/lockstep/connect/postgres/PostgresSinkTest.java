@@ -8,6 +8,8 @@ import io.lockstep.connect.SampleEvents;
 import io.lockstep.connect.SampleLog;
 import io.lockstep.connect.runtime.ConnectorStatus;
 import io.lockstep.connect.runtime.ConnectorThread;
+import io.lockstep.events.Cursor;
+import io.lockstep.events.stream.EventPoller;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.services.Await;
 import io.lockstep.services.PostgresServer;
@@ -177,6 +179,18 @@ final class PostgresSinkTest {
     }
 
     @Test
+    void shouldResumeWithTheTimestampUnlessAnOlderBuildMovedTheCursor() throws Exception {
+        final EventPoller.Batch batch = SampleLog.batch(sample.fill(1, "0", "0"));
+        try (PostgresSink sink = new PostgresSink(settings(), new AtomicBoolean())) {
+            sink.acquire();
+            sink.prepare(batch).commit();
+            assertThat(sink.acquire()).isEqualTo(StreamStart.resume(batch.cell(), batch.cursor(), batch.timeNs()));
+            query("UPDATE log_cursor SET log_position = 6400, log_index = 1");
+            assertThat(sink.acquire()).isEqualTo(StreamStart.resume(batch.cell(), new Cursor(6400, 1)));
+        }
+    }
+
+    @Test
     void shouldRefuseToCommitAfterAnotherWriter() throws Exception {
         try (PostgresSink sink = new PostgresSink(settings(), new AtomicBoolean())) {
             assertThat(sink.acquire()).isEqualTo(StreamStart.BEGINNING);
@@ -197,6 +211,17 @@ final class PostgresSinkTest {
             Await.until(
                     "the refusal",
                     () -> String.valueOf(connector.status().error()).contains("00000000000000c2"));
+        }
+
+        try (PostgresSink sink = new PostgresSink(settings(), new AtomicBoolean(true))) {
+            Await.until(
+                    "the lock",
+                    () -> query("SELECT 1 FROM pg_locks WHERE locktype = 'advisory'")
+                            .isEmpty());
+            sink.acquire();
+            final EventPoller.Batch foreign =
+                    new EventPoller.Batch(List.of(), "00000000000000c2", Cursor.endOf(32), 1, true, false);
+            assertThatThrownBy(() -> sink.prepare(foreign).commit()).hasMessageContaining("set a new postgres.schema");
         }
         final SampleLog purged = new SampleLog();
         purged.purge();

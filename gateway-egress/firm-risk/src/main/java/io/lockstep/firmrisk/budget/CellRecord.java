@@ -35,7 +35,8 @@ final class CellRecord {
 
     /** @param reachableNs how long a cell counts as reachable after its log has advanced */
     void onView(CellView newView, long nowNs, long reachableNs) {
-        if (view != null && (newView.timeNs <= view.timeNs || newView.serial < view.serial)) {
+        // A later view with a lower serial comes from a restored log, and counts.
+        if (view != null && newView.timeNs <= view.timeNs) {
             return;
         }
         if (view == null || newView.serial != view.serial) {

@@ -1,6 +1,7 @@
 package io.lockstep.events.alerts;
 
 import io.lockstep.events.Cursor;
+import io.lockstep.events.EpochNanos;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.events.stream.StreamStart;
 import java.time.Instant;
@@ -55,6 +56,6 @@ public record MonitorState(
     }
 
     public StreamStart streamStart() {
-        return cursor == null ? StreamStart.LATEST_SNAPSHOT : StreamStart.resume(cell, cursor);
+        return cursor == null ? StreamStart.LATEST_SNAPSHOT : StreamStart.resume(cell, cursor, EpochNanos.of(time));
     }
 }

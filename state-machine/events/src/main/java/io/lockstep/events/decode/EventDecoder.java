@@ -104,9 +104,16 @@ public final class EventDecoder implements OutputSink, EventContext {
         }
         out.beginEntry(position, host.state().clock().nowNs(), false);
         updateCell();
+        if (isAtTimedCursor(position) && out.timeNs() > start.timeNs() + StreamStart.CLOCK_TOLERANCE_NS) {
+            throw EventStreamException.cursorNotInLog(start.after());
+        }
         if (position >= start.after().replayFrom()) {
             startDelivery();
         }
+    }
+
+    private boolean isAtTimedCursor(long position) {
+        return start.timeNs() != 0 && position == start.after().position();
     }
 
     private void startDelivery() {
@@ -138,6 +145,9 @@ public final class EventDecoder implements OutputSink, EventContext {
 
     /** @param position at the end of the entry */
     public void beginEntry(long position, long timeNs) {
+        if (isAtTimedCursor(position) && timeNs != start.timeNs()) {
+            throw EventStreamException.cursorNotInLog(start.after());
+        }
         if (!hasStarted && position > start.after().replayFrom()) {
             if (!start.cell().isEmpty() && position != start.after().position()) {
                 throw EventStreamException.cursorNotInLog(start.after());

@@ -24,7 +24,7 @@ public final class EventPoller implements AutoCloseable {
      *
      * @param cell the cell's identity, to be stored with the cursor
      * @param cursor follows these events; it also advances over entries without events
-     * @param timeNs the log time at the cursor; 0 before the first entry
+     * @param timeNs the timestamp of the cursor's entry, to be stored with it; 0 if it is unknown
      * @param isCaughtUp whether the batch reaches the current end of the log
      * @param isLast whether the stream has ended
      */
@@ -34,6 +34,7 @@ public final class EventPoller implements AutoCloseable {
     private final EventStream stream;
     private final Set<EventKind> kinds;
     private final int capacity;
+    private final boolean startsAtSnapshot;
     private final Object lock = new Object();
     private final Deque<Event> buffer = new ArrayDeque<>();
     private String cell;
@@ -44,6 +45,9 @@ public final class EventPoller implements AutoCloseable {
     private boolean isCaughtUp;
     private boolean hasEnded;
     private @Nullable Throwable failure;
+
+    /** The events at this position describe a snapshot, and have the engine's time instead of an entry's timestamp. */
+    private volatile long snapshotPosition;
 
     /**
      * Starts the stream.
@@ -60,6 +64,8 @@ public final class EventPoller implements AutoCloseable {
         this.capacity = capacity;
         cell = start.cell();
         cursor = start.after();
+        cursorTimeNs = start.timeNs();
+        startsAtSnapshot = start.atLatestSnapshot();
         Thread.ofPlatform().daemon().name("event-poller").start(this::run);
     }
 
@@ -113,7 +119,8 @@ public final class EventPoller implements AutoCloseable {
         lock.notifyAll();
         if (!events.isEmpty()) {
             cursor = events.getLast().cursor();
-            cursorTimeNs = events.getLast().timeNs();
+            cursorTimeNs =
+                    cursor.position() == snapshotPosition ? 0 : events.getLast().timeNs();
         }
         final boolean isDrained = buffer.isEmpty();
         if (isDrained && completedPosition >= cursor.position()) {
@@ -146,6 +153,9 @@ public final class EventPoller implements AutoCloseable {
         @Override
         public void onStart(EventContext started) {
             context = started;
+            if (startsAtSnapshot) {
+                snapshotPosition = started.position();
+            }
         }
 
         @Override

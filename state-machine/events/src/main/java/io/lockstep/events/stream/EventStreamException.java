@@ -45,6 +45,6 @@ public final class EventStreamException extends RuntimeException {
         return new EventStreamException(
                 Reason.CURSOR_NOT_IN_LOG,
                 "the log has no entry at position " + cursor.position()
-                        + ", where the reader stopped: the log lost its end, or was restored from a backup. Rebuild the consumer from the log");
+                        + " that matches the last one read: the log lost its end, or was restored from a backup. Rebuild the consumer from the log");
     }
 }
