@@ -23,8 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** Many seeds, one behind the other, on several threads: each world is alone on its own. */
 final class Campaign {
     private final int threads;
+private final boolean hasPositions;
 
-    Campaign(int threads) {
+    Campaign(int threads, boolean hasPositions) {
+this.hasPositions = hasPositions;
         this.threads = threads;
     }
 
@@ -76,7 +78,7 @@ final class Campaign {
                 for (long seed = seeds.getAndIncrement();
                         seed < endSeed && !isEnough.getAsBoolean();
                         seed = seeds.getAndIncrement()) {
-                    final Outcome outcome = run(seed);
+                    final Outcome outcome = run(new Trace(seed, Knobs.of(seed, hasPositions)), null);
                     synchronized (this) {
                         told.accept(outcome);
                     }

@@ -25,9 +25,11 @@ final class MutantRun {
     }
 
     private final MethodHandle run;
+private final boolean hasPositions;
 
     MutantRun(Mutant mutant) {
         run = load(mutant);
+hasPositions = mutant.checker().needsPositions();
     }
 
     /** @param who looks: of these only the one who must catch it, if it is among them */
@@ -68,7 +70,7 @@ final class MutantRun {
                     .findStatic(
                             loader.loadClass(MutantSeed.class.getName()),
                             "run",
-                            MethodType.methodType(String.class, long.class, String.class));
+                            MethodType.methodType(String.class, long.class, boolean.class, String.class));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(mutant + " cannot be planted", e);
         }
@@ -76,7 +78,7 @@ final class MutantRun {
 
     private String run(long seed, String checkers) {
         try {
-            return (String) run.invokeExact(seed, checkers);
+            return (String) run.invokeExact(seed, hasPositions, checkers);
         } catch (Throwable t) {
             throw new IllegalStateException("seed " + seed, t);
         }

@@ -72,7 +72,10 @@ public final class SimulateMain implements Callable<Integer> {
     @Option(names = "--store", paramLabel = "FILE", description = "Store the trace of the first failure here.")
     private @Nullable Path store;
 
-    @Option(names = "--keep-going", description = "Continue after a failure.")
+    @Option(names = "--positions", description = "Trade with strategies, a bot and manual stops under every command and limit, and check that positions stay protected and can be closed.")
+private boolean hasPositions;
+
+@Option(names = "--keep-going", description = "Continue after a failure.")
     private boolean isToGoOn;
 
     @Option(
@@ -136,7 +139,7 @@ public final class SimulateMain implements Callable<Integer> {
         if (!totals.failed().isEmpty()) {
             return WRONG;
         }
-        return totals.seeds() >= SEEDS_THAT_COVER && !totals.unseen().isEmpty() ? UNSEEN : 0;
+        return !hasPositions && totals.seeds() >= SEEDS_THAT_COVER && !totals.unseen().isEmpty() ? UNSEEN : 0;
     }
 
     private @Nullable ResultTable table() {
@@ -190,7 +193,7 @@ public final class SimulateMain implements Callable<Integer> {
             most = seed == Long.MIN_VALUE ? 100 : 1;
         }
         final long first = firstSeed();
-        new Campaign(threads)
+        new Campaign(threads, hasPositions)
                 .run(
                         new AtomicLong(first),
                         first + most,
@@ -208,7 +211,7 @@ public final class SimulateMain implements Callable<Integer> {
             explain(totals.failed().getFirst());
         } else if (isStoryWanted) {
             final Story story = new Story(STORY_LINES);
-            Campaign.run(new Trace(first, Knobs.of(first)), story);
+            Campaign.run(new Trace(first, Knobs.of(first, hasPositions)), story);
             story.lines().forEach(System.err::println);
         }
     }
@@ -224,7 +227,7 @@ public final class SimulateMain implements Callable<Integer> {
         System.err.println(
                 "seed " + failed.seed() + " fails: " + failed.violations().getFirst());
         final Shrinker shrinker = new Shrinker(
-                new Trace(failed.seed(), Knobs.of(failed.seed())),
+                new Trace(failed.seed(), Knobs.of(failed.seed(), hasPositions)),
                 failed,
                 SHRINK_RUNS_MAX,
                 each -> Campaign.run(each, null),
@@ -238,7 +241,7 @@ public final class SimulateMain implements Callable<Integer> {
             Files.writeString(store, least.json() + System.lineSeparator());
         }
         System.err.println(
-                "to reproduce: ./lockstep simulate --seed " + failed.seed() + ", or the trace above with --trace FILE");
+                "to reproduce: ./lockstep simulate --seed " + failed.seed() + (hasPositions ? " --positions" : "") + ", or the trace above with --trace FILE");
     }
 
     private void print(Totals totals) throws IOException {

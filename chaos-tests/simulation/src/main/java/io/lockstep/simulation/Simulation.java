@@ -1,5 +1,6 @@
 package io.lockstep.simulation;
 
+import io.lockstep.simulation.positions.PositionTrading;
 import io.lockstep.cell.audit.CommittedOrders;
 import io.lockstep.cell.audit.OrderAudit;
 import io.lockstep.cell.audit.VenueLedgerFile;
@@ -58,6 +59,7 @@ final class Simulation implements ClusterObserver {
     private final DoubtEvidence doubts = new DoubtEvidence();
     private final World world;
     private final Nemesis nemesis;
+private final @Nullable PositionTrading positions;
     private final @Nullable Story story;
     private boolean isRunning;
 
@@ -75,19 +77,21 @@ final class Simulation implements ClusterObserver {
         this.directory = directory;
         this.checkers = checkers;
         this.story = story;
-        final boolean isModelled = !knobs.world().isUpgradable(); // the model knows the newest behaviour only
+        // The model knows only the newest behaviour, and no portfolios.
+final boolean isModelled = !knobs.world().isUpgradable() && !knobs.world().hasPositions();
         modelWatch = isModelled && checkers.contains(Checker.MODEL) ? new ModelWatch(this) : null;
         final SplittableRandom random = new SplittableRandom(~seed);
         world = new World(knobs.world(), seed, directory, this);
         nemesis = new Nemesis(
                 world, new MemberFaults(world, this, random.split()), knobs.faults(), random.split(), this::tell);
+positions = knobs.world().hasPositions() ? new PositionTrading(world, this, random.split()) : null;
     }
 
     Outcome run() throws IOException {
         try (world) {
             try {
                 live();
-                if (violations.isEmpty() && checkers.contains(Checker.BUDGET)) {
+                if (violations.isEmpty() && positions == null && checkers.contains(Checker.BUDGET)) {
                     new FirmSimulation(seed, this).run();
                 }
             } catch (RuntimeException | Error e) {
@@ -102,7 +106,8 @@ final class Simulation implements ClusterObserver {
     private void live() throws IOException {
         world.start();
         isRunning = true;
-        nemesis.begin();
+        if (positions != null) { positions.start(); }
+nemesis.begin();
         for (final Fault fault : knobs.venueFaults()) {
             world.venue().setFault(fault, true);
         }
@@ -110,7 +115,7 @@ final class Simulation implements ClusterObserver {
         final long untilNs = world.time().nowNs() + knobs.attackMs() * VirtualTime.MS;
         while (world.time().nowNs() < untilNs && violations.isEmpty()) {
             nemesis.poll();
-            world.operator().poll(knobs.world().tickNs());
+            if (positions == null) { world.operator().poll(knobs.world().tickNs()); } else { positions.poll(knobs.world().tickNs()); }
             world.tick();
             world.checkAcknowledged(sources, this);
         }
@@ -124,6 +129,12 @@ final class Simulation implements ClusterObserver {
         world.network().healAll();
         world.venue().setFaults(false);
         world.cluster().setLossy(false);
+if (positions != null) {
+positions.drill();
+
+checkAll();
+return;
+}
         world.operator().setTrading(true); // its answer shows, besides, that members have come to where they were
         tickUntil(world::resumeTrading);
         tickUntil(() -> !world.cluster().isAnyReplaced());
@@ -200,7 +211,8 @@ final class Simulation implements ClusterObserver {
         }
         committed.onOutput(buffer, offset);
         doubts.onOutput(buffer, offset);
-        haltWatch.onOutput(buffer, offset);
+        if (positions == null) { haltWatch.onOutput(buffer, offset); // exits and closes may pass a halt
+}
         sources.onOutput(buffer, offset);
         onceWatch.onOutput(sources.isAgain(), buffer, offset);
         markWatch.onOutput(entry, buffer, offset);
@@ -211,6 +223,7 @@ final class Simulation implements ClusterObserver {
 
     @Override
     public void onApplied(LogEntry entry, EngineState behind) {
+if (positions != null) { positions.onApplied(entry, behind); }
         if (modelWatch != null) {
             modelWatch.onApplied(entry, behind);
         }

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * What was decided about a world, as JSON: the seed says how the world is made and where its smaller chances come from; what
- * goes wrong stands here, so that it can be made less. Fields: {@code seed, attackMs, isLossy, broken, venueFaults} (their
+ * goes wrong stands here, so that it can be made less. Fields: {@code seed, positions, attackMs, isLossy, broken, venueFaults} (their
  * words), {@code faults} (each {@code atMs, kind, target, forMs}).
  */
 record Trace(long seed, Knobs knobs) {
@@ -23,7 +23,8 @@ record Trace(long seed, Knobs knobs) {
         try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
             json.writeStartObject();
             json.writeNumberField("seed", seed);
-            json.writeNumberField("attackMs", knobs.attackMs());
+            json.writeBooleanField("positions", knobs.world().hasPositions());
+json.writeNumberField("attackMs", knobs.attackMs());
             json.writeBooleanField("isLossy", knobs.isLossy());
             json.writeStringField("broken", knobs.broken().name());
             json.writeArrayFieldStart("venueFaults");
@@ -51,7 +52,8 @@ record Trace(long seed, Knobs knobs) {
         try (JsonParser json = new JsonFactory().createParser(text)) {
             require(json.nextToken() == JsonToken.START_OBJECT, "a trace is a JSON object");
             long seed = 0;
-            long attackMs = 0;
+            boolean hasPositions = false;
+long attackMs = 0;
             boolean isLossy = false;
             Knobs.Broken broken = Knobs.Broken.NOTHING;
             Set<Fault> venueFaults = EnumSet.noneOf(Fault.class);
@@ -61,7 +63,8 @@ record Trace(long seed, Knobs knobs) {
                 json.nextToken();
                 switch (name) {
                     case "seed" -> seed = json.getLongValue();
-                    case "attackMs" -> attackMs = json.getLongValue();
+                    case "positions" -> hasPositions = json.getBooleanValue();
+case "attackMs" -> attackMs = json.getLongValue();
                     case "isLossy" -> isLossy = json.getBooleanValue();
                     case "broken" -> broken = Knobs.Broken.valueOf(json.getText());
                     case "venueFaults" -> venueFaults = venueFaults(json);
@@ -69,7 +72,7 @@ record Trace(long seed, Knobs knobs) {
                     default -> throw new IOException("unknown field " + name);
                 }
             }
-            return new Trace(seed, new Knobs(Knobs.of(seed).world(), attackMs, isLossy, venueFaults, faults, broken));
+            return new Trace(seed, new Knobs(Knobs.of(seed, hasPositions).world(), attackMs, isLossy, venueFaults, faults, broken));
         } catch (IllegalArgumentException e) {
             throw new IOException("invalid trace file: " + e.getMessage(), e);
         }

@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** An engine that is given a log, entry by entry: a member's, or a replay's. */
 public final class LogPlayer {
     private final EngineHost host = new EngineHost(
-            Strategies::create,
+            SimulatedStrategies::create,
             (session, buffer, offset, length) -> {},
             new HashGuard(-1),
             (position, timeNs, hash) -> {});

@@ -123,7 +123,7 @@ public final class ModelledCluster {
     }
 
     /** Whether any that runs has applied all that was ever agreed; those that have just been started have not. */
-    boolean isUpToDate() {
+    public boolean isUpToDate() {
         return members().stream()
                 .anyMatch(member -> member.applied() == agreed.entries().size());
     }

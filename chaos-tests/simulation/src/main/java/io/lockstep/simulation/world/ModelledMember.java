@@ -142,7 +142,7 @@ final class ModelledMember implements OutputSink {
     }
 
     private EngineHost newHost() {
-        return new EngineHost(Strategies::create, this, new HashGuard(-1), (position, timeNs, hash) -> {});
+        return new EngineHost(SimulatedStrategies::create, this, new HashGuard(-1), (position, timeNs, hash) -> {});
     }
 
     /** From the latest snapshot that can be read; a spoiled one is put away, as the runbook says. */

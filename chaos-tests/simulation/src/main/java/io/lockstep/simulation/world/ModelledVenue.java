@@ -23,7 +23,8 @@ public final class ModelledVenue implements AutoCloseable {
     /** What every account has at first, of each asset, in 10^-8: more than it can lose. */
     static final long START_UNITS = 100_000_000_000_000_000L;
 
-    private static final int MAILBOX = 64 * 1024;
+    private static final long SMALL_WALLET_UNITS = 1_000 * 100_000_000L;
+private static final int MAILBOX = 64 * 1024;
     private static final Map<Fault.Chance, Integer> RATES_PPM = Map.of(
             Fault.Chance.ORDER_REQUEST, 3_000,
             Fault.Chance.ORDER, 20_000,
@@ -57,7 +58,7 @@ public final class ModelledVenue implements AutoCloseable {
     }
 
     /** Where the {@link TradedWorld} trades. */
-    static PaperVenue traded(VirtualTime time, long seed, Path directory) throws IOException {
+    static PaperVenue traded(VirtualTime time, long seed, Path directory, boolean hasSmallWallets) throws IOException {
         return PaperVenue.open(
                 time.nowNs(),
                 time.nowNs(),
@@ -66,7 +67,7 @@ public final class ModelledVenue implements AutoCloseable {
                 new Latency(
                         new Latency.Bounds(VirtualTime.MS, 2 * VirtualTime.MS, VirtualTime.MS, 2 * VirtualTime.MS),
                         seed),
-                Map.of("USDT", START_UNITS, "BTC", START_UNITS, "ETH", START_UNITS),
+                hasSmallWallets ? Map.of("USDT", SMALL_WALLET_UNITS) : Map.of("USDT", START_UNITS, "BTC", START_UNITS, "ETH", START_UNITS),
                 directory.resolve(VenueLedger.FILE_NAME));
     }
 

@@ -21,7 +21,9 @@ public final class SeededMarket {
     private final long quoteNs;
     private final long[] bids = TradedWorld.MIDDLES.clone();
     private final long[] asks = TradedWorld.MIDDLES.clone();
-    private long quotedNs;
+    private final long[] anchors = TradedWorld.MIDDLES.clone();
+private long extraLots;
+private long quotedNs;
     private long markedNs;
     private long sequence;
 
@@ -42,7 +44,19 @@ public final class SeededMarket {
         }
     }
 
-    long bidTicks(int instrument) {
+    /** The price gaps to a new level, and stays near it. */
+public void jump(int id, long ppm) {
+final long ticks = anchors[id] * ppm / 1_000_000;
+anchors[id] += ticks;
+bids[id] += ticks;
+asks[id] += ticks;
+quote(id);
+}
+
+/** From now on, each quote is large enough for any position. */
+public void deepen() { extraLots = 1_000_000; }
+
+public long bidTicks(int instrument) {
         return bids[instrument];
     }
 
@@ -77,15 +91,15 @@ public final class SeededMarket {
 
     /** Goes back to where prices began, a little at a time, so that no limit of price is ever near. */
     private void quote(int id) {
-        final long start = TradedWorld.MIDDLES[id];
+        final long start = anchors[id];
         final long middle = (bids[id] + asks[id]) / 2;
         final long step = start / 20_000;
         final long next = middle + random.nextLong(-step, step + 1) + (start - middle) / 50;
         final long halfSpread = 1 + random.nextLong(start / 50_000 + 1);
         bids[id] = next - halfSpread;
         asks[id] = next + halfSpread;
-        final long bidLots = random.nextLong(1, 500);
-        final long askLots = random.nextLong(1, 500);
+        final long bidLots = extraLots + random.nextLong(1, 500);
+        final long askLots = extraLots + random.nextLong(1, 500);
         sequence++;
         venue.bestQuote(time.nowNs(), id, sequence, bids[id], bidLots, asks[id], askLots);
         log.say(log.begin(new BestQuoteEncoder())

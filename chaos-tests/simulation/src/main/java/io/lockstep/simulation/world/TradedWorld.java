@@ -20,7 +20,7 @@ public final class TradedWorld {
     static final List<Venue> ACCOUNTS = List.of(Venue.BINANCE_SPOT, Venue.BINANCE_USDM);
 
     static final List<String> BASES = List.of("BTC", "ETH");
-    static final int SHARDS = ACCOUNTS.size() * BASES.size();
+    public static final int SHARDS = ACCOUNTS.size() * BASES.size();
 
     /** Where prices begin, in ticks of 0.01. */
     static final long[] MIDDLES = {60_000_00, 3_000_00, 60_010_00, 3_001_00};
@@ -29,11 +29,11 @@ public final class TradedWorld {
 
     private TradedWorld() {}
 
-    static int account(int shard) {
+    public static int account(int shard) {
         return shard / BASES.size();
     }
 
-    static boolean isSpot(int shard) {
+    public static boolean isSpot(int shard) {
         return ACCOUNTS.get(account(shard)) == Venue.BINANCE_SPOT;
     }
 

@@ -56,7 +56,7 @@ public final class World implements AutoCloseable {
         venue = new ModelledVenue(
                 time,
                 seed,
-                ModelledVenue.traded(time, seed, directory),
+                ModelledVenue.traded(time, seed, directory, settings.hasPositions()),
                 settings.weightPerMinute(),
                 settings.ordersPerTenSeconds());
         if (settings.isUpgradable()) {
@@ -154,7 +154,12 @@ public final class World implements AutoCloseable {
         }
     }
 
-    /** How much room the members have on their disks, as they say. */
+    public void pass(long ns) throws IOException {
+final long untilNs = time.nowNs() + ns;
+while (time.nowNs() < untilNs) { tick(); }
+}
+
+/** How much room the members have on their disks, as they say. */
     public void setDisks(DiskSpace space) {
         if (disks == null) {
             disks = new DiskReporter(cluster, time);
@@ -210,11 +215,11 @@ public final class World implements AutoCloseable {
     }
 
     /** The operator's, for what is not at random. */
-    Voice desk() {
+    public Voice desk() {
         return desk;
     }
 
-    SeededMarket market() {
+    public SeededMarket market() {
         return market;
     }
 
@@ -271,12 +276,15 @@ public final class World implements AutoCloseable {
         return cluster.isUpToDate()
                 && engine().orders().openCount() == 0
                 && isCalm()
-                && desk.writer().acknowledged() == desk.writer().lastSequence();
+                && isAnswered();
     }
 
-    /** Once all that the operator has said is in the log. @return whether trading goes on, which is said until it does */
+    /** Whether all of the operator's commands are in the log. */
+public boolean isAnswered() { return desk.writer().acknowledged() == desk.writer().lastSequence(); }
+
+/** Once all that the operator has said is in the log. @return whether trading goes on, which is said until it does */
     public boolean resumeTrading() {
-        return desk.writer().acknowledged() == desk.writer().lastSequence() && operator.resumeTrading();
+        return isAnswered() && operator.resumeTrading();
     }
 
     /** What a client was told to be taken must be in the log. */

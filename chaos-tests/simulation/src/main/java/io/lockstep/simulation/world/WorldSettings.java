@@ -11,6 +11,7 @@ import io.lockstep.statemachine.engine.Levels;
  * @param quoteNs between two best quotes
  * @param weightPerMinute, ordersPerTenSeconds the venue's limits
  * @param firstLevel the newest behaviour level that the members' build knows in the beginning
+ * @param hasPositions whether strategies and stops trade with small wallets, in place of plain orders
  */
 public record WorldSettings(
         ClusterSettings cluster,
@@ -20,7 +21,17 @@ public record WorldSettings(
         long quoteNs,
         int weightPerMinute,
         int ordersPerTenSeconds,
-        int firstLevel) {
+        int firstLevel, boolean hasPositions) {
+/** A world of plain orders. */
+public WorldSettings(ClusterSettings cluster, long tickNs, int gateways, int actsPerSecond, long quoteNs, int weightPerMinute, int ordersPerTenSeconds, int firstLevel) {
+this(cluster, tickNs, gateways, actsPerSecond, quoteNs, weightPerMinute, ordersPerTenSeconds, firstLevel, false);
+}
+
+/** The same cluster and gateways as a position world. */
+public WorldSettings withPositions() {
+return new WorldSettings(cluster, 10 * VirtualTime.MS, gateways, 0, 50 * VirtualTime.MS, 6_000, 100, Levels.NEWEST, true);
+}
+
     /** Whether there is a newer build than the one it begins with. */
     public boolean isUpgradable() {
         return firstLevel < Levels.NEWEST;
