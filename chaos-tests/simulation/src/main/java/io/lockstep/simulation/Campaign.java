@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** Many seeds, one behind the other, on several threads: each world is alone on its own. */
 final class Campaign {
     private final int threads;
-private final boolean hasPositions;
+    private final boolean hasPositions;
 
     Campaign(int threads, boolean hasPositions) {
-this.hasPositions = hasPositions;
+        this.hasPositions = hasPositions;
         this.threads = threads;
     }
 

@@ -69,12 +69,20 @@ record Knobs(
     }
 
     /** @param hasPositions whether the seed's faults strike a position world */
-static Knobs of(long seed, boolean hasPositions) {
-final Knobs plain = of(seed);
-return hasPositions ? new Knobs(plain.world.withPositions(), plain.attackMs, plain.isLossy, plain.venueFaults, plain.faults, Broken.NOTHING) : plain;
-}
+    static Knobs of(long seed, boolean hasPositions) {
+        final Knobs plain = of(seed);
+        return hasPositions
+                ? new Knobs(
+                        plain.world.withPositions(),
+                        plain.attackMs,
+                        plain.isLossy,
+                        plain.venueFaults,
+                        plain.faults,
+                        Broken.NOTHING)
+                : plain;
+    }
 
-private Knobs withFullDisks(SplittableRandom random) {
+    private Knobs withFullDisks(SplittableRandom random) {
         final long meanMs = oneOf(random, 1_500, 5_000);
         return withMore(random, meanMs, 2 * meanMs, FaultKind.DISKS_FULL);
     }

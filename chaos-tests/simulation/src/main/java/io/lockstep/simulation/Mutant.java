@@ -229,11 +229,26 @@ enum Mutant {
             "an expired budget still admits new risk",
             Checker.BUDGET,
             engine("risk.BudgetChecks", "isValidFor", new Change.SaysYes())),
-STOP_NOT_RESIZED("a stop does not grow with its position", Checker.PROTECTED, engine("portfolio.ExitOrders", "update", new Change.LeavesOut("resize"))),
-STOP_NEVER_SENT("a strategy's triggered stop is never sent", Checker.EXITED, engine("portfolio.ExitOrders", "startTriggered", new Change.LeavesOut("start"))),
-DECISION_APPLIED_TWICE("a bot's repeated decision is applied again", Checker.DECIDED, engine("bot.BotDesk", "commit", new Change.LeavesOut("advanceTo"))),
-STOP_LEFT_BEHIND("a manual stop stays armed after its position has closed", Checker.OUTLIVED, engine("order.PositionExits", "onTrade", new Change.DoesNothing())),
-KILL_BLOCKS_CLOSE("the kill switch rejects an operator's close", Checker.CLOSED, engine("risk.ExitRules", "isOperatorClose", new Change.DoesNothing()));
+    STOP_NOT_RESIZED(
+            "a stop does not grow with its position",
+            Checker.PROTECTED,
+            engine("portfolio.ExitOrders", "update", new Change.LeavesOut("resize"))),
+    STOP_NEVER_SENT(
+            "a strategy's triggered stop is never sent",
+            Checker.EXITED,
+            engine("portfolio.ExitOrders", "startTriggered", new Change.LeavesOut("start"))),
+    DECISION_APPLIED_TWICE(
+            "a bot's repeated decision is applied again",
+            Checker.DECIDED,
+            engine("bot.BotDesk", "commit", new Change.LeavesOut("advanceTo"))),
+    STOP_LEFT_BEHIND(
+            "a manual stop stays armed after its position has closed",
+            Checker.OUTLIVED,
+            engine("order.PositionExits", "onTrade", new Change.DoesNothing())),
+    KILL_BLOCKS_CLOSE(
+            "the kill switch rejects an operator's close",
+            Checker.CLOSED,
+            engine("risk.ExitRules", "isOperatorClose", new Change.DoesNothing()));
 
     private final String what;
     private final Checker checker;

@@ -25,11 +25,11 @@ final class MutantRun {
     }
 
     private final MethodHandle run;
-private final boolean hasPositions;
+    private final boolean hasPositions;
 
     MutantRun(Mutant mutant) {
         run = load(mutant);
-hasPositions = mutant.checker().needsPositions();
+        hasPositions = mutant.checker().needsPositions();
     }
 
     /** @param who looks: of these only the one who must catch it, if it is among them */

@@ -72,10 +72,13 @@ public final class SimulateMain implements Callable<Integer> {
     @Option(names = "--store", paramLabel = "FILE", description = "Store the trace of the first failure here.")
     private @Nullable Path store;
 
-    @Option(names = "--positions", description = "Trade with strategies, a bot and manual stops under every command and limit, and check that positions stay protected and can be closed.")
-private boolean hasPositions;
+    @Option(
+            names = "--positions",
+            description =
+                    "Trade with strategies, a bot and manual stops under every command and limit, and check that positions stay protected and can be closed.")
+    private boolean hasPositions;
 
-@Option(names = "--keep-going", description = "Continue after a failure.")
+    @Option(names = "--keep-going", description = "Continue after a failure.")
     private boolean isToGoOn;
 
     @Option(
@@ -139,7 +142,11 @@ private boolean hasPositions;
         if (!totals.failed().isEmpty()) {
             return WRONG;
         }
-        return !hasPositions && totals.seeds() >= SEEDS_THAT_COVER && !totals.unseen().isEmpty() ? UNSEEN : 0;
+        return !hasPositions
+                        && totals.seeds() >= SEEDS_THAT_COVER
+                        && !totals.unseen().isEmpty()
+                ? UNSEEN
+                : 0;
     }
 
     private @Nullable ResultTable table() {
@@ -240,8 +247,8 @@ private boolean hasPositions;
         if (store != null) {
             Files.writeString(store, least.json() + System.lineSeparator());
         }
-        System.err.println(
-                "to reproduce: ./lockstep simulate --seed " + failed.seed() + (hasPositions ? " --positions" : "") + ", or the trace above with --trace FILE");
+        System.err.println("to reproduce: ./lockstep simulate --seed " + failed.seed()
+                + (hasPositions ? " --positions" : "") + ", or the trace above with --trace FILE");
     }
 
     private void print(Totals totals) throws IOException {

@@ -1,10 +1,10 @@
 package io.lockstep.simulation;
 
-import io.lockstep.simulation.positions.PositionTrading;
 import io.lockstep.cell.audit.CommittedOrders;
 import io.lockstep.cell.audit.OrderAudit;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.simulation.firm.FirmSimulation;
+import io.lockstep.simulation.positions.PositionTrading;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.DoubtEvidence;
@@ -59,7 +59,7 @@ final class Simulation implements ClusterObserver {
     private final DoubtEvidence doubts = new DoubtEvidence();
     private final World world;
     private final Nemesis nemesis;
-private final @Nullable PositionTrading positions;
+    private final @Nullable PositionTrading positions;
     private final @Nullable Story story;
     private boolean isRunning;
 
@@ -78,13 +78,14 @@ private final @Nullable PositionTrading positions;
         this.checkers = checkers;
         this.story = story;
         // The model knows only the newest behaviour, and no portfolios.
-final boolean isModelled = !knobs.world().isUpgradable() && !knobs.world().hasPositions();
+        final boolean isModelled =
+                !knobs.world().isUpgradable() && !knobs.world().hasPositions();
         modelWatch = isModelled && checkers.contains(Checker.MODEL) ? new ModelWatch(this) : null;
         final SplittableRandom random = new SplittableRandom(~seed);
         world = new World(knobs.world(), seed, directory, this);
         nemesis = new Nemesis(
                 world, new MemberFaults(world, this, random.split()), knobs.faults(), random.split(), this::tell);
-positions = knobs.world().hasPositions() ? new PositionTrading(world, this, random.split()) : null;
+        positions = knobs.world().hasPositions() ? new PositionTrading(world, this, random.split()) : null;
     }
 
     Outcome run() throws IOException {
@@ -106,8 +107,10 @@ positions = knobs.world().hasPositions() ? new PositionTrading(world, this, rand
     private void live() throws IOException {
         world.start();
         isRunning = true;
-        if (positions != null) { positions.start(); }
-nemesis.begin();
+        if (positions != null) {
+            positions.start();
+        }
+        nemesis.begin();
         for (final Fault fault : knobs.venueFaults()) {
             world.venue().setFault(fault, true);
         }
@@ -115,7 +118,11 @@ nemesis.begin();
         final long untilNs = world.time().nowNs() + knobs.attackMs() * VirtualTime.MS;
         while (world.time().nowNs() < untilNs && violations.isEmpty()) {
             nemesis.poll();
-            if (positions == null) { world.operator().poll(knobs.world().tickNs()); } else { positions.poll(knobs.world().tickNs()); }
+            if (positions == null) {
+                world.operator().poll(knobs.world().tickNs());
+            } else {
+                positions.poll(knobs.world().tickNs());
+            }
             world.tick();
             world.checkAcknowledged(sources, this);
         }
@@ -129,12 +136,12 @@ nemesis.begin();
         world.network().healAll();
         world.venue().setFaults(false);
         world.cluster().setLossy(false);
-if (positions != null) {
-positions.drill();
+        if (positions != null) {
+            positions.drill();
 
-checkAll();
-return;
-}
+            checkAll();
+            return;
+        }
         world.operator().setTrading(true); // its answer shows, besides, that members have come to where they were
         tickUntil(world::resumeTrading);
         tickUntil(() -> !world.cluster().isAnyReplaced());
@@ -211,8 +218,9 @@ return;
         }
         committed.onOutput(buffer, offset);
         doubts.onOutput(buffer, offset);
-        if (positions == null) { haltWatch.onOutput(buffer, offset); // exits and closes may pass a halt
-}
+        if (positions == null) {
+            haltWatch.onOutput(buffer, offset); // exits and closes may pass a halt
+        }
         sources.onOutput(buffer, offset);
         onceWatch.onOutput(sources.isAgain(), buffer, offset);
         markWatch.onOutput(entry, buffer, offset);
@@ -223,7 +231,9 @@ return;
 
     @Override
     public void onApplied(LogEntry entry, EngineState behind) {
-if (positions != null) { positions.onApplied(entry, behind); }
+        if (positions != null) {
+            positions.onApplied(entry, behind);
+        }
         if (modelWatch != null) {
             modelWatch.onApplied(entry, behind);
         }

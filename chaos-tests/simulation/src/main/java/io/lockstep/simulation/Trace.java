@@ -24,7 +24,7 @@ record Trace(long seed, Knobs knobs) {
             json.writeStartObject();
             json.writeNumberField("seed", seed);
             json.writeBooleanField("positions", knobs.world().hasPositions());
-json.writeNumberField("attackMs", knobs.attackMs());
+            json.writeNumberField("attackMs", knobs.attackMs());
             json.writeBooleanField("isLossy", knobs.isLossy());
             json.writeStringField("broken", knobs.broken().name());
             json.writeArrayFieldStart("venueFaults");
@@ -53,7 +53,7 @@ json.writeNumberField("attackMs", knobs.attackMs());
             require(json.nextToken() == JsonToken.START_OBJECT, "a trace is a JSON object");
             long seed = 0;
             boolean hasPositions = false;
-long attackMs = 0;
+            long attackMs = 0;
             boolean isLossy = false;
             Knobs.Broken broken = Knobs.Broken.NOTHING;
             Set<Fault> venueFaults = EnumSet.noneOf(Fault.class);
@@ -64,7 +64,7 @@ long attackMs = 0;
                 switch (name) {
                     case "seed" -> seed = json.getLongValue();
                     case "positions" -> hasPositions = json.getBooleanValue();
-case "attackMs" -> attackMs = json.getLongValue();
+                    case "attackMs" -> attackMs = json.getLongValue();
                     case "isLossy" -> isLossy = json.getBooleanValue();
                     case "broken" -> broken = Knobs.Broken.valueOf(json.getText());
                     case "venueFaults" -> venueFaults = venueFaults(json);
@@ -72,7 +72,9 @@ case "attackMs" -> attackMs = json.getLongValue();
                     default -> throw new IOException("unknown field " + name);
                 }
             }
-            return new Trace(seed, new Knobs(Knobs.of(seed, hasPositions).world(), attackMs, isLossy, venueFaults, faults, broken));
+            return new Trace(
+                    seed,
+                    new Knobs(Knobs.of(seed, hasPositions).world(), attackMs, isLossy, venueFaults, faults, broken));
         } catch (IllegalArgumentException e) {
             throw new IOException("invalid trace file: " + e.getMessage(), e);
         }

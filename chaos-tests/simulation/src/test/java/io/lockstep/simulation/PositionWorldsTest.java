@@ -1,9 +1,9 @@
 package io.lockstep.simulation;
 
-import java.util.EnumSet;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.util.EnumSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -11,24 +11,36 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow") @Timeout(300)
+@Tag("slow")
+@Timeout(300)
 final class PositionWorldsTest {
-@ParameterizedTest @ValueSource(longs = {1, 2, 3, 9, 12, 22, 63, 77, 83, 99})
-void shouldProtectAndClosePositions(long seed) {
-final Outcome outcome = Campaign.run(new Trace(seed, Knobs.of(seed, true)), null);
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 9, 12, 22, 63, 77, 83, 99})
+    void shouldProtectAndClosePositions(long seed) {
+        final Outcome outcome = Campaign.run(new Trace(seed, Knobs.of(seed, true)), null);
 
-assertThat(outcome.violations()).isEmpty();
-assertThat(outcome.fills()).isPositive();
-}
+        assertThat(outcome.violations()).isEmpty();
+        assertThat(outcome.fills()).isPositive();
+    }
 
-@ParameterizedTest @EnumSource(names = {"STOP_NOT_RESIZED", "STOP_NEVER_SENT", "DECISION_APPLIED_TWICE", "STOP_LEFT_BEHIND", "KILL_BLOCKS_CLOSE"})
-void shouldCatchAPlantedDefect(Mutant mutant) {
-assertThat(MutantRun.seek(mutant, 1, 30, EnumSet.of(mutant.checker())).by()).containsExactly(mutant.checker());
-}
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "STOP_NOT_RESIZED",
+                "STOP_NEVER_SENT",
+                "DECISION_APPLIED_TWICE",
+                "STOP_LEFT_BEHIND",
+                "KILL_BLOCKS_CLOSE"
+            })
+    void shouldCatchAPlantedDefect(Mutant mutant) {
+        assertThat(MutantRun.seek(mutant, 1, 30, EnumSet.of(mutant.checker())).by())
+                .containsExactly(mutant.checker());
+    }
 
-@Test void shouldReplayAStoredTrace() throws IOException {
-final Trace trace = new Trace(3, Knobs.of(3, true));
+    @Test
+    void shouldReplayAStoredTrace() throws IOException {
+        final Trace trace = new Trace(3, Knobs.of(3, true));
 
-assertThat(Campaign.run(Trace.parse(trace.json()), null)).isEqualTo(Campaign.run(trace, null));
-}
+        assertThat(Campaign.run(Trace.parse(trace.json()), null)).isEqualTo(Campaign.run(trace, null));
+    }
 }

@@ -74,7 +74,8 @@ final class SimulationTest {
     /** Other worlds each time: what they find, their seed finds again. */
     @Test
     @Timeout(value = 600, unit = TimeUnit.SECONDS)
-    @Tag("long") void shouldHoldInWorldsOfToday() {
+    @Tag("long")
+    void shouldHoldInWorldsOfToday() {
         final long first = ThreadLocalRandom.current().nextLong(1_000_000, Long.MAX_VALUE / 2);
         System.out.printf("worlds from seed %d%n", first);
         assertThat(violations(first, NEW_SEEDS)).as("from seed %d", first).isEmpty();
@@ -176,7 +177,8 @@ final class SimulationTest {
     /** What a defect does to risk, ledger and orders is seen at once, where nothing else would ever show. */
     @Test
     @Timeout(value = 600, unit = TimeUnit.SECONDS)
-    @Tag("long") void shouldCatchWhatOnlyTheModelSees() {
+    @Tag("long")
+    void shouldCatchWhatOnlyTheModelSees() {
         final List<Mutant> mutants = Stream.of(Mutant.values())
                 .filter(mutant -> mutant.checker() == Checker.MODEL)
                 .toList();
@@ -206,7 +208,8 @@ final class SimulationTest {
     /** Without any of them something is let through. */
     @Test
     @Timeout(value = 600, unit = TimeUnit.SECONDS)
-    @Tag("long") void shouldNeedEachChecker() throws IOException {
+    @Tag("long")
+    void shouldNeedEachChecker() throws IOException {
         final String manual = Files.readString(PLANTED);
         assertThat(CheckerTable.seek(checker -> seedIn(manual, checker), CHECKER_SEEDS, 2, line -> {})
                         .needless())

@@ -2,57 +2,83 @@ package io.lockstep.simulation.positions;
 
 import io.lockstep.codecs.log.BotClaimEncoder;
 import io.lockstep.codecs.log.BotDecisionEncoder;
-import io.lockstep.statemachine.engine.bot.BotLease;
-import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.codecs.log.IntentKind;
-import java.util.SplittableRandom;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.UnsequencedClient;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
+import io.lockstep.statemachine.engine.bot.BotLease;
+import io.lockstep.statemachine.engine.bot.BotStrategy;
+import java.util.SplittableRandom;
+
 /** A bot whose decisions are sometimes late, repeated, or sent under its previous lease. Each message has a unique checkpoint. */
 final class RandomBot {
-private final World world;
-private final SplittableRandom random;
-private final UnsequencedClient client;
-private long position;
-private long messages;
+    private final World world;
+    private final SplittableRandom random;
+    private final UnsequencedClient client;
+    private long position;
+    private long messages;
 
-RandomBot(World world, SplittableRandom random) {
-this.world = world;
-this.random = random;
-client = new UnsequencedClient(world.cluster());
-}
+    RandomBot(World world, SplittableRandom random) {
+        this.world = world;
+        this.random = random;
+        client = new UnsequencedClient(world.cluster());
+    }
 
-void poll() { client.poll(); }
+    void poll() {
+        client.poll();
+    }
 
-void act() {
-final BotStrategy bot = BotStrategy.of(world.engine().strategies().find(Traders.BOT));
-if (bot == null) { return; }
-final BotLease lease = bot.lease();
-if (lease.isOnline()) { decide(lease); } else {
-client.say(client.begin(new BotClaimEncoder()).strategyId(Traders.BOT).writerId(lease.epoch() + 1).previousEpoch(lease.epoch()));
-}
-}
+    void act() {
+        final BotStrategy bot = BotStrategy.of(world.engine().strategies().find(Traders.BOT));
+        if (bot == null) {
+            return;
+        }
+        final BotLease lease = bot.lease();
+        if (lease.isOnline()) {
+            decide(lease);
+        } else {
+            client.say(client.begin(new BotClaimEncoder())
+                    .strategyId(Traders.BOT)
+                    .writerId(lease.epoch() + 1)
+                    .previousEpoch(lease.epoch()));
+        }
+    }
 
-private void decide(BotLease lease) {
-final long nowNs = world.time().nowNs();
-position = rarely() ? position : nowNs;
-final BotDecisionEncoder decision = client.begin(new BotDecisionEncoder()).strategyId(Traders.BOT)
-.epoch(lease.epoch() - (rarely() ? 1 : 0)).sequence(lease.sequence() + 1).position(position)
-.eventTimeNs(nowNs - (rarely() ? 3_600 * VirtualTime.SECOND : 0)).checkpointBytes(Long.BYTES)
-.end(rarely() ? DecisionEnd.RELEASE : DecisionEnd.COMMIT);
-final int shardId = random.nextInt(TradedWorld.SHARDS);
-final int side = TradedWorld.isSpot(shardId) || random.nextBoolean() ? 1 : -1;
-final long ticks = world.market().bidTicks(shardId);
-final var intents = decision.intentsCount(2);
-intents.next().kind(IntentKind.TARGET_LOTS).shardId(shardId).value(side * random.nextLong(100, 600)).priceTicks(0).key(0);
-intents.next().kind(IntentKind.STOP_LOSS).shardId(shardId).value(ticks - side * random.nextLong(ticks / 1_000, ticks / 100)).priceTicks(0).key(0);
-decision.reasonsCount(0);
-decision.checkpointCount(1).next().word(++messages);
-client.say(decision);
-}
+    private void decide(BotLease lease) {
+        final long nowNs = world.time().nowNs();
+        position = rarely() ? position : nowNs;
+        final BotDecisionEncoder decision = client.begin(new BotDecisionEncoder())
+                .strategyId(Traders.BOT)
+                .epoch(lease.epoch() - (rarely() ? 1 : 0))
+                .sequence(lease.sequence() + 1)
+                .position(position)
+                .eventTimeNs(nowNs - (rarely() ? 3_600 * VirtualTime.SECOND : 0))
+                .checkpointBytes(Long.BYTES)
+                .end(rarely() ? DecisionEnd.RELEASE : DecisionEnd.COMMIT);
+        final int shardId = random.nextInt(TradedWorld.SHARDS);
+        final int side = TradedWorld.isSpot(shardId) || random.nextBoolean() ? 1 : -1;
+        final long ticks = world.market().bidTicks(shardId);
+        final var intents = decision.intentsCount(2);
+        intents.next()
+                .kind(IntentKind.TARGET_LOTS)
+                .shardId(shardId)
+                .value(side * random.nextLong(100, 600))
+                .priceTicks(0)
+                .key(0);
+        intents.next()
+                .kind(IntentKind.STOP_LOSS)
+                .shardId(shardId)
+                .value(ticks - side * random.nextLong(ticks / 1_000, ticks / 100))
+                .priceTicks(0)
+                .key(0);
+        decision.reasonsCount(0);
+        decision.checkpointCount(1).next().word(++messages);
+        client.say(decision);
+    }
 
-private boolean rarely() { return random.nextInt(8) == 0; }
+    private boolean rarely() {
+        return random.nextInt(8) == 0;
+    }
 }

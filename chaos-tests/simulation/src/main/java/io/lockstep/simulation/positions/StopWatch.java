@@ -1,124 +1,161 @@
 package io.lockstep.simulation.positions;
 
-import java.util.ArrayList;
 import io.lockstep.codecs.log.CancelAllDecoder;
 import io.lockstep.codecs.log.CancelOrderDecoder;
+import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
-import io.lockstep.statemachine.engine.EngineState;
-import java.util.List;
 import io.lockstep.simulation.world.LogEntry;
-import java.util.Map;
-import io.lockstep.codecs.log.MessageHeaderDecoder;
-import java.util.Objects;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderType;
-import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+
 /**
  * Checks {@link Checker#PROTECTED} and {@link Checker#OUTLIVED} after every input, and that no stop reverses a position. It keeps its
  * own record of the stops, so it notices one that the engine forgets.
  */
 final class StopWatch {
-/** @param side the sign of the protected position */
-private record Stop(Owner owner, int side) {}
+    /** @param side the sign of the protected position */
+    private record Stop(Owner owner, int side) {}
 
-private final ClusterObserver observer;
-private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-/** The open stops that have protected a position, by order id. */
-private final Map<Long, Stop> stops = new TreeMap<>();
-/** The strategies' positions that have had a stop. No simulated strategy removes one. */
-private final List<Stop> declared = new ArrayList<>();
+    private final ClusterObserver observer;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    /** The open stops that have protected a position, by order id. */
+    private final Map<Long, Stop> stops = new TreeMap<>();
+    /** The strategies' positions that have had a stop. No simulated strategy removes one. */
+    private final List<Stop> declared = new ArrayList<>();
 
-StopWatch(ClusterObserver observer) { this.observer = observer; }
+    StopWatch(ClusterObserver observer) {
+        this.observer = observer;
+    }
 
-void onApplied(LogEntry entry, EngineState state) {
-final int input = entry.kind() == LogEntry.Kind.MESSAGE ? header.wrap(entry.bytes(), 0).templateId() : 0;
-final boolean isCancel = input == CancelOrderDecoder.TEMPLATE_ID || input == CancelAllDecoder.TEMPLATE_ID;
-final List<SyntheticOrder> open = Owner.openOrders(state);
-stops.entrySet().removeIf(each -> !follow(state, each.getKey(), each.getValue(), isCancel));
-open.forEach(order -> learn(state, order));
-declared.removeIf(stop -> held(state, stop) <= 0);
-declared.forEach(stop -> checkCovered(state, stop, open));
-}
+    void onApplied(LogEntry entry, EngineState state) {
+        final int input = entry.kind() == LogEntry.Kind.MESSAGE
+                ? header.wrap(entry.bytes(), 0).templateId()
+                : 0;
+        final boolean isCancel = input == CancelOrderDecoder.TEMPLATE_ID || input == CancelAllDecoder.TEMPLATE_ID;
+        final List<SyntheticOrder> open = Owner.openOrders(state);
+        stops.entrySet().removeIf(each -> !follow(state, each.getKey(), each.getValue(), isCancel));
+        open.forEach(order -> learn(state, order));
+        declared.removeIf(stop -> held(state, stop) <= 0);
+        declared.forEach(stop -> checkCovered(state, stop, open));
+    }
 
-private void learn(EngineState state, SyntheticOrder order) {
-final OrderType type = order.terms().type();
-if (order.isArmed() && (type == OrderType.STOP_MARKET || type == OrderType.TRAILING_STOP)) {
-final Stop stop = new Stop(Owner.of(order), -order.side().sign());
-if (held(state, stop) > 0) {
-stops.put(order.orderId(), stop);
-if (!stop.owner.isOperator() && !declared.contains(stop)) { declared.add(stop); }
-}
-}
-}
+    private void learn(EngineState state, SyntheticOrder order) {
+        final OrderType type = order.terms().type();
+        if (order.isArmed() && (type == OrderType.STOP_MARKET || type == OrderType.TRAILING_STOP)) {
+            final Stop stop = new Stop(Owner.of(order), -order.side().sign());
+            if (held(state, stop) > 0) {
+                stops.put(order.orderId(), stop);
+                if (!stop.owner.isOperator() && !declared.contains(stop)) {
+                    declared.add(stop);
+                }
+            }
+        }
+    }
 
-/** Returns whether the order is still to be watched. */
-private boolean follow(EngineState state, long orderId, Stop stop, boolean isCancel) {
-final SyntheticOrder order = Objects.requireNonNull(state.orders().find(orderId));
-if (isCancel && (order.isEnded() || order.goal() == SyntheticOrder.Goal.CANCEL)) {
-declared.remove(stop);
-return false;
-}
-if (order.isEnded()) { checkEnd(state, order, stop); return false; }
-final boolean awaitsEntry = order.parentId() != SyntheticOrder.NONE && state.orders().findOpen(order.parentId()) != null;
-final boolean guardsShard = stop.owner.isOperator() && stop.side * order.shard().position().lots() > 0;
-if (order.isArmed() && held(state, stop) <= 0 && !awaitsEntry && !guardsShard) {
-observer.onViolation(Checker.OUTLIVED, describe(order) + " is armed, but its position is closed");
-return false;
-}
-return true;
-}
+    /** Returns whether the order is still to be watched. */
+    private boolean follow(EngineState state, long orderId, Stop stop, boolean isCancel) {
+        final SyntheticOrder order = Objects.requireNonNull(state.orders().find(orderId));
+        if (isCancel && (order.isEnded() || order.goal() == SyntheticOrder.Goal.CANCEL)) {
+            declared.remove(stop);
+            return false;
+        }
+        if (order.isEnded()) {
+            checkEnd(state, order, stop);
+            return false;
+        }
+        final boolean awaitsEntry =
+                order.parentId() != SyntheticOrder.NONE && state.orders().findOpen(order.parentId()) != null;
+        final boolean guardsShard =
+                stop.owner.isOperator() && stop.side * order.shard().position().lots() > 0;
+        if (order.isArmed() && held(state, stop) <= 0 && !awaitsEntry && !guardsShard) {
+            observer.onViolation(Checker.OUTLIVED, describe(order) + " is armed, but its position is closed");
+            return false;
+        }
+        return true;
+    }
 
-private void checkEnd(EngineState state, SyntheticOrder order, Stop stop) {
-if (!stop.owner.isOperator()) {
-if (order.filledLots() > 0 && held(state, stop) < 0) { observer.onViolation(Checker.EXITED, describe(order) + " reversed its position"); }
-} else if (order.state() != OrderState.FILLED && order.reason() != RejectReason.LIST_ENDED
-&& held(state, stop) > coveredLots(stop, Owner.openOrders(state)) && !stop.owner.hasAlert(state)) {
-observer.onViolation(Checker.PROTECTED, describe(order) + " ended without an alert, and left " + held(state, stop) + " lots");
-}
-}
+    private void checkEnd(EngineState state, SyntheticOrder order, Stop stop) {
+        if (!stop.owner.isOperator()) {
+            if (order.filledLots() > 0 && held(state, stop) < 0) {
+                observer.onViolation(Checker.EXITED, describe(order) + " reversed its position");
+            }
+        } else if (order.state() != OrderState.FILLED
+                && order.reason() != RejectReason.LIST_ENDED
+                && held(state, stop) > coveredLots(stop, Owner.openOrders(state))
+                && !stop.owner.hasAlert(state)) {
+            observer.onViolation(
+                    Checker.PROTECTED,
+                    describe(order) + " ended without an alert, and left " + held(state, stop) + " lots");
+        }
+    }
 
-private void checkCovered(EngineState state, Stop stop, List<SyntheticOrder> open) {
-final long lots = held(state, stop);
-final long maxLots = state.shards().get(stop.owner.shardId()).limit(RiskLimit.MAX_ORDER_LOTS);
-final long covered = coveredLots(stop, open);
-// An exit that is sent in parts is checked again when each part ends.
-final boolean isClosing = Objects.requireNonNull(state.shards().get(stop.owner.shardId()).owners().find(stop.owner.strategyId())).reliesOnStop()
-&& open.stream().noneMatch(order -> order.isArmed() && Owner.of(order).equals(stop.owner));
-final boolean isSplit = covered > 0 && (lots > maxLots || isClosing);
-if (covered < lots && !isSplit && !stop.owner.hasAlert(state)) {
-observer.onViolation(Checker.PROTECTED, stop.owner + " holds " + lots + " lots with exits for " + covered + ", and has no alert");
-}
-}
+    private void checkCovered(EngineState state, Stop stop, List<SyntheticOrder> open) {
+        final long lots = held(state, stop);
+        final long maxLots = state.shards().get(stop.owner.shardId()).limit(RiskLimit.MAX_ORDER_LOTS);
+        final long covered = coveredLots(stop, open);
+        // An exit that is sent in parts is checked again when each part ends.
+        final boolean isClosing = Objects.requireNonNull(state.shards()
+                                .get(stop.owner.shardId())
+                                .owners()
+                                .find(stop.owner.strategyId()))
+                        .reliesOnStop()
+                && open.stream()
+                        .noneMatch(order -> order.isArmed() && Owner.of(order).equals(stop.owner));
+        final boolean isSplit = covered > 0 && (lots > maxLots || isClosing);
+        if (covered < lots && !isSplit && !stop.owner.hasAlert(state)) {
+            observer.onViolation(
+                    Checker.PROTECTED,
+                    stop.owner + " holds " + lots + " lots with exits for " + covered + ", and has no alert");
+        }
+    }
 
-private static long coveredLots(Stop stop, List<SyntheticOrder> open) {
-long lots = 0;
-for (SyntheticOrder order : open) {
-final OrderType type = order.terms().type();
-final boolean awaitsProfit = type == OrderType.LIMIT || (type == OrderType.TAKE_PROFIT_MARKET && !order.isTriggered());
-if (!awaitsProfit && order.side().sign() == -stop.side && Owner.of(order).equals(stop.owner)) { lots += order.leavesLots(); }
-}
-return lots;
-}
+    private static long coveredLots(Stop stop, List<SyntheticOrder> open) {
+        long lots = 0;
+        for (SyntheticOrder order : open) {
+            final OrderType type = order.terms().type();
+            final boolean awaitsProfit =
+                    type == OrderType.LIMIT || (type == OrderType.TAKE_PROFIT_MARKET && !order.isTriggered());
+            if (!awaitsProfit
+                    && order.side().sign() == -stop.side
+                    && Owner.of(order).equals(stop.owner)) {
+                lots += order.leavesLots();
+            }
+        }
+        return lots;
+    }
 
-private static long held(EngineState state, Stop stop) { return stop.side * stop.owner.lots(state); }
+    private static long held(EngineState state, Stop stop) {
+        return stop.side * stop.owner.lots(state);
+    }
 
-/** Describes the stops that are still due after each shard's price has moved past all stops in the given direction. */
-List<String> unfinished(EngineState state, int[] directions) {
-final List<String> found = new ArrayList<>();
-for (SyntheticOrder order : Owner.openOrders(state)) {
-if (stops.containsKey(order.orderId()) && order.isTriggered()) { found.add(describe(order) + " is triggered and still open"); }
-}
-for (Stop stop : declared) {
-if (stop.side != directions[stop.owner.shardId()]) { found.add(stop.owner + " still holds " + held(state, stop) + " lots beyond its stop"); }
-}
-return found;
-}
+    /** Describes the stops that are still due after each shard's price has moved past all stops in the given direction. */
+    List<String> unfinished(EngineState state, int[] directions) {
+        final List<String> found = new ArrayList<>();
+        for (SyntheticOrder order : Owner.openOrders(state)) {
+            if (stops.containsKey(order.orderId()) && order.isTriggered()) {
+                found.add(describe(order) + " is triggered and still open");
+            }
+        }
+        for (Stop stop : declared) {
+            if (stop.side != directions[stop.owner.shardId()]) {
+                found.add(stop.owner + " still holds " + held(state, stop) + " lots beyond its stop");
+            }
+        }
+        return found;
+    }
 
-private static String describe(SyntheticOrder order) {
-return "stop " + order.orderId() + " (" + order.listKind() + ", " + order.state() + ", " + order.reason() + ") of " + Owner.of(order);
-}
+    private static String describe(SyntheticOrder order) {
+        return "stop " + order.orderId() + " (" + order.listKind() + ", " + order.state() + ", " + order.reason()
+                + ") of " + Owner.of(order);
+    }
 }

@@ -1,87 +1,105 @@
 package io.lockstep.simulation.positions;
 
-import java.util.List;
 import io.lockstep.codecs.log.PortfolioDefinedEncoder;
-import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.simulation.world.SimulatedStrategies;
-import java.util.SplittableRandom;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.StrategyCommandEncoder;
 import io.lockstep.codecs.log.StrategyDefinedEncoder;
 import io.lockstep.codecs.log.StrategyParameterSetEncoder;
+import io.lockstep.simulation.world.SimulatedStrategies;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.Voice;
+import io.lockstep.statemachine.engine.Shard;
+import java.util.List;
+import java.util.SplittableRandom;
+
 /** The strategies of a position world. They share all shards and both wallets with each other and with the operator. */
 final class Traders {
-static final int MOMENTUM = 0;
-static final int MARKET_MAKER = 1;
-static final List<Integer> PORTFOLIOS = List.of(2, 3);
-static final int BOT = 4;
-static final int COUNT = 5;
+    static final int MOMENTUM = 0;
+    static final int MARKET_MAKER = 1;
+    static final List<Integer> PORTFOLIOS = List.of(2, 3);
+    static final int BOT = 4;
+    static final int COUNT = 5;
 
-private final Voice desk;
-private final SplittableRandom random;
-private final int momentumShard;
-private final int makerShard;
+    private final Voice desk;
+    private final SplittableRandom random;
+    private final int momentumShard;
+    private final int makerShard;
 
-Traders(Voice desk, SplittableRandom random) {
-this.desk = desk;
-this.random = random;
-momentumShard = random.nextInt(TradedWorld.SHARDS);
-makerShard = random.nextInt(TradedWorld.SHARDS);
-}
+    Traders(Voice desk, SplittableRandom random) {
+        this.desk = desk;
+        this.random = random;
+        momentumShard = random.nextInt(TradedWorld.SHARDS);
+        makerShard = random.nextInt(TradedWorld.SHARDS);
+    }
 
-/** Starts a random subset, so that some worlds are crowded and others are not. */
-void start() {
-defineTickStrategies();
-definePortfolios();
-for (int id : List.of(MOMENTUM, MARKET_MAKER)) {
-set(id, "quantityLots", 50);
-set(id, "maxPositionLots", 500);
-}
-set(MARKET_MAKER, "requoteIntervalNs", VirtualTime.SECOND);
-reseed();
-for (int id = 0; id < COUNT; id++) {
-if (random.nextInt(3) > 0) { command(id, StrategyAction.START); }
-}
-}
+    /** Starts a random subset, so that some worlds are crowded and others are not. */
+    void start() {
+        defineTickStrategies();
+        definePortfolios();
+        for (int id : List.of(MOMENTUM, MARKET_MAKER)) {
+            set(id, "quantityLots", 50);
+            set(id, "maxPositionLots", 500);
+        }
+        set(MARKET_MAKER, "requoteIntervalNs", VirtualTime.SECOND);
+        reseed();
+        for (int id = 0; id < COUNT; id++) {
+            if (random.nextInt(3) > 0) {
+                command(id, StrategyAction.START);
+            }
+        }
+    }
 
-void defineTickStrategies() {
-defineTickStrategy(MOMENTUM, "momentum", momentumShard);
-defineTickStrategy(MARKET_MAKER, "market-maker", makerShard);
-}
+    void defineTickStrategies() {
+        defineTickStrategy(MOMENTUM, "momentum", momentumShard);
+        defineTickStrategy(MARKET_MAKER, "market-maker", makerShard);
+    }
 
-private void defineTickStrategy(int id, String kind, int shardId) {
-desk.say(desk.begin(new StrategyDefinedEncoder()).strategyId(id).shardId(shardId).otherShardId(Shard.NONE).kind(kind).name(kind));
-}
+    private void defineTickStrategy(int id, String kind, int shardId) {
+        desk.say(desk.begin(new StrategyDefinedEncoder())
+                .strategyId(id)
+                .shardId(shardId)
+                .otherShardId(Shard.NONE)
+                .kind(kind)
+                .name(kind));
+    }
 
-void definePortfolios() {
-PORTFOLIOS.forEach(id -> definePortfolio(id, SimulatedStrategies.RANDOM_PORTFOLIO));
-definePortfolio(BOT, "bot:");
-}
+    void definePortfolios() {
+        PORTFOLIOS.forEach(id -> definePortfolio(id, SimulatedStrategies.RANDOM_PORTFOLIO));
+        definePortfolio(BOT, "bot:");
+    }
 
-private void definePortfolio(int id, String kind) {
-final PortfolioDefinedEncoder message = desk.begin(new PortfolioDefinedEncoder()).strategyId(id).kind(kind).name("owner-" + id);
-final var shards = message.shardsCount(TradedWorld.SHARDS);
-for (int shardId = 0; shardId < TradedWorld.SHARDS; shardId++) { shards.next().shardId(shardId); }
-desk.say(message);
-}
+    private void definePortfolio(int id, String kind) {
+        final PortfolioDefinedEncoder message = desk.begin(new PortfolioDefinedEncoder())
+                .strategyId(id)
+                .kind(kind)
+                .name("owner-" + id);
+        final var shards = message.shardsCount(TradedWorld.SHARDS);
+        for (int shardId = 0; shardId < TradedWorld.SHARDS; shardId++) {
+            shards.next().shardId(shardId);
+        }
+        desk.say(message);
+    }
 
-void reseed() { PORTFOLIOS.forEach(id -> set(id, "seed", random.nextInt(1, 1_000_000))); }
+    void reseed() {
+        PORTFOLIOS.forEach(id -> set(id, "seed", random.nextInt(1, 1_000_000)));
+    }
 
-/** No strategy makes another decision. Positions and exits remain. */
-void idle() {
-PORTFOLIOS.forEach(id -> set(id, "seed", 0));
-command(MOMENTUM, StrategyAction.STOP);
-command(MARKET_MAKER, StrategyAction.STOP);
-}
+    /** No strategy makes another decision. Positions and exits remain. */
+    void idle() {
+        PORTFOLIOS.forEach(id -> set(id, "seed", 0));
+        command(MOMENTUM, StrategyAction.STOP);
+        command(MARKET_MAKER, StrategyAction.STOP);
+    }
 
-void command(int id, StrategyAction action) {
-desk.say(desk.begin(new StrategyCommandEncoder()).strategyId(id).action(action));
-}
+    void command(int id, StrategyAction action) {
+        desk.say(desk.begin(new StrategyCommandEncoder()).strategyId(id).action(action));
+    }
 
-private void set(int id, String parameter, long value) {
-desk.say(desk.begin(new StrategyParameterSetEncoder()).strategyId(id).parameter(parameter).value(value));
-}
+    private void set(int id, String parameter, long value) {
+        desk.say(desk.begin(new StrategyParameterSetEncoder())
+                .strategyId(id)
+                .parameter(parameter)
+                .value(value));
+    }
 }

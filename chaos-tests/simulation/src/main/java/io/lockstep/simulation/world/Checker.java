@@ -1,6 +1,7 @@
 package io.lockstep.simulation.world;
 
 import java.util.EnumSet;
+
 /** Who looks, and for what. */
 public enum Checker {
     /**
@@ -35,18 +36,20 @@ public enum Checker {
     /** Budgets and exposure stay within the firm's limits, and a cell without a budget only reduces positions. */
     BUDGET,
     /** A position with a declared stop has an armed or working exit for its whole size, or an alert. */
-PROTECTED,
-/** Within 30 s of healing, a triggered stop has closed its position, and has not reversed it. */
-EXITED,
-/** Each decision of a bot applies at most once, under the current lease. */
-DECIDED,
-/** No stop stays armed after its position has closed. */
-OUTLIVED,
-/** A close succeeds whenever the venue would accept it. */
-CLOSED,
-/** Nothing throws. */
+    PROTECTED,
+    /** Within 30 s of healing, a triggered stop has closed its position, and has not reversed it. */
+    EXITED,
+    /** Each decision of a bot applies at most once, under the current lease. */
+    DECIDED,
+    /** No stop stays armed after its position has closed. */
+    OUTLIVED,
+    /** A close succeeds whenever the venue would accept it. */
+    CLOSED,
+    /** Nothing throws. */
     THROWN;
 
-/** Whether it applies only to position worlds. */
-public boolean needsPositions() { return EnumSet.range(PROTECTED, CLOSED).contains(this); }
+    /** Whether it applies only to position worlds. */
+    public boolean needsPositions() {
+        return EnumSet.range(PROTECTED, CLOSED).contains(this);
+    }
 }

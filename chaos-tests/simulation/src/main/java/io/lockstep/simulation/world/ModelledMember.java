@@ -1,7 +1,6 @@
 package io.lockstep.simulation.world;
 
 import io.lockstep.statemachine.engine.Levels;
-import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.CorruptSnapshotException;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;

@@ -24,7 +24,7 @@ public final class ModelledVenue implements AutoCloseable {
     static final long START_UNITS = 100_000_000_000_000_000L;
 
     private static final long SMALL_WALLET_UNITS = 1_000 * 100_000_000L;
-private static final int MAILBOX = 64 * 1024;
+    private static final int MAILBOX = 64 * 1024;
     private static final Map<Fault.Chance, Integer> RATES_PPM = Map.of(
             Fault.Chance.ORDER_REQUEST, 3_000,
             Fault.Chance.ORDER, 20_000,
@@ -67,7 +67,9 @@ private static final int MAILBOX = 64 * 1024;
                 new Latency(
                         new Latency.Bounds(VirtualTime.MS, 2 * VirtualTime.MS, VirtualTime.MS, 2 * VirtualTime.MS),
                         seed),
-                hasSmallWallets ? Map.of("USDT", SMALL_WALLET_UNITS) : Map.of("USDT", START_UNITS, "BTC", START_UNITS, "ETH", START_UNITS),
+                hasSmallWallets
+                        ? Map.of("USDT", SMALL_WALLET_UNITS)
+                        : Map.of("USDT", START_UNITS, "BTC", START_UNITS, "ETH", START_UNITS),
                 directory.resolve(VenueLedger.FILE_NAME));
     }
 

@@ -22,8 +22,8 @@ public final class SeededMarket {
     private final long[] bids = TradedWorld.MIDDLES.clone();
     private final long[] asks = TradedWorld.MIDDLES.clone();
     private final long[] anchors = TradedWorld.MIDDLES.clone();
-private long extraLots;
-private long quotedNs;
+    private long extraLots;
+    private long quotedNs;
     private long markedNs;
     private long sequence;
 
@@ -45,18 +45,20 @@ private long quotedNs;
     }
 
     /** The price gaps to a new level, and stays near it. */
-public void jump(int id, long ppm) {
-final long ticks = anchors[id] * ppm / 1_000_000;
-anchors[id] += ticks;
-bids[id] += ticks;
-asks[id] += ticks;
-quote(id);
-}
+    public void jump(int id, long ppm) {
+        final long ticks = anchors[id] * ppm / 1_000_000;
+        anchors[id] += ticks;
+        bids[id] += ticks;
+        asks[id] += ticks;
+        quote(id);
+    }
 
-/** From now on, each quote is large enough for any position. */
-public void deepen() { extraLots = 1_000_000; }
+    /** From now on, each quote is large enough for any position. */
+    public void deepen() {
+        extraLots = 1_000_000;
+    }
 
-public long bidTicks(int instrument) {
+    public long bidTicks(int instrument) {
         return bids[instrument];
     }
 

@@ -39,8 +39,6 @@ public final class Settling {
         return isFlat;
     }
 
-    
-
     private boolean calm(Runnable act) throws IOException {
         final long untilNs = world.time().nowNs() + WITHIN_NS;
         while (!world.isQuiet() && world.time().nowNs() < untilNs) {

@@ -155,11 +155,13 @@ public final class World implements AutoCloseable {
     }
 
     public void pass(long ns) throws IOException {
-final long untilNs = time.nowNs() + ns;
-while (time.nowNs() < untilNs) { tick(); }
-}
+        final long untilNs = time.nowNs() + ns;
+        while (time.nowNs() < untilNs) {
+            tick();
+        }
+    }
 
-/** How much room the members have on their disks, as they say. */
+    /** How much room the members have on their disks, as they say. */
     public void setDisks(DiskSpace space) {
         if (disks == null) {
             disks = new DiskReporter(cluster, time);
@@ -273,16 +275,15 @@ while (time.nowNs() < untilNs) { tick(); }
 
     /** Whether, besides, no order is open, and all that was said is in the log. */
     public boolean isQuiet() {
-        return cluster.isUpToDate()
-                && engine().orders().openCount() == 0
-                && isCalm()
-                && isAnswered();
+        return cluster.isUpToDate() && engine().orders().openCount() == 0 && isCalm() && isAnswered();
     }
 
     /** Whether all of the operator's commands are in the log. */
-public boolean isAnswered() { return desk.writer().acknowledged() == desk.writer().lastSequence(); }
+    public boolean isAnswered() {
+        return desk.writer().acknowledged() == desk.writer().lastSequence();
+    }
 
-/** Once all that the operator has said is in the log. @return whether trading goes on, which is said until it does */
+    /** Once all that the operator has said is in the log. @return whether trading goes on, which is said until it does */
     public boolean resumeTrading() {
         return isAnswered() && operator.resumeTrading();
     }

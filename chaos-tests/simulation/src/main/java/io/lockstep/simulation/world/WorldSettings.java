@@ -21,16 +21,35 @@ public record WorldSettings(
         long quoteNs,
         int weightPerMinute,
         int ordersPerTenSeconds,
-        int firstLevel, boolean hasPositions) {
-/** A world of plain orders. */
-public WorldSettings(ClusterSettings cluster, long tickNs, int gateways, int actsPerSecond, long quoteNs, int weightPerMinute, int ordersPerTenSeconds, int firstLevel) {
-this(cluster, tickNs, gateways, actsPerSecond, quoteNs, weightPerMinute, ordersPerTenSeconds, firstLevel, false);
-}
+        int firstLevel,
+        boolean hasPositions) {
+    /** A world of plain orders. */
+    public WorldSettings(
+            ClusterSettings cluster,
+            long tickNs,
+            int gateways,
+            int actsPerSecond,
+            long quoteNs,
+            int weightPerMinute,
+            int ordersPerTenSeconds,
+            int firstLevel) {
+        this(
+                cluster,
+                tickNs,
+                gateways,
+                actsPerSecond,
+                quoteNs,
+                weightPerMinute,
+                ordersPerTenSeconds,
+                firstLevel,
+                false);
+    }
 
-/** The same cluster and gateways as a position world. */
-public WorldSettings withPositions() {
-return new WorldSettings(cluster, 10 * VirtualTime.MS, gateways, 0, 50 * VirtualTime.MS, 6_000, 100, Levels.NEWEST, true);
-}
+    /** The same cluster and gateways as a position world. */
+    public WorldSettings withPositions() {
+        return new WorldSettings(
+                cluster, 10 * VirtualTime.MS, gateways, 0, 50 * VirtualTime.MS, 6_000, 100, Levels.NEWEST, true);
+    }
 
     /** Whether there is a newer build than the one it begins with. */
     public boolean isUpgradable() {

@@ -1,67 +1,89 @@
 package io.lockstep.simulation.positions;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.codecs.log.MessageHeaderDecoder;
+import io.lockstep.codecs.log.RiskLimitSetDecoder;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.ClusterSettings;
-import org.agrona.DirectBuffer;
-import io.lockstep.statemachine.engine.EngineState;
-import java.util.HashSet;
-import java.io.IOException;
 import io.lockstep.simulation.world.LogEntry;
 import io.lockstep.simulation.world.Mark;
-import io.lockstep.codecs.log.MessageHeaderDecoder;
-import io.lockstep.statemachine.engine.risk.RiskLimit;
-import io.lockstep.codecs.log.RiskLimitSetDecoder;
-import java.util.Set;
-import java.util.SplittableRandom;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
 import io.lockstep.simulation.world.WorldSettings;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.wire.InputFamily;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.regex.Pattern;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class RandomCommandsTest implements ClusterObserver {
-private static final Path SCHEMA = Path.of("../../codecs/src/main/resources/log.xml");
-private static final Pattern MESSAGE = Pattern.compile("message name=\"(\\w+)\"\\s+id=\"(\\d+)\"");
-private static final ClusterSettings CLUSTER = new ClusterSettings(VirtualTime.SECOND, 5 * VirtualTime.SECOND, 1, 256, 1_000_000, 64, 0, 0);
+    private static final Path SCHEMA = Path.of("../../codecs/src/main/resources/log.xml");
+    private static final Pattern MESSAGE = Pattern.compile("message name=\"(\\w+)\"\\s+id=\"(\\d+)\"");
+    private static final ClusterSettings CLUSTER =
+            new ClusterSettings(VirtualTime.SECOND, 5 * VirtualTime.SECOND, 1, 256, 1_000_000, 64, 0, 0);
 
-private final Set<Integer> inputs = new HashSet<>();
-private final Set<String> limits = new HashSet<>();
+    private final Set<Integer> inputs = new HashSet<>();
+    private final Set<String> limits = new HashSet<>();
 
-@Test void shouldSendEveryCommandAndLimit(@TempDir Path directory) throws IOException {
-try (World world = new World(new WorldSettings(CLUSTER, 0, 1, 0, 0, 0, 0, 0).withPositions(), 1, directory, this)) {
-world.start();
-final SplittableRandom random = new SplittableRandom(1);
-final RandomCommands commands = new RandomCommands(world, new Traders(world.desk(), random), new ManualOrders(world, random), random);
-for (int i = 0; i < 2_000; i++) { commands.act(); world.tick(); }
-}
+    @Test
+    void shouldSendEveryCommandAndLimit(@TempDir Path directory) throws IOException {
+        try (World world =
+                new World(new WorldSettings(CLUSTER, 0, 1, 0, 0, 0, 0, 0).withPositions(), 1, directory, this)) {
+            world.start();
+            final SplittableRandom random = new SplittableRandom(1);
+            final RandomCommands commands = new RandomCommands(
+                    world, new Traders(world.desk(), random), new ManualOrders(world, random), random);
+            for (int i = 0; i < 2_000; i++) {
+                commands.act();
+                world.tick();
+            }
+        }
 
-assertThat(MESSAGE.matcher(Files.readString(SCHEMA)).results())
-.filteredOn(message -> Set.of(InputFamily.COMMANDS, InputFamily.CONFIGURATION).contains(InputFamily.of(Integer.parseInt(message.group(2)))))
-.hasSizeGreaterThan(30)
-.allSatisfy(message -> assertThat(inputs).as("RandomCommands sends " + message.group(1)).contains(Integer.parseInt(message.group(2))));
-assertThat(RiskLimit.values()).allSatisfy(limit -> assertThat(limits).contains(limit.name()));
-}
+        assertThat(MESSAGE.matcher(Files.readString(SCHEMA)).results())
+                .filteredOn(message -> Set.of(InputFamily.COMMANDS, InputFamily.CONFIGURATION)
+                        .contains(InputFamily.of(Integer.parseInt(message.group(2)))))
+                .hasSizeGreaterThan(30)
+                .allSatisfy(message -> assertThat(inputs)
+                        .as("RandomCommands sends " + message.group(1))
+                        .contains(Integer.parseInt(message.group(2))));
+        assertThat(RiskLimit.values()).allSatisfy(limit -> assertThat(limits).contains(limit.name()));
+    }
 
-@Override public void onEntry(LogEntry entry) {
-if (entry.kind() == LogEntry.Kind.MESSAGE) {
-final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(entry.bytes(), 0);
-inputs.add(header.templateId());
-if (header.templateId() == RiskLimitSetDecoder.TEMPLATE_ID) { limits.add(new RiskLimitSetDecoder().wrapAndApplyHeader(entry.bytes(), 0, header).limitKind().name()); }
-}
-}
+    @Override
+    public void onEntry(LogEntry entry) {
+        if (entry.kind() == LogEntry.Kind.MESSAGE) {
+            final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(entry.bytes(), 0);
+            inputs.add(header.templateId());
+            if (header.templateId() == RiskLimitSetDecoder.TEMPLATE_ID) {
+                limits.add(new RiskLimitSetDecoder()
+                        .wrapAndApplyHeader(entry.bytes(), 0, header)
+                        .limitKind()
+                        .name());
+            }
+        }
+    }
 
-@Override public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {}
+    @Override
+    public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {}
 
-@Override public void onApplied(LogEntry entry, EngineState state) {}
+    @Override
+    public void onApplied(LogEntry entry, EngineState state) {}
 
-@Override public void onViolation(Checker checker, String what) { throw new AssertionError(checker + ": " + what); }
+    @Override
+    public void onViolation(Checker checker, String what) {
+        throw new AssertionError(checker + ": " + what);
+    }
 
-@Override public void onMark(Mark mark) {}
+    @Override
+    public void onMark(Mark mark) {}
 }

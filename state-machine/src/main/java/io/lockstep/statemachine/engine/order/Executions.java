@@ -137,7 +137,8 @@ public final class Executions implements Leases.Listener {
                         ownerId,
                         fill.priceTicks(),
                         unitsBefore,
-                        shard.position().feesUnits() - feesBefore);
+                        shard.position().feesUnits() - feesBefore,
+                        order != null && levels.has(Behaviour.PROTECTED_POSITIONS));
         bookkeeper.rememberFill(shard, signedLots, fill, shard.tradeIds().isLate(fill.tradeId()));
         out.fillApplied(shard, side, feeAssetId, fill);
         out.positionChanged(shard);

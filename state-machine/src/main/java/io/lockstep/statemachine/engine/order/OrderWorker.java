@@ -115,7 +115,8 @@ final class OrderWorker {
             changed(order);
             return;
         }
-        final RejectReason reason = risk.checkWaiting(order);
+        final RejectReason reason =
+                lists.exits.awaitsOperator(order) ? RejectReason.REDUCE_ONLY : risk.checkWaiting(order);
         if (reason != RejectReason.NONE) {
             refuse(order, reason);
         } else {

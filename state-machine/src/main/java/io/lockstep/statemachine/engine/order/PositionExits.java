@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 import io.lockstep.statemachine.engine.risk.RiskScope;
@@ -59,6 +60,12 @@ final class PositionExits {
                         || ClosingOrders.isClosing(order)
                         || (order.terms.type == OrderType.MARKET && Brackets.isExit(order)))
                 && isExit(order);
+    }
+
+    /** Whether a portfolio's exit must first see how much an operator's order leaves of its position. */
+    boolean awaitsOperator(SyntheticOrder order) {
+        final PortfolioLeg leg = order.shard().owners().find(order.strategyId);
+        return leg != null && isPersistent(order) && leg.isClosedFromOutside();
     }
 
     private static long closableLots(SyntheticOrder order) {

@@ -140,7 +140,11 @@ final class ExitOrders {
         final Exits exits = leg.exits();
         final int side = leg.side();
         final int targetSide = Long.signum(leg.target().value());
+        final boolean hadStop = side != 0 && side == exits.side() && leg.reliesOnStop();
         exits.bindChanges(targetSide == 0 ? side : targetSide);
+        if (hadStop && side != exits.side() && risk.exitRules().apply()) {
+            closeBeforeReversal(leg);
+        }
         if (exits.side() == 0) {
             exits.setSide(side);
         }
@@ -160,6 +164,20 @@ final class ExitOrders {
             }
         }
         exits.acceptChanges();
+    }
+
+    /** The levels now belong to the next position, so the current one is closed as persistently as by its stop. */
+    private void closeBeforeReversal(PortfolioLeg leg) {
+        final Target target = leg.target();
+        if (!target.isClosingOut()) {
+            cancelExcept(leg, triggered(leg));
+            target.setCloseOut(Target.CloseOut.EXIT_TRIGGERED);
+            target.setFailures(0);
+            if (target.orderId() == SyntheticOrder.NONE) {
+                target.setRetryNs(0);
+            }
+            leg.markChanged();
+        }
     }
 
     private static boolean awaitsEntry(PortfolioLeg leg, int targetSide, @Nullable SyntheticOrder working) {

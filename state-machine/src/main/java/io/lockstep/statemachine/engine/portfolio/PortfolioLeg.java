@@ -112,9 +112,44 @@ public final class PortfolioLeg {
         return (isSet && exits.side() == Long.signum(lots())) || target.closeOut() == Target.CloseOut.EXIT_TRIGGERED;
     }
 
-    /** Whether the last attempt to place an exit, or to close the position, has failed. */
+    /** Whether the last attempt to place an exit, or to close the position, has failed, or an entry holds up the close. */
     public boolean isExitFailing() {
-        return exits.retryNs() != 0 || target.failures() > 0;
+        final SyntheticOrder working = portfolio.orders().findOpen(target.orderId());
+        return exits.retryNs() != 0
+                || target.failures() > 0
+                || (target.isClosingOut() && working != null && working.side().sign() == side());
+    }
+
+    /** Whether an operator's market orders are about to take from this position, so that closing it now could reverse it. */
+    public boolean isClosedFromOutside() {
+        final long lots = closingLots(SyntheticOrder.NO_STRATEGY);
+        return lots > 0 && lots > Long.signum(position.units()) * shard.owners().sharedLots(shard);
+    }
+
+    /** The signed part of the position that the strategy's own market orders are not already closing. */
+    long unclaimedUnits() {
+        final long closingUnits =
+                closingLots(portfolio.strategyId()) * shard.instrument().unitsPerLot();
+        return Long.signum(position.units()) * Math.max(0, Math.abs(position.units()) - closingUnits);
+    }
+
+    /** The quantity of an owner's market orders against this position that may be at the venue. */
+    private long closingLots(int strategyId) {
+        final Side side = position.units() > 0 ? Side.SELL : Side.BUY;
+        long lots = 0;
+        SyntheticOrder order = shard.exposure().workingLots(side) == 0
+                ? null
+                : portfolio.orders().firstOpen();
+        for (; order != null; order = portfolio.orders().after(order)) {
+            if (order.shard() == shard
+                    && order.strategyId() == strategyId
+                    && order.side() == side
+                    && order.terms().type().isAtMarket()
+                    && !order.attempt().state().isFinal()) {
+                lots += order.reservedLots();
+            }
+        }
+        return lots;
     }
 
     /** The last trade price, kept within the quote; 0 without market data. */

@@ -247,6 +247,8 @@ public final class Rebalancer {
             exits.startTriggered(leg, exit);
         } else if (lots == 0) {
             target.setCloseOut(Target.CloseOut.NONE);
+        } else if (target.retryNs() == 0 && risk.exitRules().apply() && leg.isClosedFromOutside()) {
+            backOff(leg, true);
         } else if (target.retryNs() == 0) {
             final long part = OrderSizes.firstPart(leg.shard(), lots, true);
             final boolean isLast =

@@ -39,14 +39,16 @@ public final class ShardOwners {
      *
      * @param strategyId {@link SyntheticOrder#NO_STRATEGY} for an operator's order, a liquidation or a correction
      * @param unitsBefore the shard's position before the trade
+     * @param sparesExits whether a trade from outside leaves a strategy the quantity that it is already closing
      */
-    public void onTrade(Shard shard, int strategyId, long priceTicks, long unitsBefore, long feeUnits) {
+    public void onTrade(
+            Shard shard, int strategyId, long priceTicks, long unitsBefore, long feeUnits, boolean sparesExits) {
         final long units = shard.position().units() - unitsBefore;
         final PortfolioLeg owner = find(strategyId);
         if (owner != null) {
             owner.book(priceTicks, units, feeUnits);
         } else if (strategyId == SyntheticOrder.NO_STRATEGY && legs.end() > 0) {
-            closeFromOutside(priceTicks, unitsBefore, units);
+            closeFromOutside(priceTicks, unitsBefore, units, sparesExits);
         }
         shard.lostStops().onTrade(shard);
     }
@@ -55,7 +57,7 @@ public final class ShardOwners {
      * A trade from outside first offsets the part of the position that no strategy owns, and then closes the strategies' positions.
      * Otherwise the stop of a position that an operator has closed would open the opposite one.
      */
-    private void closeFromOutside(long priceTicks, long unitsBefore, long units) {
+    private void closeFromOutside(long priceTicks, long unitsBefore, long units, boolean sparesExits) {
         long unowned = unitsBefore;
         for (int id = 0; id < legs.end(); id++) {
             final PortfolioLeg leg = find(id);
@@ -64,7 +66,11 @@ public final class ShardOwners {
         long rest = units - closingPart(units, unowned);
         for (int id = 0; id < legs.end(); id++) {
             final PortfolioLeg leg = find(id);
-            final long part = leg == null ? 0 : closingPart(rest, leg.position().units());
+            final long part = leg == null
+                    ? 0
+                    : closingPart(
+                            rest,
+                            sparesExits ? leg.unclaimedUnits() : leg.position().units());
             if (leg != null && part != 0) {
                 leg.book(priceTicks, part, 0);
                 rest -= part;
@@ -104,6 +110,12 @@ public final class ShardOwners {
     /** The quantity that an owner can close with orders on a side; not positive if there is none. */
     public long closableLots(Shard shard, int strategyId, Side side) {
         final PortfolioLeg leg = find(strategyId);
+        if (leg == null
+                && strategyId != SyntheticOrder.NO_STRATEGY
+                && legs.end() > 0
+                && shard.instrument().kind().isSpot()) {
+            return -side.sign() * sharedLots(shard);
+        }
         return leg != null
                 ? -side.sign() * leg.lots()
                 : Math.max(-side.sign() * shard.position().lots(), -side.sign() * sharedLots(shard));

@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
@@ -65,7 +66,7 @@ final class ScopeChecks {
                 return reason;
             }
         }
-        return reduces ? RejectReason.NONE : means(order);
+        return reduces && withheldUnits(order) == 0 ? RejectReason.NONE : means(order);
     }
 
     private boolean isDuplicate(CheckedOrder order) {
@@ -135,7 +136,7 @@ final class ScopeChecks {
         final Shard shard = order.shard();
         final Instrument instrument = shard.instrument();
         final boolean isBuy = order.side() == Side.BUY;
-        if (!(isBuy ? shard.accounts().isWalletKnown() : shard.accounts().isHeldKnown())) {
+        if (!(isBuy ? shard.accounts().isWalletKnown() : shard.accounts().isHeldKnown() || withheldUnits(order) > 0)) {
             return RejectReason.NONE;
         }
         final long pays = levels.has(Behaviour.SHARED_WALLETS)
@@ -144,10 +145,23 @@ final class ScopeChecks {
                         SpotFunds.neededUnits(instrument, order.side(), order.valuedTicks(), order.additionalLots(), 0))
                 : neededByShard(order);
         final long has =
-                isBuy ? shard.accounts().walletUnits() : shard.accounts().heldUnits();
+                isBuy ? shard.accounts().walletUnits() : shard.accounts().heldUnits() - withheldUnits(order);
         return checks.show(Check.BALANCE, pays, has, pays != Money.OVERFLOW && pays <= has)
                 ? RejectReason.NONE
                 : RejectReason.BALANCE;
+    }
+
+    /** A tick strategy must not sell the coins of portfolio strategies, whose stops need them. */
+    private long withheldUnits(CheckedOrder order) {
+        final Shard shard = order.shard();
+        final boolean isTickStrategy =
+                order.strategyId != SyntheticOrder.NO_STRATEGY && shard.owners().find(order.strategyId) == null;
+        final boolean isSpotSale =
+                order.side() == Side.SELL && shard.instrument().kind().isSpot();
+        return isTickStrategy && isSpotSale && shard.owners().end() > 0 && levels.has(Behaviour.PROTECTED_POSITIONS)
+                ? Math.max(0, shard.position().lots() - shard.owners().sharedLots(shard))
+                        * shard.instrument().unitsPerLot()
+                : 0;
     }
 
     /** Before {@link Behaviour#SHARED_WALLETS}: without fees and other shards. */
