@@ -73,6 +73,9 @@ public final class Rebalancer {
                             new IllegalStateException(
                                     "the strategy answers each rejection with another order, without end"));
                 }
+                if (slot.state() == StrategyState.EXITING && risk.exitRules().apply()) {
+                    dropTargets(portfolio);
+                }
                 work(portfolio);
                 if (slot.state() == StrategyState.EXITING && !isClosingOut(portfolio)) {
                     slot.context().exited();
@@ -111,6 +114,13 @@ public final class Rebalancer {
                 exits.update(leg);
             }
             portfolio.endPass(leg);
+        }
+    }
+
+    /** A target that waited behind a triggered exit would open a position after the strategy has exited. */
+    private static void dropTargets(StrategyPortfolio portfolio) {
+        for (PortfolioLeg leg : portfolio.legs()) {
+            leg.target().drop();
         }
     }
 
