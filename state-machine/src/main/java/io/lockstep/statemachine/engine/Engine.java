@@ -22,6 +22,7 @@ import io.lockstep.statemachine.engine.order.Triggers;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.outbox.Outbox;
+import io.lockstep.statemachine.engine.portfolio.Flattening;
 import io.lockstep.statemachine.engine.portfolio.Rebalancer;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
@@ -110,7 +111,8 @@ public final class Engine implements Inputs {
         final Executions executions =
                 new Executions(limits, assets, orders, desk, bookkeeper, supervision, out, strategies, levels);
         leases = new Leases(clock, timers, accounts, shards, orders, outbox, scopes.budget(), levels, out, executions);
-        lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, levels);
+        final Flattening flattening = new Flattening(limits, shards, orders, proposalDesk, portfolio, risk);
+        lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, flattening, levels);
         changes = new ChangeDesk(limits, levels, sessions, scopes, supervision, lossReview, corrections, out);
 
         market = new MarketHandler(limits, clock, books, outbox, desk, strategies, levels, out);

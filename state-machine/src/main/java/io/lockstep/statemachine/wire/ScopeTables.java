@@ -60,9 +60,12 @@ final class ScopeTables {
                     .day(scope.day())
                     .dayStartUnits(scope.dayStartUnits())
                     .peakUnits(scope.peakUnits());
-            final ScopeRowEncoder.LimitsEncoder limits = row.limitsCount(LIMITS.length);
-            for (RiskLimit limit : LIMITS) {
-                limits.next().value(scope.limits().of(limit));
+            // Builds before level 8 cannot read a longer list.
+            final int count =
+                    scope.limits().has(RiskLimit.CLOSE_ON_LOSS) ? LIMITS.length : RiskLimit.CLOSE_ON_LOSS.ordinal();
+            final ScopeRowEncoder.LimitsEncoder limits = row.limitsCount(count);
+            for (int i = 0; i < count; i++) {
+                limits.next().value(scope.limits().of(LIMITS[i]));
             }
             rows.done(row);
             final StateCause cause = scope.cause();

@@ -29,7 +29,11 @@ final class Targets {
 
     /** Whether the behaviour level has this limit. */
     boolean exists(RiskLimit limit) {
-        return limit != RiskLimit.BUDGET_LIFETIME_NS || state.levels().has(Behaviour.FIRM_BUDGETS);
+        return switch (limit) {
+            case BUDGET_LIFETIME_NS -> state.levels().has(Behaviour.FIRM_BUDGETS);
+            case CLOSE_ON_LOSS -> state.levels().has(Behaviour.PROTECTED_POSITIONS);
+            default -> true;
+        };
     }
 
     boolean isOther(Scope scope, int id, long digest) {

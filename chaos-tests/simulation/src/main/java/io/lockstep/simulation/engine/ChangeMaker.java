@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Limits, trading states and definitions; and the consent that lets a halted world go on. */
 final class ChangeMaker {
-    /** The model has no budgets, which the simulator checks separately. */
+    /** The model has no budgets and no CLOSE_ON_LOSS, which the simulator checks separately. */
     private static final RiskLimit[] MODELLED =
             Arrays.copyOf(RiskLimit.values(), RiskLimit.BUDGET_LIFETIME_NS.ordinal());
 

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Flattening;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
@@ -22,6 +23,7 @@ public final class LossReview {
     private final RiskScopes scopes;
     private final Portfolio portfolio;
     private final Supervision supervision;
+    private final Flattening flattening;
     private final Levels levels;
 
     public LossReview(
@@ -30,7 +32,9 @@ public final class LossReview {
             RiskScopes scopes,
             Portfolio portfolio,
             Supervision supervision,
+            Flattening flattening,
             Levels levels) {
+        this.flattening = flattening;
         this.clock = clock;
         this.timers = timers;
         this.scopes = scopes;
@@ -90,6 +94,11 @@ public final class LossReview {
             halt(scope, StateCause.DAILY_LOSS);
         } else if (exceeds(limits, RiskLimit.DRAWDOWN_UNITS, peak, profit)) {
             halt(scope, StateCause.DRAWDOWN);
+        } else if (scope.cause() != StateCause.DAILY_LOSS && scope.cause() != StateCause.DRAWDOWN) {
+            return;
+        }
+        if (limits.of(RiskLimit.CLOSE_ON_LOSS) == 1) {
+            flattening.close(scope);
         }
     }
 

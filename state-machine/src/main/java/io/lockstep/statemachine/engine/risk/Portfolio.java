@@ -48,7 +48,7 @@ public final class Portfolio {
     }
 
     /** Whether a shard is one of a scope's. */
-    boolean isWithin(Shard shard, RiskScope scope) {
+    public boolean isWithin(Shard shard, RiskScope scope) {
         return switch (scope.kind()) {
             case TOTAL -> true;
             case ACCOUNT -> shard.account().accountId() == scope.id();

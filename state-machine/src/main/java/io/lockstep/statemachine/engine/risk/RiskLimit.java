@@ -27,7 +27,8 @@ public enum RiskLimit {
     FUNDS_UNITS(false, "allocated funds: most gross exposure divided by leverage"),
     DIFFERENCE_UNITS(false, "accounts only: tolerance of the settlement asset; for other assets at most 0.00001"),
     BUDGET_LIFETIME_NS(
-            false, "whole cell only: new risk needs a budget from the firm's risk service, which lasts this long");
+            false, "whole cell only: new risk needs a budget from the firm's risk service, which lasts this long"),
+    CLOSE_ON_LOSS(true, "1: a loss limit of the same scope also closes its positions; 0: it does not");
 
     /** In place of a value: no limit. */
     public static final long NONE = -1;
@@ -61,6 +62,9 @@ public enum RiskLimit {
 
     /** Whether a value makes sense. */
     public boolean permits(long value) {
+        if (this == CLOSE_ON_LOSS) {
+            return value >= NONE && value <= 1;
+        }
         final boolean isCounted =
                 this == ORDERS_PER_WINDOW || this == CANCELS_PER_WINDOW || this == EXECUTIONS_PER_WINDOW;
         return value == NONE || (value >= 0 && value <= (isCounted ? MOST_COUNTED : MOST));
