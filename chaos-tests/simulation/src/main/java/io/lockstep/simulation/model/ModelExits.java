@@ -126,16 +126,19 @@ final class ModelExits {
     }
 
     void traded(ModelShard shard, BigInteger lotsBefore) {
-        final Side side = lotsBefore.signum() > 0 ? Side.SELL : Side.BUY;
-        final long closed = lotsBefore.abs().longValueExact();
-        if (closed < ModelExitRules.step(shard) || rules.held(shard, side) >= ModelExitRules.step(shard)) {
-            return;
-        }
-        for (ModelOrder order : open(shard, side)) {
+        final Side side = world.positionLots(shard).compareTo(lotsBefore) < 0 ? Side.SELL : Side.BUY;
+        final long closed = -side.sign() * lotsBefore.longValueExact();
+        final boolean isGone =
+                closed >= ModelExitRules.step(shard) && rules.held(shard, side) < ModelExitRules.step(shard);
+        final boolean onlyOffset = rules.held(shard, side) >= 0 && world.working(shard, side) == 0;
+        for (ModelOrder order : List.copyOf(world.open.values())) {
             final boolean wasForIt = order.leg.type() == OrderType.MARKET
                     ? order.waits && order.leg.reduceOnly()
                     : order.leg.reduceOnly() || order.leaves() <= closed;
-            if (wasForIt && couldExit(order) && !order.hasEnded() && order.aim != ModelOrder.Aim.END) {
+            final boolean isIdle = order.leg.side() == side
+                    ? isGone && wasForIt && couldExit(order)
+                    : onlyOffset && ModelBrackets.isExit(order) && !order.held && !order.triggered;
+            if (order.shard == shard && isIdle && !order.hasEnded() && order.aim != ModelOrder.Aim.END) {
                 worker.end(order, ModelBrackets.isExit(order) ? RejectReason.LIST_ENDED : RejectReason.REDUCE_ONLY);
                 if (order.parent != null) {
                     worker.end(order.parent, RejectReason.LIST_ENDED);

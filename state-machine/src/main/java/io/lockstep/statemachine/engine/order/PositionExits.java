@@ -166,15 +166,22 @@ final class PositionExits {
         final long step = ExitRules.stepLots(shard);
         final boolean isFlat = shard.owners().closableLots(shard, SyntheticOrder.NO_STRATEGY, side) < step;
         final long closedLots = Math.max(-side.sign() * sharedBefore, isFlat ? -side.sign() * netBefore : 0);
-        if (closedLots < step || -side.sign() * shard.owners().sharedLots(shard) >= step) {
+        final long sharedLots = -side.sign() * shard.owners().sharedLots(shard);
+        final boolean isClosed = closedLots >= step && sharedLots < step;
+        // A bracket whose entry only offset another position has nothing to protect, unless more fills are to come.
+        final boolean openedNothing = shard.reduceOnlyOrders() > 0
+                && sharedLots >= 0
+                && shard.exposure().workingLots(side) == 0;
+        if (!isClosed && !openedNothing) {
             return;
         }
         SyntheticOrder order = orders.firstOpen();
         while (order != null) {
             final boolean ends = order.shard() == shard
-                    && order.terms.side == side
                     && order.goal != SyntheticOrder.Goal.CANCEL
-                    && endsWith(order, closedLots, isFlat);
+                    && (order.terms.side == side
+                            ? isClosed && endsWith(order, closedLots, isFlat)
+                            : openedNothing && Brackets.isExit(order) && order.isArmed());
             if (ends) {
                 end(order);
             }
