@@ -62,6 +62,8 @@ final class Simulation implements ClusterObserver {
     private final @Nullable PositionTrading positions;
     private final @Nullable Story story;
     private boolean isRunning;
+    /** In a position world, when the next timer is due. It may open orders during any input, even a repeated one. */
+    private long dueNs = Long.MAX_VALUE;
 
     /**
      * A world that has not begun.
@@ -222,7 +224,7 @@ final class Simulation implements ClusterObserver {
             haltWatch.onOutput(buffer, offset); // exits and closes may pass a halt
         }
         sources.onOutput(buffer, offset);
-        onceWatch.onOutput(sources.isAgain(), buffer, offset);
+        onceWatch.onOutput(sources.isAgain() && entry.timeNs() < dueNs, buffer, offset);
         markWatch.onOutput(entry, buffer, offset);
         if (modelWatch != null) {
             modelWatch.onOutput(buffer, offset, length);
@@ -233,6 +235,9 @@ final class Simulation implements ClusterObserver {
     public void onApplied(LogEntry entry, EngineState behind) {
         if (positions != null) {
             positions.onApplied(entry, behind);
+            dueNs = Math.min(
+                    behind.timers().nextDeadlineNs(),
+                    behind.strategies().agenda().nextDueNs());
         }
         if (modelWatch != null) {
             modelWatch.onApplied(entry, behind);

@@ -168,6 +168,12 @@ public final class OrderDesk {
         if (priceTicks < 0 || quantityLots < 0 || triggerTicks < 0) {
             return RejectReason.INVALID_VALUE;
         }
+        if (quantityLots > order.quantityLots()
+                && order.isTriggered()
+                && order.shard().owners().isExit(order)
+                && levels.has(Behaviour.PROTECTED_POSITIONS)) {
+            return RejectReason.REDUCE_ONLY; // a larger exit would reverse its position
+        }
         if (triggerTicks > 0) {
             final RejectReason reason = checks.checkTrigger(order, triggerTicks);
             if (reason != RejectReason.NONE) {
