@@ -113,7 +113,9 @@ public final class AssetRiskGate {
 
     private @Nullable Refusal checkFunds(PlaceRequest request, VenueShard shard) {
         final String asset = asset(request, shard);
-        if (funds.has(asset, neededUnits(request, shard))) {
+        // A late balance report must not block a stop or a close, so the venue judges a market sale.
+        final boolean isMarketSale = shard.isSpot() && request.side() == Side.SELL && request.priceTicks() == 0;
+        if (isMarketSale || funds.has(asset, neededUnits(request, shard))) {
             return null;
         }
         final long lockedUnits = funds.lockedUnits(asset);
