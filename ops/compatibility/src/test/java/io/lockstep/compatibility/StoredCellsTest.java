@@ -14,6 +14,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Cells that a release has left behind: their logs come to what was noted of them, their journals are read, and they trade on.
@@ -30,16 +32,27 @@ final class StoredCellsTest {
         return StoredFolder.releases().stream().flatMap(this::tests);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"c04bf2de/portfolio", "c04bf2de/bot"})
+    void shouldReplayOpenStopsToTheirHashes(String name) throws IOException, InterruptedException {
+        StoredFolder.extract(StoredFolder.file(name + ".tgz"), directory);
+        assertReplay(directory, StoredFolder.file(name + "-verify.json"));
+    }
+
+    private static void assertReplay(Path cell, Path releasedResult) throws IOException {
+        final String now = Programs.archive(0, "verify", "--json", "--data-dir", cell);
+        assertThat(JsonFields.of(now).values())
+                .containsAllEntriesOf(
+                        JsonFields.of(Files.readString(releasedResult)).values());
+    }
+
     /** In this order: the last one goes on with what the others read. */
     private Stream<DynamicTest> tests(Path release) {
         final Path cell = directory.resolve(release.getFileName().toString());
         return Stream.of(
                 dynamicTest(cell.getFileName() + ": its logs come to the same", () -> {
                     StoredFolder.unpack(release, cell);
-                    final String now = Programs.archive(0, "verify", "--json", "--data-dir", cell);
-                    assertThat(JsonFields.of(now).values())
-                            .containsAllEntriesOf(JsonFields.of(Files.readString(release.resolve("verify.json")))
-                                    .values());
+                    assertReplay(cell, release.resolve("verify.json"));
                 }),
                 dynamicTest(cell.getFileName() + ": its journals are read", () -> {
                     assertThat(Programs.archive(0, "log", "--data-dir", cell, "--type", "FillApplied"))

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.strategyapi.Portfolio;
+import io.lockstep.strategyapi.PortfolioStrategy;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -22,14 +24,17 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a strategy is written and compiled against: {@link Strategy}, {@link StrategyContext}, {@link Money}, and every type
+ * What a strategy is written and compiled against: {@link Strategy}, {@link StrategyContext}, {@link Money},
+ * {@link PortfolioStrategy}, {@link Portfolio}, and every type
  * that what they promise names. Promised is what tells something; of the strategies' own package also what does something.
  * How the engine makes, changes and restores its state is its own.
  */
 final class StrategyTypesTest {
     private static final String ENGINE = "io.lockstep.statemachine.engine.";
     private static final String STRATEGIES = ENGINE + "strategy";
-    private static final Pattern TYPE = Pattern.compile(Pattern.quote(ENGINE) + "[\\w.$]+");
+    private static final String PORTFOLIO_API = PortfolioStrategy.class.getPackageName();
+    private static final Pattern TYPE =
+            Pattern.compile("(?:" + Pattern.quote(ENGINE) + "|" + Pattern.quote(PORTFOLIO_API) + ")[\\w.$]+");
     private static final Pattern ENGINES_OWN = Pattern.compile("restore.*|on[A-Z].*");
 
     private final Set<String> today = new TreeSet<>();
@@ -41,6 +46,8 @@ final class StrategyTypesTest {
         meet(Strategy.class);
         meet(StrategyContext.class);
         meet(Money.class);
+        meet(PortfolioStrategy.class);
+        meet(Portfolio.class);
         while (!next.isEmpty()) {
             collect(next.remove());
         }
@@ -73,7 +80,8 @@ final class StrategyTypesTest {
                         .collect(Collectors.joining(", ", "(", ")"));
         today.add(name + (Modifier.isStatic(method.getModifiers()) ? " static " : ".") + signature + ": "
                 + shortName(method.getGenericReturnType()));
-        if (Modifier.isAbstract(method.getModifiers()) && name.startsWith("strategy.")) {
+        if (Modifier.isAbstract(method.getModifiers())
+                && (name.startsWith("strategy.") || method.getDeclaringClass() == PortfolioStrategy.class)) {
             today.add(name + " needs " + signature);
         }
     }
@@ -82,7 +90,8 @@ final class StrategyTypesTest {
         if (!Modifier.isPublic(method.getModifiers()) || method.isSynthetic() || isOfEveryObject(method)) {
             return false;
         }
-        if (method.getDeclaringClass().getPackageName().equals(STRATEGIES)) {
+        if (List.of(STRATEGIES, PORTFOLIO_API)
+                .contains(method.getDeclaringClass().getPackageName())) {
             return !method.getName().startsWith("restore");
         }
         final boolean makesOne = Modifier.isStatic(method.getModifiers())
