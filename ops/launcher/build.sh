@@ -26,6 +26,14 @@ fingerprint() {
     (cd "$home" && find pom.xml .mvn ops/config {*,*/*}/pom.xml {*,*/*}/src/main -type f -exec cksum {} + | sort | cksum)
 }
 
+# Prints the commit, followed by the checksum of the sources if they differ from it.
+describe_commit() {
+    local commit changes
+    commit=$(git -C "$home" rev-parse --short=8 HEAD 2>/dev/null) || commit=unknown
+    changes=$(git -C "$home" status --porcelain 2>/dev/null) || changes=unknown
+    echo "$commit${changes:++$(fingerprint | cut -d ' ' -f 1)}"
+}
+
 is_built() {
     [ -f "$home/target/.built" ] && [ -f "$home/ops/cli/target/cli-$version.jar" ]
 }
@@ -40,7 +48,7 @@ build() {
             echo "lockstep: waiting for the build of another command …" >&2
             flock 9 || true
         fi
-        [ -f "$stamp" ] && [ "$(cat "$stamp")" = "$now" ] || { compile && echo "$now" >"$stamp"; }
+        [ -f "$stamp" ] && [ "$(cat "$stamp")" = "$now" ] || { compile && describe_commit >"$home/target/commit" && echo "$now" >"$stamp"; }
     ) 9>"$home/target/.building"
 }
 

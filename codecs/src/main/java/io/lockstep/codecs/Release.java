@@ -1,11 +1,21 @@
 package io.lockstep.codecs;
 
-/** What every command answers to {@code --version}. */
+/** Identifies this build. */
 public final class Release {
     /** The version of the build, as pom.xml has it: TidyTest compares them. */
     public static final String VERSION = "0.4.0";
 
     public static final String NAME = "Lockstep " + VERSION;
 
+    /** From the launcher; empty without it. Uncommitted sources add their checksum: {@code c04bf2de+1234}. */
+    public static final String COMMIT = System.getenv().getOrDefault("LOCKSTEP_COMMIT", "");
+
+    /** Unlike the version, this differs between two builds of different sources. */
+    public static final String BUILD = build(VERSION, COMMIT);
+
     private Release() {}
+
+    public static String build(String version, String commit) {
+        return commit.isEmpty() ? version : version + " (" + commit + ")";
+    }
 }

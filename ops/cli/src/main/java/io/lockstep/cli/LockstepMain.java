@@ -17,7 +17,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "lockstep",
         mixinStandardHelpOptions = true,
-        version = Release.NAME,
         description = "A deterministic, replicated trading engine.",
         synopsisSubcommandLabel = "COMMAND [OPTIONS]",
         commandListHeading = "",
@@ -69,6 +68,7 @@ public final class LockstepMain implements Runnable {
         Subcommand.all().forEach(each -> root.addSubcommand(each.name(), describe.apply(each)));
         root.getHelpSectionMap()
                 .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> main.listsAll ? commandList() : everydayList());
+        root.getCommandSpec().version("Lockstep " + Release.BUILD);
         return root.setParameterExceptionHandler(LockstepMain::onWrongArgument);
     }
 

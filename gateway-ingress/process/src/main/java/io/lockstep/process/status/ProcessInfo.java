@@ -3,16 +3,20 @@ package io.lockstep.process.status;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.ProcessClock;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /info} of every process: what {@code doctor} and {@code upgrade} compare between machines.
  *
+ * @param commit see {@link Release#COMMIT}; null from releases before 0.4.0
  * @param instance differs for each start of the process
  * @param timeMicros by the process's own clock, since 1970
  * @param settings the checksum of each section of its deployment file as it was at the start; empty without such a file
  */
-public record ProcessInfo(String version, String instance, long timeMicros, Map<String, String> settings) {
+public record ProcessInfo(
+        String version, @Nullable String commit, String instance, long timeMicros, Map<String, String> settings) {
     public static final String ROUTE = "/info";
 
     private static final String INSTANCE = ProcessHandle.current().pid() + "-" + ProcessClock.epochMs();
@@ -22,8 +26,17 @@ public record ProcessInfo(String version, String instance, long timeMicros, Map<
         startSettings = checksums;
     }
 
+    /** The process's {@link Release#BUILD}. */
+    public String build() {
+        return Release.build(version, Objects.requireNonNullElse(commit, ""));
+    }
+
     public static ProcessInfo now() {
         return new ProcessInfo(
-                Release.VERSION, INSTANCE, TimeUnit.NANOSECONDS.toMicros(ProcessClock.epochNs()), startSettings);
+                Release.VERSION,
+                Release.COMMIT,
+                INSTANCE,
+                TimeUnit.NANOSECONDS.toMicros(ProcessClock.epochNs()),
+                startSettings);
     }
 }

@@ -56,7 +56,8 @@ final class BuildCommand implements Callable<Integer> {
         installLockstep();
         out.println("building " + folder + " …");
         out.flush();
-        if (run(folder, "mvn", "-B", "-ntp", "-q", "package") != 0) {
+        // A project names the release that created it, but only this one was installed.
+        if (run(folder, "mvn", "-B", "-ntp", "-q", "-Dlockstep.version=" + Release.VERSION, "package") != 0) {
             spec.commandLine()
                     .getErr()
                     .println("lockstep strategy build: compilation or a test failed: see Maven's output above");

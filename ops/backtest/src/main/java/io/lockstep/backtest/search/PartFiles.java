@@ -46,7 +46,7 @@ public record PartFiles(Path directory, Map<String, List<String>> options) {
     public Path write(SearchPart part) throws IOException {
         final Path file = directory.resolve("part-" + part.index() + "-of-" + part.count() + ".json");
         final Path next = Files.createDirectories(directory).resolve("." + UUID.randomUUID());
-        Files.write(next, JSON.writeValueAsBytes(new Content(Release.VERSION, options, part)));
+        Files.write(next, JSON.writeValueAsBytes(new Content(Release.BUILD, options, part)));
         return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
@@ -84,8 +84,8 @@ public record PartFiles(Path directory, Map<String, List<String>> options) {
         } catch (JsonProcessingException e) {
             throw new IOException(file + " is damaged, or of another version: run that part again", e);
         }
-        if (content == null || content.part() == null || !Release.VERSION.equals(content.version())) {
-            throw new IOException(file + " was not written by " + Release.NAME + ": run that part again");
+        if (content == null || content.part() == null || !Release.BUILD.equals(content.version())) {
+            throw new IOException(file + " was not written by Lockstep " + Release.BUILD + ": run that part again");
         }
         if (!options.equals(content.options())) {
             throw new IOException(file + " is of a search with the options " + content.options() + ", but this one has "

@@ -199,7 +199,7 @@ final class CellChecks {
         final Set<String> versions = new TreeSet<>();
         for (final Observation seen : observations) {
             if (seen.info() != null) {
-                versions.add(seen.info().version());
+                versions.add(seen.info().build());
                 compareSettings(seen.process(), seen.info().settings(), own);
             }
             if (seen.profile() != null) {
@@ -214,7 +214,8 @@ final class CellChecks {
                 MISMATCH,
                 versions.isEmpty()
                         ? "no running process to compare with"
-                        : "the running processes have these settings and secrets");
+                        : "the running processes have these settings and secrets, and the version "
+                                + String.join(", ", versions));
     }
 
     private void compareSettings(DeployedProcess process, Map<String, String> running, Map<String, String> own) {

@@ -69,7 +69,7 @@ final class Machines implements Platform {
 
     static boolean isOutdated(Deployment deployment, DeployedProcess process, ProcessInfo running) {
         final ProcessKind kind = process.kind();
-        if (!running.version().equals(Release.VERSION)) {
+        if (!running.build().equals(Release.BUILD)) {
             return true;
         }
         if (kind.isFirmWide() && FirmFile.cellOf(deployment.file()) != null) {

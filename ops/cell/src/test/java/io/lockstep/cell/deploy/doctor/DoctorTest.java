@@ -104,9 +104,9 @@ final class DoctorTest {
                 deployment,
                 List.of(
                         new CellChecks.Observation(
-                                members.get(0), ready, new ProcessInfo("1", "", 0, settings), -700, foreign),
+                                members.get(0), ready, new ProcessInfo("1", null, "", 0, settings), -700, foreign),
                         new CellChecks.Observation(
-                                members.get(1), ready, new ProcessInfo("2", "", 0, settings), 99, null)),
+                                members.get(1), ready, new ProcessInfo("1", "c04bf2de", "", 0, settings), 99, null)),
                 findings);
 
         checks.processes();
@@ -121,7 +121,7 @@ final class DoctorTest {
                         "member-0 was started with other settings in node",
                         "member-0 belongs to the cell 0000000000000002",
                         "member-0 does not accept this machine's secrets for operator",
-                        "the versions [1, 2]")
+                        "the versions [1, 1 (c04bf2de)]")
                 .doesNotContain("clock of member-1");
     }
 }
