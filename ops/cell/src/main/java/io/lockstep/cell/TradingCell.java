@@ -136,7 +136,8 @@ public final class TradingCell implements AutoCloseable {
             if (history != null) {
                 // With its own driver: the shared one sleeps for up to 16 ms in each of many round trips.
                 try (OperatorDesk setup = new OperatorDesk(operator)) {
-                    new CellApply(setup, config, PATIENCE_NS, history).apply();
+                    // An earlier run in this directory stopped its strategies when it finished.
+                    new CellApply(setup, config, PATIENCE_NS, history).apply(false, true);
                 }
             }
             desk = new OperatorDesk(operator, driver.aeronDirectoryName());

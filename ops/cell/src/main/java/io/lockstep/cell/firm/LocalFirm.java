@@ -111,7 +111,7 @@ public final class LocalFirm implements AutoCloseable {
                     .isPresent();
         });
         events.accept("applying each cell's shards, risk limits and strategies …");
-        command("apply");
+        command("apply", "--start");
     }
 
     public Path file() {
