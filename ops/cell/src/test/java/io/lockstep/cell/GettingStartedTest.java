@@ -163,8 +163,9 @@ final class GettingStartedTest {
             final LocalDate today = LocalDate.now(ZoneOffset.UTC);
             shell.run(
                     command.replaceFirst(
-                            "--source data --from \\S+ --to \\S+",
-                            "--source data/trial/node-0 --from " + today.minusDays(1) + " --to " + today.plusDays(1)),
+                            "--source data --from \\S+ --before \\S+",
+                            "--source data/trial/node-0 --from " + today.minusDays(1) + " --before "
+                                    + today.plusDays(1)),
                     0);
         }
     }
