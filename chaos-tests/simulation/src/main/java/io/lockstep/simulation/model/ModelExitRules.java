@@ -13,7 +13,7 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.math.BigInteger;
 
-/** What the risk checks grant an order that closes a position. */
+/** Risk check exemptions for an order that closes a position. */
 final class ModelExitRules {
     private final ModelWorld world;
 

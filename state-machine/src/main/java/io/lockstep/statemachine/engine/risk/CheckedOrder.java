@@ -83,7 +83,7 @@ final class CheckedOrder {
         return isExit && ExitRules.isOperatorClose(strategyId, terms());
     }
 
-    /** What other orders on its side have reserved. */
+    /** The amount reserved by other orders on its side. */
     long othersLots() {
         return shard().exposure().workingLots(side()) - reservedLots;
     }

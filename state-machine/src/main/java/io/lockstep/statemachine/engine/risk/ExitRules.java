@@ -93,7 +93,7 @@ public final class ExitRules {
                 : Math.ceilDiv(steps, Math.ceilDiv(steps, maxSteps)) * step;
     }
 
-    /** What the venue has left for this order, if trading is halted and the venue holds less than the ledger. */
+    /** The quantity available to this order, if trading is halted and the venue holds less than the ledger. */
     private long confirmedLots(CheckedOrder order) {
         final Shard shard = order.shard();
         final long differenceUnits = shard.accounts().heldDifferenceUnits();

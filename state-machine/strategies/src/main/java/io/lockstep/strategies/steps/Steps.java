@@ -21,7 +21,7 @@ public final class Steps {
     /** Calls within calls: a thread's stack has room for a few thousand. */
     static final int DEEPEST = 500;
 
-    /** Of arrays, text and big numbers, including garbage. */
+    /** Counts allocations of arrays, strings and big numbers, including garbage. */
     static final int MAX_BYTES = 64 << 20;
 
     private static final int ARRAY_HEADER_BYTES = 16;
