@@ -5,7 +5,7 @@ import io.lockstep.clusternode.backup.CopySource;
 import io.lockstep.clusternode.backup.MemberCopy;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
-import io.lockstep.process.SettingsOptions;
+import io.lockstep.process.options.SettingsOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

@@ -7,7 +7,7 @@ import io.lockstep.clusternode.config.MaintenanceConfig;
 import io.lockstep.clusternode.config.MemberAddresses;
 import io.lockstep.clusternode.config.ThreadMode;
 import io.lockstep.codecs.CellIdentity;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.secrets.PrincipalsSource;

@@ -3,7 +3,7 @@ package io.lockstep.clusternode;
 import io.lockstep.clusternode.backup.MemberReplacement;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
-import io.lockstep.process.SettingsOptions;
+import io.lockstep.process.options.SettingsOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.lockstep.gatewayegress;
 
 import io.lockstep.codecs.Release;
-import io.lockstep.process.FirmFile;
-import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.deployment.Firm;
+import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.discovery.ServiceKind;
+import io.lockstep.process.options.SettingsOptions;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import io.lockstep.codecs.Release;
 import io.lockstep.firmrisk.RiskConfig;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.services.Programs;
 import java.io.IOException;
 import java.nio.file.Files;

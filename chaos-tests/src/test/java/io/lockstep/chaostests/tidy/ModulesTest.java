@@ -98,22 +98,17 @@ final class ModulesTest {
         for (final String module : modules()) {
             folderByArtifact.put(module.substring(module.lastIndexOf('/') + 1), module.split("/")[0]);
         }
-        final Map<String, Set<String>> remaining = new TreeMap<>();
+        final Map<String, Set<String>> folders = new TreeMap<>();
         for (final String module : modules()) {
             final String folder = module.split("/")[0];
-            final Set<String> used = remaining.computeIfAbsent(folder, _ -> new TreeSet<>());
+            final Set<String> used = folders.computeIfAbsent(folder, _ -> new TreeSet<>());
             Stream.of(uses(module).strip().split(" "))
                     .skip(1)
                     .map(folderByArtifact::get)
                     .forEach(used::add);
             used.remove(folder);
         }
-        // Each round removes the folders that use no remaining one, so only cycles and their users are left.
-        for (int round = remaining.size(); round > 0; round--) {
-            remaining.values().removeIf(Set::isEmpty);
-            remaining.values().forEach(used -> used.retainAll(remaining.keySet()));
-        }
-        assertThat(remaining).isEmpty();
+        assertThat(PackageCyclesTest.cycles(folders)).isEmpty();
     }
 
     @Test

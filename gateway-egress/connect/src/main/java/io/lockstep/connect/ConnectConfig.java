@@ -8,7 +8,7 @@ import io.lockstep.connect.postgres.PostgresSettings;
 import io.lockstep.connect.redis.RedisSettings;
 import io.lockstep.connect.runtime.LogSettings;
 import io.lockstep.connect.traces.TraceSettings;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.secrets.Secrets;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.lockstep.connect;
 
 import ch.qos.logback.classic.Level;
 import io.lockstep.codecs.Release;
-import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.discovery.ServiceKind;
+import io.lockstep.process.options.SettingsOptions;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;

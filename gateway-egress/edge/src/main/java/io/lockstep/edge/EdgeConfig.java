@@ -2,7 +2,7 @@ package io.lockstep.edge;
 
 import com.typesafe.config.Config;
 import io.lockstep.history.download.HistorySettings;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.process.secrets.Secret;

@@ -1,11 +1,11 @@
 package io.lockstep.venue;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.lockstep.process.StatusServer;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.status.StatusJson;
+import io.lockstep.process.status.StatusServer;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.lockstep.venue;
 
-import io.lockstep.venue.exchange.Decimals;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.request.Json;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.List;

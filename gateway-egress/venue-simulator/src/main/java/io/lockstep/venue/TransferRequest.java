@@ -1,10 +1,10 @@
 package io.lockstep.venue;
 
-import io.lockstep.venue.exchange.Decimals;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.Transfers;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.request.Json;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URLDecoder;

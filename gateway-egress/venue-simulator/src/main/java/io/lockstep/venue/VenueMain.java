@@ -2,8 +2,8 @@ package io.lockstep.venue;
 
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
-import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.options.SettingsOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Shows other threads that one goes round. */
 public final class Pulse {
     /** No round of any process takes so long. */
-    static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(30);
+    public static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final AtomicLong lastNs = new AtomicLong(ProcessClock.epochNs());
 

@@ -7,7 +7,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.DefineShard;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.Release;
-import io.lockstep.process.RunningDeployment;
 import io.lockstep.process.RuntimeDirectory;
-import io.lockstep.process.SettingsFile;
+import io.lockstep.process.deployment.RunningDeployment;
+import io.lockstep.process.deployment.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.process.ConfigFiles;
-import io.lockstep.process.FirmFile;
-import io.lockstep.process.RunningDeployment;
-import io.lockstep.process.SettingsFile;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Firm;
+import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.RunningDeployment;
+import io.lockstep.process.deployment.SettingsFile;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

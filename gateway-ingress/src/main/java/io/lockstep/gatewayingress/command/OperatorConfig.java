@@ -1,7 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
 import com.typesafe.config.Config;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.discovery.CellLookup;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;

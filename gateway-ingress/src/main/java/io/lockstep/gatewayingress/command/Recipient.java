@@ -1,11 +1,11 @@
 package io.lockstep.gatewayingress.command;
 
 import com.typesafe.config.Config;
-import io.lockstep.process.ConfigFiles;
-import io.lockstep.process.FirmFile;
-import io.lockstep.process.SettingsFile;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmDirectory;
+import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.discovery.CellLookup;
 import java.nio.file.Path;
 import java.util.List;

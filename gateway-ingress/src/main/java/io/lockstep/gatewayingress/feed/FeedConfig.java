@@ -2,7 +2,7 @@ package io.lockstep.gatewayingress.feed;
 
 import com.typesafe.config.Config;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.process.secrets.Secrets;

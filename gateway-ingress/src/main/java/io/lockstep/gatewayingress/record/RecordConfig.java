@@ -9,7 +9,7 @@ import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.Symbols;
 import io.lockstep.gatewayingress.feed.file.RecordingFormat;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.secrets.Secrets;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.lockstep.gatewayingress.record;
 
 import io.lockstep.codecs.Release;
-import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.options.SettingsOptions;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

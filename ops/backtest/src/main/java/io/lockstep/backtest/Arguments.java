@@ -1,6 +1,6 @@
 package io.lockstep.backtest;
 
-import io.lockstep.process.LastDayOptions;
+import io.lockstep.process.options.LastDayOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

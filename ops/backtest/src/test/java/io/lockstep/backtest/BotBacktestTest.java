@@ -16,7 +16,7 @@ import io.lockstep.statemachine.hosting.HostedStrategy;
 import io.lockstep.strategyapi.Bars;
 import io.lockstep.strategyapi.Portfolio;
 import io.lockstep.strategyapi.PortfolioStrategy;
-import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.io.PrintWriter;

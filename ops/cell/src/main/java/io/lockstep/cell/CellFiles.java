@@ -1,7 +1,7 @@
 package io.lockstep.cell;
 
 import io.lockstep.gatewayingress.command.CellConfig;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

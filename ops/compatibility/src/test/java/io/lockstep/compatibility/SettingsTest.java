@@ -15,7 +15,7 @@ import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.feed.FeedConfig;
 import io.lockstep.gatewayingress.record.RecordConfig;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.venue.VenueConfig;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.lockstep.offsite;
 
 import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.clusternode.storage.LockedFile;
-import io.lockstep.process.SettingsFile;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

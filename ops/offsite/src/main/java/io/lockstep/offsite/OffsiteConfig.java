@@ -1,7 +1,7 @@
 package io.lockstep.offsite;
 
 import com.typesafe.config.Config;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.secrets.Secret;
 import io.lockstep.process.secrets.Secrets;
 import java.net.URI;

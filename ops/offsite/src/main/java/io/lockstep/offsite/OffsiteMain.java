@@ -2,9 +2,9 @@ package io.lockstep.offsite;
 
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
-import io.lockstep.process.SettingsOptions;
-import io.lockstep.process.StatusServer;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.options.SettingsOptions;
+import io.lockstep.process.status.StatusServer;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Gauge;
 import java.io.IOException;

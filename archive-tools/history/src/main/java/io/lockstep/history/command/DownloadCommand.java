@@ -14,7 +14,7 @@ import io.lockstep.history.download.Downloader;
 import io.lockstep.history.download.HistorySettings;
 import io.lockstep.marketfiles.command.ReadArguments;
 import io.lockstep.marketfiles.events.Market;
-import io.lockstep.process.LastDayOptions;
+import io.lockstep.process.options.LastDayOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import io.lockstep.history.cache.Series;
 import io.lockstep.history.cache.Symbol;
 import io.lockstep.history.cache.TimeRange;
 import io.lockstep.marketfiles.MarketFiles;
-import io.lockstep.process.LastDayOptions;
+import io.lockstep.process.options.LastDayOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;

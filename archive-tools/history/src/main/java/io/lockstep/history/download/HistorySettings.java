@@ -3,7 +3,7 @@ package io.lockstep.history.download;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.lockstep.history.cache.HistoryCache;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -21,7 +21,7 @@ import io.lockstep.strategyapi.Portfolio;
 import io.lockstep.strategyapi.PortfolioStrategy;
 import io.lockstep.strategyapi.Timeframe;
 import io.lockstep.strategyapi.indicators.Ema;
-import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.nio.file.Files;

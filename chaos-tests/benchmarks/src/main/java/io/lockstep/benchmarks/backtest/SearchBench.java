@@ -11,7 +11,7 @@ import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Median;
 import io.lockstep.benchmarks.workload.SyntheticFiles;
 import io.lockstep.statemachine.engine.strategy.Strategies;
-import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.lang.management.CompilationMXBean;

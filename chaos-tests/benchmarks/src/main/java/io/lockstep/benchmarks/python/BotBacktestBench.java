@@ -14,7 +14,7 @@ import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.packed.PackedFile;
 import io.lockstep.marketfiles.text.TextOptions;
 import io.lockstep.python.Python;
-import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.BufferedWriter;
 import java.io.IOException;

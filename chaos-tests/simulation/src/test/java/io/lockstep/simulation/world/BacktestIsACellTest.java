@@ -12,7 +12,7 @@ import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.Plan;
 import io.lockstep.statemachine.engine.strategy.Strategies;
-import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import io.lockstep.events.Cursor;
 import io.lockstep.events.EpochNanos;
 import io.lockstep.events.alerts.MonitorState;
 import io.lockstep.process.ProcessClock;
-import io.lockstep.process.StatusServer;
+import io.lockstep.process.status.StatusServer;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.time.Duration;

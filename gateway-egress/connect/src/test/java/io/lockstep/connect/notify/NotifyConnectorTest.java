@@ -9,7 +9,7 @@ import io.lockstep.connect.runtime.ConnectorThread;
 import io.lockstep.events.Cursor;
 import io.lockstep.events.alerts.MonitorState;
 import io.lockstep.events.alerts.Notification;
-import io.lockstep.process.StatusServer;
+import io.lockstep.process.status.StatusServer;
 import io.lockstep.services.Await;
 import io.lockstep.services.Server;
 import io.prometheus.client.CollectorRegistry;

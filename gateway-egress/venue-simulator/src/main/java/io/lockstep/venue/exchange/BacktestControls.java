@@ -1,14 +1,14 @@
 package io.lockstep.venue.exchange;
 
+import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.Holding;
+import io.lockstep.venue.exchange.account.OrderTable;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.Position;
+import io.lockstep.venue.exchange.book.OrderRecorder;
 import io.lockstep.venue.exchange.book.PaperBook;
-import io.lockstep.venue.exchange.ledger.OrderRecorder;
-import io.lockstep.venue.exchange.ledger.OrderTable;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.margin.FundingPayments;
 import io.lockstep.venue.exchange.margin.MarginControl;
 import io.lockstep.venue.exchange.margin.MarginEstimate;
 import io.lockstep.venue.exchange.order.OrderSide;

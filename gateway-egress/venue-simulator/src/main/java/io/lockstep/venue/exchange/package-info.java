@@ -2,13 +2,7 @@
  * The simulated exchange, without sockets, threads or clocks. The caller supplies the time, the market data and the requests,
  * and delivers the responses.
  *
- * <pre>
- *   request ──► entry, conditional ──► book ◄── market data
- *                       │               │ fills
- *                       └──► ledger ◄───┘
- *                              │
- *                 order, account, margin (the state that the ledger's facts add up to)
- * </pre>
+ * <p>Each sub-package uses only those after it: entry, service, margin, book, account, order, ledger, request, listing, common.
  */
 @NullMarked
 package io.lockstep.venue.exchange;

@@ -1,17 +1,17 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Decimals;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.entry.UnifiedAccountOrders;
-import io.lockstep.venue.exchange.listing.Fees;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.order.PaperOrder;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

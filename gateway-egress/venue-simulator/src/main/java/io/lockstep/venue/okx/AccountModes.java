@@ -1,8 +1,8 @@
 package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Listing;
-import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.server.Restrictions;
 import java.util.HashMap;
 import java.util.List;

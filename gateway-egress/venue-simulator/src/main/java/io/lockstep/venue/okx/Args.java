@@ -2,9 +2,9 @@ package io.lockstep.venue.okx;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.lockstep.venue.exchange.VenueLimits;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.request.Caller;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.exchange.request.RequestSignature;
-import io.lockstep.venue.exchange.request.VenueError;
 import io.lockstep.venue.server.Connection;
 import io.lockstep.venue.server.Face;
 import java.time.DateTimeException;

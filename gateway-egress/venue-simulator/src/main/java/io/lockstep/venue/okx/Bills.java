@@ -1,15 +1,15 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.VenueTime;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.PaperIncome;
-import io.lockstep.venue.exchange.account.PositionSide;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.ledger.Fact;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.PaperTrade;
-import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.order.PositionSide;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.lockstep.venue.okx;
 
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.Venue;
-import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
 import java.math.BigDecimal;

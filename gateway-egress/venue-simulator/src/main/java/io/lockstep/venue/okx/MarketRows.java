@@ -1,15 +1,15 @@
 package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.account.PaperMark;
 import io.lockstep.venue.exchange.account.UsdmSettings;
 import io.lockstep.venue.exchange.book.Candle;
 import io.lockstep.venue.exchange.book.MarketTape;
 import io.lockstep.venue.exchange.book.PaperBook;
 import io.lockstep.venue.exchange.book.PaperBook.Level;
+import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Listing;
-import io.lockstep.venue.exchange.margin.PaperMark;
 import io.lockstep.venue.exchange.order.OrderSide;
-import io.lockstep.venue.exchange.request.Json;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.request.Outcome;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.util.HashMap;
 import java.util.Map;
 

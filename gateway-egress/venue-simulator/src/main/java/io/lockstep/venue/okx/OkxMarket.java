@@ -3,7 +3,7 @@ package io.lockstep.venue.okx;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
-import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.common.Decimals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

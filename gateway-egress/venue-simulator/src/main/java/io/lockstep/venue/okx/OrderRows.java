@@ -1,16 +1,16 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Decimals;
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.account.Execution;
 import io.lockstep.venue.exchange.account.Holding;
-import io.lockstep.venue.exchange.account.PositionSide;
-import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.OrderStatus;
 import io.lockstep.venue.exchange.order.OrderTerms;
-import io.lockstep.venue.exchange.order.PaperOrder;
 import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.order.PositionSide;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.lockstep.venue.okx;
 
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.VenueTime;
-import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

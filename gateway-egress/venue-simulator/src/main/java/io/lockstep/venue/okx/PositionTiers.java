@@ -1,11 +1,11 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.Decimals;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.book.PaperBook;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.margin.MarginBracket;
 import io.lockstep.venue.exchange.order.OrderSide;
-import io.lockstep.venue.exchange.request.Refusal;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;

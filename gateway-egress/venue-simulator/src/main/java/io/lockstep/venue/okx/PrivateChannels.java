@@ -1,13 +1,13 @@
 package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.account.Execution;
+import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.PaperIncome;
 import io.lockstep.venue.exchange.account.Position;
-import io.lockstep.venue.exchange.margin.FundingPayments;
-import io.lockstep.venue.exchange.order.Execution;
-import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.server.EventFaults;
 import java.util.ArrayList;
 import java.util.List;

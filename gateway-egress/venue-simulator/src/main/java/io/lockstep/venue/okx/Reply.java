@@ -1,8 +1,8 @@
 package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.server.Connection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.common.VenueError;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

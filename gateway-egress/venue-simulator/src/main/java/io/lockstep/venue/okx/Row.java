@@ -1,7 +1,7 @@
 package io.lockstep.venue.okx;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.common.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

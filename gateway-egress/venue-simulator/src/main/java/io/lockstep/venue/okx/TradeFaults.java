@@ -1,7 +1,7 @@
 package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
 import java.util.Arrays;

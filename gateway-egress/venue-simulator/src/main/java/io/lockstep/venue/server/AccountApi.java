@@ -1,12 +1,12 @@
 package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.conditional.AlgoRequest;
-import io.lockstep.venue.exchange.conditional.ListKind;
+import io.lockstep.venue.exchange.entry.AlgoRequest;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.request.Caller;
-import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.request.ListKind;
 import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

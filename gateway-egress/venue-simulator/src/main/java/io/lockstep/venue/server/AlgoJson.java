@@ -1,9 +1,9 @@
 package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.venue.exchange.conditional.AlgoOrder;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.order.AlgoOrder;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.io.IOException;
 
 /** Binance USD-M's shapes of conditional orders. */

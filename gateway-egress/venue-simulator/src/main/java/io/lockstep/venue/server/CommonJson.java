@@ -1,13 +1,13 @@
 package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.listing.Listing;
-import io.lockstep.venue.exchange.order.PaperOrder;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Outcome;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.stream.Stream;

@@ -1,15 +1,15 @@
 package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.account.Execution;
+import io.lockstep.venue.exchange.account.PaperMark;
 import io.lockstep.venue.exchange.book.Candle;
 import io.lockstep.venue.exchange.book.MarketTape;
 import io.lockstep.venue.exchange.book.PaperBook;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.margin.PaperMark;
-import io.lockstep.venue.exchange.order.Execution;
-import io.lockstep.venue.exchange.request.Json;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.account.Execution;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
 import java.util.ArrayList;

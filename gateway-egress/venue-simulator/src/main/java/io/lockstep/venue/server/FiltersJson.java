@@ -4,13 +4,13 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.VenueLimits;
 import io.lockstep.venue.exchange.book.MarketTape;
-import io.lockstep.venue.exchange.conditional.Stop;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.VenueLimits;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.order.Stop;
 import java.io.IOException;
 
 /** The rules that an order must keep, as exchangeInfo lists them; of each that is listed, orders are refused by it. */

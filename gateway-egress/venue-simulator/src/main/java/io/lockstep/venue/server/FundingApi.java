@@ -1,15 +1,15 @@
 package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.account.FundingPayments;
+import io.lockstep.venue.exchange.account.PaperMark;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.margin.FundingPayments;
-import io.lockstep.venue.exchange.margin.PaperMark;
-import io.lockstep.venue.exchange.request.Json;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,12 +1,12 @@
 package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Outcome;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

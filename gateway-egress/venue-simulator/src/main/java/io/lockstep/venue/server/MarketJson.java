@@ -1,14 +1,14 @@
 package io.lockstep.venue.server;
 
+import io.lockstep.venue.exchange.account.Execution;
+import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.margin.FundingPayments;
-import io.lockstep.venue.exchange.order.Execution;
-import io.lockstep.venue.exchange.order.PaperOrder;
 import io.lockstep.venue.exchange.order.PaperTrade;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.service.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** How one of the two markets writes what it tells. Each body is one JSON value. */

@@ -1,7 +1,7 @@
 package io.lockstep.venue.server;
 
+import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.request.Json;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
 import io.netty.buffer.ByteBuf;

@@ -1,11 +1,11 @@
 package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.venue.exchange.VenueTime;
-import io.lockstep.venue.exchange.conditional.OrderList;
-import io.lockstep.venue.exchange.order.PaperOrder;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.account.OrderList;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.VenueTime;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.io.IOException;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.common.Json;
 import java.util.concurrent.TimeUnit;
 
 /**

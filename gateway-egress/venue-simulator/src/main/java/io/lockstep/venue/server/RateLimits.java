@@ -1,8 +1,8 @@
 package io.lockstep.venue.server;
 
+import io.lockstep.venue.exchange.account.Execution;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.order.Execution;
-import io.lockstep.venue.exchange.request.VenueError;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.order.Execution;
+import io.lockstep.venue.exchange.account.Execution;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.request.Caller;
-import io.lockstep.venue.exchange.request.Outcome;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.service.Outcome;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.OrderType;
-import io.lockstep.venue.exchange.request.Outcome;
 import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.exchange.service.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** How much an answer tells of a spot order: as {@code newOrderRespType} says, or else as the venue does by itself. */

@@ -1,16 +1,16 @@
 package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.account.Execution;
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.ledger.Fact;
-import io.lockstep.venue.exchange.listing.Fees;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.order.Execution;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.order.Fees;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;

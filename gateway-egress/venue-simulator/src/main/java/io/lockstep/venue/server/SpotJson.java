@@ -1,21 +1,21 @@
 package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.account.Execution;
+import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.PaperAccount;
-import io.lockstep.venue.exchange.conditional.Stop;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.listing.Listing;
-import io.lockstep.venue.exchange.margin.FundingPayments;
-import io.lockstep.venue.exchange.order.Execution;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.OrderStatus;
 import io.lockstep.venue.exchange.order.OrderType;
-import io.lockstep.venue.exchange.order.PaperOrder;
 import io.lockstep.venue.exchange.order.PaperTrade;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Outcome;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.order.Stop;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.io.IOException;
 import java.util.Arrays;
 

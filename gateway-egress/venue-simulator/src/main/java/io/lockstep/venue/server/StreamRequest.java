@@ -2,7 +2,7 @@ package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.common.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,16 +1,16 @@
 package io.lockstep.venue.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.account.Execution;
+import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.book.Candle;
 import io.lockstep.venue.exchange.book.MarketTape;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.order.Execution;
-import io.lockstep.venue.exchange.order.PaperOrder;
 import io.lockstep.venue.exchange.order.PaperTrade;
-import io.lockstep.venue.exchange.request.Json;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -2,10 +2,10 @@ package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.UsdmSettings;
+import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.margin.MarginBracket;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.service.Outcome;
 
 /** Binance USD-M's shapes of what an account set for its positions. */
 final class UsdmSettingsJson {

@@ -1,17 +1,17 @@
 package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.account.Execution;
+import io.lockstep.venue.exchange.account.FundingPayments;
+import io.lockstep.venue.exchange.account.OrderList;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.PaperIncome;
-import io.lockstep.venue.exchange.conditional.AlgoOrder;
-import io.lockstep.venue.exchange.conditional.OrderList;
+import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.ledger.Fact;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.margin.FundingPayments;
 import io.lockstep.venue.exchange.margin.MarginControl;
-import io.lockstep.venue.exchange.order.Execution;
-import io.lockstep.venue.exchange.request.Json;
+import io.lockstep.venue.exchange.order.AlgoOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

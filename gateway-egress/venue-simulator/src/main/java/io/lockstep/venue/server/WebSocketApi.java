@@ -1,14 +1,14 @@
 package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.common.Json;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.request.Caller;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Outcome;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.exchange.request.Refusal;
 import io.lockstep.venue.exchange.request.RequestSignature;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.util.Map;
 
 /** Requests over a web socket: {@code {"id":…,"method":"order.place","params":{…}}}. */

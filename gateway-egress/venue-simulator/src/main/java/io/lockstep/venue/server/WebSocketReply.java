@@ -1,9 +1,9 @@
 package io.lockstep.venue.server;
 
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.request.Json;
-import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.nio.charset.StandardCharsets;
 
 /** An answer over a web socket: {@code {"id":…,"status":200,"result":…,"rateLimits":[…]}}. */

@@ -2,8 +2,8 @@ package io.lockstep.venue.okx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.exchange.request.Refusal;
 import org.junit.jupiter.api.Test;
 
 final class OrderWordsTest {

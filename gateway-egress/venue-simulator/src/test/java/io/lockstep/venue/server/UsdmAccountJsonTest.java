@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.venue.exchange.account.PaperIncome;
+import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Listing;
-import io.lockstep.venue.exchange.request.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.lockstep.venue.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.common.VenueError;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

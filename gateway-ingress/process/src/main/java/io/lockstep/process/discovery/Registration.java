@@ -1,7 +1,7 @@
 package io.lockstep.process.discovery;
 
-import io.lockstep.process.SettingsFile;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package io.lockstep.process.discovery;
 
 import com.typesafe.config.Config;
 import io.lockstep.codecs.Release;
-import io.lockstep.process.ConfigFiles;
-import io.lockstep.process.FirmFile;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.ProcessClock;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
+import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.ProcessKind;
 import java.util.List;
 import java.util.Locale;

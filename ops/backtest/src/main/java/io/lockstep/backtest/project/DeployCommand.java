@@ -8,7 +8,7 @@ import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
 import io.lockstep.history.command.CacheOption;
-import io.lockstep.process.SettingsFile;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.strategies.StrategyJar;

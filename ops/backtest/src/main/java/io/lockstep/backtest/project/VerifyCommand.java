@@ -3,7 +3,7 @@ package io.lockstep.backtest.project;
 import io.lockstep.backtest.BacktestMain;
 import io.lockstep.backtest.cell.RestoreProbe;
 import io.lockstep.codecs.Release;
-import io.lockstep.process.LastDayOptions;
+import io.lockstep.process.options.LastDayOptions;
 import io.lockstep.strategies.StrategyJar;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -3,7 +3,7 @@ package io.lockstep.backtest.run;
 import io.lockstep.backtest.result.SampleListener;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
-import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.util.LinkedHashMap;
 import java.util.Map;

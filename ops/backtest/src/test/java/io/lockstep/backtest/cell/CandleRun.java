@@ -9,7 +9,7 @@ import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.Plan;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
-import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.nio.file.Files;

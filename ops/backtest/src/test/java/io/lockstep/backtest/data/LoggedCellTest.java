@@ -9,7 +9,7 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.statemachine.engine.strategy.Strategies;
-import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.List;

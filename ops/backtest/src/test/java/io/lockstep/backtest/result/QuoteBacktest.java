@@ -12,7 +12,7 @@ import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
-import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.ArrayList;

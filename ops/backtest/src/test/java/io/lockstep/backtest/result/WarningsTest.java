@@ -14,7 +14,7 @@ import io.lockstep.marketfiles.text.TextOptions;
 import io.lockstep.statemachine.hosting.HostedStrategy;
 import io.lockstep.strategyapi.Bars;
 import io.lockstep.strategyapi.PortfolioStrategy;
-import io.lockstep.venue.exchange.listing.Fees;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package io.lockstep.bots.calc;
 import com.typesafe.config.Config;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.process.secrets.Secrets;

@@ -1,9 +1,9 @@
 package io.lockstep.bots.calc;
 
 import io.lockstep.codecs.Release;
-import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.discovery.ServiceKind;
+import io.lockstep.process.options.SettingsOptions;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

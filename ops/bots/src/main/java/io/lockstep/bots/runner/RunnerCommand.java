@@ -2,9 +2,9 @@ package io.lockstep.bots.runner;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.lockstep.process.SettingsOptions;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.discovery.ServiceKind;
+import io.lockstep.process.options.SettingsOptions;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;

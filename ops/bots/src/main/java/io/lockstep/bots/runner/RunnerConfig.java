@@ -1,7 +1,7 @@
 package io.lockstep.bots.runner;
 
 import com.typesafe.config.Config;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.process.secrets.Secret;

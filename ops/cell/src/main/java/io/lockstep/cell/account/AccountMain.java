@@ -4,7 +4,7 @@ import io.lockstep.codecs.Release;
 import io.lockstep.gatewayegress.GatewayConfig;
 import io.lockstep.gatewayegress.GatewayConfig.Environment;
 import io.lockstep.gatewayingress.command.CellConfig;
-import io.lockstep.process.SettingsOptions;
+import io.lockstep.process.options.SettingsOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

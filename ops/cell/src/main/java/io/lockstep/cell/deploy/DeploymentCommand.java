@@ -2,9 +2,9 @@ package io.lockstep.cell.deploy;
 
 import com.typesafe.config.ConfigException;
 import io.lockstep.codecs.FileErrors;
-import io.lockstep.process.SettingsFile;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
+import io.lockstep.process.deployment.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.gatewayingress.command.CommandMain;
 import io.lockstep.gatewayingress.command.OperatorConfig;
-import io.lockstep.process.RunningDeployment;
+import io.lockstep.process.deployment.RunningDeployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.lockstep.venue.exchange.account;
 
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.VenueLimits;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.VenueLimits;
 import io.lockstep.venue.exchange.listing.Listing;
-import io.lockstep.venue.exchange.order.PaperOrder;
 import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.order.PositionSide;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -171,7 +171,7 @@ public final class Holding {
     }
 
     /** The first of the trades from this id on, as an index. */
-    int indexOf(long tradeId) {
+    public int indexOf(long tradeId) {
         int low = 0;
         int high = trades.size();
         while (low < high) {

@@ -1,14 +1,12 @@
 package io.lockstep.venue.exchange.account;
 
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.VenueLimits;
-import io.lockstep.venue.exchange.VenueTime;
-import io.lockstep.venue.exchange.conditional.OrderList;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.VenueLimits;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.ledger.Fact;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.OrderSide;
-import io.lockstep.venue.exchange.order.PaperOrder;
 import io.lockstep.venue.exchange.order.PaperTrade;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -1,10 +1,11 @@
 package io.lockstep.venue.exchange.account;
 
-import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.order.PositionSide;
 
 /** An account's position in a contract, and its cost. */
 public final class Position {

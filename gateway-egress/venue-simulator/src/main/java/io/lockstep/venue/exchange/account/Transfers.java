@@ -1,9 +1,8 @@
 package io.lockstep.venue.exchange.account;
 
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.ledger.Fact;
-import io.lockstep.venue.exchange.ledger.OrderTable;
 import io.lockstep.venue.exchange.ledger.VenueLedger;
 import io.lockstep.venue.exchange.listing.Market;
 import java.math.BigDecimal;
@@ -18,7 +17,6 @@ public final class Transfers {
         void onTransfer(PaperAccount account, Fact.Transferred transfer);
     }
 
-    private static final Pattern AMOUNT = Pattern.compile("[0-9]{1,15}(\\.[0-9]{1,8})?");
     private static final Pattern ASSET = Pattern.compile("[\\p{Lu}\\p{Lo}0-9]{1,12}");
 
     private final VenueTime time;
@@ -32,10 +30,6 @@ public final class Transfers {
         this.table = table;
     }
 
-    public static boolean isAmount(String text) {
-        return AMOUNT.matcher(text).matches();
-    }
-
     public void listen(Listener newListener) {
         listener = newListener;
     }
@@ -46,7 +40,7 @@ public final class Transfers {
      * @throws IllegalArgumentException unless it is a positive decimal number
      */
     public static BigDecimal amount(String text) {
-        if (!isAmount(text) || new BigDecimal(text).signum() == 0) {
+        if (!Decimals.isAmount(text) || new BigDecimal(text).signum() == 0) {
             throw new IllegalArgumentException(
                     "amount must be a positive number with at most 15 digits and 8 decimals, but is \"" + text + '"');
         }

@@ -1,8 +1,9 @@
 package io.lockstep.venue.exchange.account;
 
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.listing.Listing;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.order.PositionSide;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class UsdmSettings {
     }
 
     /** @param holdings all of USD-M: nothing may be open while the mode changes */
-    void setHedged(boolean newHedged, List<Holding> holdings) throws Refusal {
+    public void setHedged(boolean newHedged, List<Holding> holdings) throws Refusal {
         if (newHedged == isHedged) {
             throw new Refusal(VenueError.USDM_POSITION_MODE_SAME);
         }
@@ -67,7 +68,7 @@ public final class UsdmSettings {
         lowestLeverage = leverages.values().stream().reduce(LEVERAGE, Math::min);
     }
 
-    void setMarginType(Holding holding, String type) throws Refusal {
+    public void setMarginType(Holding holding, String type) throws Refusal {
         final boolean isIsolated = type.equals("ISOLATED");
         if (!isIsolated && !type.equals("CROSSED")) {
             throw new Refusal(VenueError.illegal("marginType", "ISOLATED, CROSSED"));

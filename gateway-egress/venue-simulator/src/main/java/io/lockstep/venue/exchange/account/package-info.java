@@ -1,4 +1,4 @@
-/** Accounts: balances, positions, settings, transfers and history queries. */
+/** The state that the ledger's facts add up to: balances, positions, orders, transfers and funding. */
 @NullMarked
 package io.lockstep.venue.exchange.account;
 

@@ -1,6 +1,6 @@
 package io.lockstep.venue.exchange.book;
 
-import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.order.OrderSide;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.lockstep.venue.exchange.book;
 
-import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.listing.Listing;
 
 /** One interval's trades: open, high, low and close in ticks, volumes in lots and in 10^-8 of the quote asset. */

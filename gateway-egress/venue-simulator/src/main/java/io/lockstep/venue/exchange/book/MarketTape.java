@@ -1,6 +1,6 @@
 package io.lockstep.venue.exchange.book;
 
-import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.listing.Listing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

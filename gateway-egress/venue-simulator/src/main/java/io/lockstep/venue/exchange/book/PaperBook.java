@@ -1,11 +1,11 @@
 package io.lockstep.venue.exchange.book;
 
 import io.lockstep.codecs.log.FeedState;
-import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.OrderTerms;
-import io.lockstep.venue.exchange.order.PaperOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.lockstep.venue.exchange.book;
 
+import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.order.OrderSide;
-import io.lockstep.venue.exchange.order.PaperOrder;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

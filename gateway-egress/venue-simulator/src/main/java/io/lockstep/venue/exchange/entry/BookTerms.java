@@ -1,12 +1,12 @@
 package io.lockstep.venue.exchange.entry;
 
 import io.lockstep.venue.exchange.book.PaperBook;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.ledger.Fact;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.OrderTerms;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
 
 /** Terms that are resolved against the book at matching: the quantity for a quote amount, and a price by book level. */
 final class BookTerms {

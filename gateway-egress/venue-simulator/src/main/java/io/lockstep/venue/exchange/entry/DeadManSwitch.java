@@ -1,8 +1,8 @@
 package io.lockstep.venue.exchange.entry;
 
 import io.lockstep.venue.exchange.account.Holding;
-import io.lockstep.venue.exchange.request.Outcome;
-import io.lockstep.venue.exchange.request.RequestPipeline;
+import io.lockstep.venue.exchange.service.Outcome;
+import io.lockstep.venue.exchange.service.RequestPipeline;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

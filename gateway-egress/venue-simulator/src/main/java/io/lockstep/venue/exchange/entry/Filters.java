@@ -2,17 +2,17 @@ package io.lockstep.venue.exchange.entry;
 
 import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedTerms;
-import io.lockstep.venue.exchange.Decimals;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
-import io.lockstep.venue.exchange.conditional.Stop;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.OrderTerms;
-import io.lockstep.venue.exchange.order.PaperOrder;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.order.Stop;
 
 /** Checks an order's price, quantity and notional against the instrument's filters. */
 public final class Filters {
@@ -104,10 +104,10 @@ public final class Filters {
                             : VenueError.USDM_PRICE_TOO_LOW);
         }
         if (priceTicks > listing.maxPriceTicks()) {
-            throw new Refusal(priceTooHigh(listing.market()));
+            throw new Refusal(listing.market().priceTooHigh());
         }
         if (priceTicks % listing.rules().priceStepTicks() != 0) {
-            throw new Refusal(priceStep(listing.market()));
+            throw new Refusal(listing.market().priceStep());
         }
     }
 
@@ -119,10 +119,10 @@ public final class Filters {
                             : VenueError.USDM_QUANTITY_TOO_SMALL);
         }
         if (quantityLots > listing.rules().maxQuantityLots()) {
-            throw new Refusal(quantityTooLarge(listing.market()));
+            throw new Refusal(listing.market().quantityTooLarge());
         }
         if (quantityLots % listing.rules().quantityStepLots() != 0) {
-            throw new Refusal(quantityStep(listing.market()));
+            throw new Refusal(listing.market().quantityStep());
         }
     }
 
@@ -165,7 +165,7 @@ public final class Filters {
         }
         final long notionalUnits = listing.notionalUnits(priceTicks, terms.quantityLots());
         if (notionalUnits == Long.MAX_VALUE) {
-            throw new Refusal(priceTooHigh(listing.market()));
+            throw new Refusal(listing.market().priceTooHigh());
         }
         checkNotional(listing, notionalUnits, terms.type().isMarket());
     }
@@ -185,21 +185,5 @@ public final class Filters {
                             : VenueError.usdmNotional(
                                     Decimals.text(listing.rules().minNotionalUnits(), Decimals.MONEY_EXPONENT, 0)));
         }
-    }
-
-    public static VenueError priceStep(Market market) {
-        return market == Market.SPOT ? VenueError.filter("PRICE_FILTER") : VenueError.USDM_PRICE_STEP;
-    }
-
-    public static VenueError priceTooHigh(Market market) {
-        return market == Market.SPOT ? VenueError.filter("PRICE_FILTER") : VenueError.USDM_PRICE_TOO_HIGH;
-    }
-
-    public static VenueError quantityStep(Market market) {
-        return market == Market.SPOT ? VenueError.filter("LOT_SIZE") : VenueError.USDM_QUANTITY_STEP;
-    }
-
-    public static VenueError quantityTooLarge(Market market) {
-        return market == Market.SPOT ? VenueError.filter("LOT_SIZE") : VenueError.USDM_QUANTITY_TOO_LARGE;
     }
 }

@@ -1,15 +1,15 @@
 package io.lockstep.venue.exchange.entry;
 
-import io.lockstep.venue.exchange.VenueTime;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.book.OrderRecorder;
 import io.lockstep.venue.exchange.book.PaperMarket;
-import io.lockstep.venue.exchange.ledger.OrderRecorder;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.order.OrderTerms;
-import io.lockstep.venue.exchange.order.PaperOrder;
 import io.lockstep.venue.exchange.order.TimeInForce;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.RequestPipeline;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.service.RequestPipeline;
 
 /** Expires USD-M good-till-date orders. */
 public final class GoodTillDateExpiry {

@@ -1,21 +1,21 @@
 package io.lockstep.venue.exchange.entry;
 
+import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.Holding;
+import io.lockstep.venue.exchange.account.OrderTable;
 import io.lockstep.venue.exchange.account.PaperAccount;
-import io.lockstep.venue.exchange.account.PositionSide;
+import io.lockstep.venue.exchange.book.OrderRecorder;
 import io.lockstep.venue.exchange.book.PaperBook;
-import io.lockstep.venue.exchange.ledger.OrderRecorder;
-import io.lockstep.venue.exchange.ledger.OrderTable;
+import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.margin.FundingPayments;
 import io.lockstep.venue.exchange.margin.MarginEstimate;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.OrderTerms;
 import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.order.PositionSide;
 import io.lockstep.venue.exchange.request.Lane;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.RequestPipeline;
+import io.lockstep.venue.exchange.service.RequestPipeline;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

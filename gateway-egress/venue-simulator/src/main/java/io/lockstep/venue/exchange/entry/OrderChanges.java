@@ -1,24 +1,25 @@
 package io.lockstep.venue.exchange.entry;
 
-import io.lockstep.venue.exchange.VenueLimits;
-import io.lockstep.venue.exchange.VenueTime;
 import io.lockstep.venue.exchange.account.Holding;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.book.OrderRecorder;
 import io.lockstep.venue.exchange.book.PaperBook;
 import io.lockstep.venue.exchange.book.PaperMarket;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.common.VenueLimits;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.ledger.Fact;
-import io.lockstep.venue.exchange.ledger.OrderRecorder;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Listings;
 import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.order.ClientOrderIds;
 import io.lockstep.venue.exchange.order.OrderTerms;
 import io.lockstep.venue.exchange.order.OrderType;
-import io.lockstep.venue.exchange.order.PaperOrder;
 import io.lockstep.venue.exchange.request.Caller;
-import io.lockstep.venue.exchange.request.Outcome;
 import io.lockstep.venue.exchange.request.Parameters;
 import io.lockstep.venue.exchange.request.ReceiveWindow;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 

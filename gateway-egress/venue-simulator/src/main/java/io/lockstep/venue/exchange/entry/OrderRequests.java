@@ -1,23 +1,22 @@
 package io.lockstep.venue.exchange.entry;
 
-import io.lockstep.venue.exchange.VenueTime;
-import io.lockstep.venue.exchange.account.AccountService;
 import io.lockstep.venue.exchange.account.Holding;
-import io.lockstep.venue.exchange.conditional.AlgoOrders;
-import io.lockstep.venue.exchange.conditional.AlgoRequest;
+import io.lockstep.venue.exchange.book.OrderRecorder;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.ledger.Fact;
-import io.lockstep.venue.exchange.ledger.OrderRecorder;
 import io.lockstep.venue.exchange.listing.Listings;
 import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.order.ClientOrderIds;
 import io.lockstep.venue.exchange.order.OrderTerms;
 import io.lockstep.venue.exchange.request.Caller;
 import io.lockstep.venue.exchange.request.Operation;
-import io.lockstep.venue.exchange.request.Outcome;
 import io.lockstep.venue.exchange.request.Parameters;
 import io.lockstep.venue.exchange.request.ReceiveWindow;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.RequestPipeline;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.service.AccountService;
+import io.lockstep.venue.exchange.service.Outcome;
+import io.lockstep.venue.exchange.service.RequestPipeline;
 
 /** Handles requests that place, change, cancel or query single orders. */
 public final class OrderRequests {

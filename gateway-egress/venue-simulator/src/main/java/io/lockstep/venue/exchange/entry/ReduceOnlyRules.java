@@ -2,13 +2,13 @@ package io.lockstep.venue.exchange.entry;
 
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
-import io.lockstep.venue.exchange.account.PositionSide;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.book.OrderRecorder;
 import io.lockstep.venue.exchange.book.PaperMarket;
-import io.lockstep.venue.exchange.ledger.OrderRecorder;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.order.OrderTerms;
-import io.lockstep.venue.exchange.order.PaperOrder;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.order.PositionSide;
 import java.util.List;
 
 /**

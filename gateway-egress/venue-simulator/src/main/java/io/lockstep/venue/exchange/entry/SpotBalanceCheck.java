@@ -2,13 +2,13 @@ package io.lockstep.venue.exchange.entry;
 
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.book.PaperBook;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.OrderTerms;
 import io.lockstep.venue.exchange.order.OrderType;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
 
 /** Checks that a spot account's balance covers an order. It is off by default. */
 public final class SpotBalanceCheck {

@@ -1,9 +1,9 @@
 package io.lockstep.venue.exchange.entry;
 
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
 import java.util.Set;
 
 /**

@@ -1,4 +1,4 @@
-/** Order entry: validates, places, amends, cancels and expires orders. */
+/** Order entry: validates, places, triggers, amends, cancels and expires orders. */
 @NullMarked
 package io.lockstep.venue.exchange.entry;
 

@@ -1,7 +1,6 @@
 package io.lockstep.venue.exchange.ledger;
 
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.conditional.AlgoTerms;
+import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.listing.Market;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -14,6 +13,26 @@ import java.util.Map;
  * Decimals are text, as they were received or are said to the outside.
  */
 public sealed interface Fact {
+    /** The request parameters that are recorded for a conditional order. */
+    List<String> ALGO_PARAMETERS = List.of(
+            "symbol",
+            "side",
+            "type",
+            "positionSide",
+            "timeInForce",
+            "quantity",
+            "price",
+            "triggerPrice",
+            "workingType",
+            "priceMatch",
+            "closePosition",
+            "priceProtect",
+            "reduceOnly",
+            "activatePrice",
+            "activationPrice",
+            "callbackRate",
+            "selfTradePreventionMode");
+
     /** By the venue's own clock, in nanoseconds since the Unix epoch. */
     long timeNs();
 
@@ -47,7 +66,7 @@ public sealed interface Fact {
             Map<String, String> more)
             implements Fact {
         /** What an order may say besides, in the venue's words. */
-        static final List<String> MORE = List.of(
+        public static final List<String> MORE = List.of(
                 "quoteOrderQty",
                 "selfTradePreventionMode",
                 "strategyId",
@@ -145,7 +164,7 @@ public sealed interface Fact {
     /**
      * USD-M: a conditional order came, and waits.
      *
-     * @param words what it said, by name: of {@link AlgoTerms#WORDS}, as far as it was sent
+     * @param words what it said, by name: of {@link #ALGO_PARAMETERS}, as far as it was sent
      */
     record Waiting(long timeNs, long algoId, String account, String clientAlgoId, Map<String, String> words)
             implements Fact {

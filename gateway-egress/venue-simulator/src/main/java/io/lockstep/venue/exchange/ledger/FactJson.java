@@ -3,10 +3,9 @@ package io.lockstep.venue.exchange.ledger;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.lockstep.venue.exchange.account.Transfers;
-import io.lockstep.venue.exchange.conditional.AlgoTerms;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.request.Json;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -199,7 +198,7 @@ final class FactJson {
                         fields.number("algoId"),
                         fields.text("account"),
                         fields.text("clientAlgoId"),
-                        fields.those(AlgoTerms.WORDS));
+                        fields.those(Fact.ALGO_PARAMETERS));
             case "conditional-end" -> new Fact.Waited(timeNs, fields.number("algoId"), fields.text("status"), orderId);
             case "released" -> new Fact.Released(timeNs, orderId);
             case "triggered" -> new Fact.Triggered(timeNs, orderId);
@@ -297,7 +296,7 @@ final class FactJson {
     }
 
     private static Fact readTransfer(long timeNs, Fields fields) throws IOException {
-        if (!Transfers.isAmount(fields.text("amount").replaceFirst("^-", ""))) {
+        if (!Decimals.isAmount(fields.text("amount").replaceFirst("^-", ""))) {
             throw new IOException("field amount is not an amount");
         }
         return new Fact.Transferred(

@@ -1,4 +1,4 @@
-/** The append-only ledger of facts, and the state that is rebuilt from it. */
+/** The append-only ledger of facts. */
 @NullMarked
 package io.lockstep.venue.exchange.ledger;
 

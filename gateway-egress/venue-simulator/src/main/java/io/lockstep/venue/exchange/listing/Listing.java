@@ -3,8 +3,8 @@ package io.lockstep.venue.exchange.listing;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.VenueLimits;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.VenueLimits;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 

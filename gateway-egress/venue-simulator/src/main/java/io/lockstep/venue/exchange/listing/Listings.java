@@ -1,8 +1,8 @@
 package io.lockstep.venue.exchange.listing;
 
 import io.lockstep.gatewayingress.feed.FeedInstrument;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -3,6 +3,7 @@ package io.lockstep.venue.exchange.listing;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueMarket;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.venue.exchange.common.VenueError;
 import org.jspecify.annotations.Nullable;
 
 /** One of the paper venue's two markets; each has its own symbols, orders and wallet. */
@@ -20,5 +21,21 @@ public enum Market {
                     case PERPETUAL -> USDM;
                     case FUTURES -> null;
                 };
+    }
+
+    public VenueError priceStep() {
+        return this == SPOT ? VenueError.filter("PRICE_FILTER") : VenueError.USDM_PRICE_STEP;
+    }
+
+    public VenueError priceTooHigh() {
+        return this == SPOT ? VenueError.filter("PRICE_FILTER") : VenueError.USDM_PRICE_TOO_HIGH;
+    }
+
+    public VenueError quantityStep() {
+        return this == SPOT ? VenueError.filter("LOT_SIZE") : VenueError.USDM_QUANTITY_STEP;
+    }
+
+    public VenueError quantityTooLarge() {
+        return this == SPOT ? VenueError.filter("LOT_SIZE") : VenueError.USDM_QUANTITY_TOO_LARGE;
     }
 }

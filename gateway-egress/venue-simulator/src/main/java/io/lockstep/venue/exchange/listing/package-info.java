@@ -1,4 +1,4 @@
-/** Reference data: markets, listed instruments and fees. */
+/** Reference data: markets and listed instruments. */
 @NullMarked
 package io.lockstep.venue.exchange.listing;
 

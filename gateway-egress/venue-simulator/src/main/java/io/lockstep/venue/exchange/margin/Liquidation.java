@@ -1,17 +1,20 @@
 package io.lockstep.venue.exchange.margin;
 
-import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.Holding;
+import io.lockstep.venue.exchange.account.OrderTable;
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperMark;
+import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.account.Position;
+import io.lockstep.venue.exchange.book.OrderRecorder;
 import io.lockstep.venue.exchange.book.PaperMarket;
-import io.lockstep.venue.exchange.ledger.OrderRecorder;
-import io.lockstep.venue.exchange.ledger.OrderTable;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.order.PaperOrder;
+import io.lockstep.venue.exchange.order.ClientOrderIds;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.exchange.request.Refusal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,9 +26,6 @@ import java.util.List;
  * difference to the mark. Forced orders pay no fee.
  */
 public final class Liquidation {
-    /** Orders of the venue's own begin with this, and nobody else's may. */
-    public static final String FORCED = "autoclose-";
-
     private final OrderTable table;
     private final OrderRecorder recorder;
     private final PaperMarket market;
@@ -108,7 +108,7 @@ public final class Liquidation {
         final Parameters parameters = new Parameters();
         try {
             parameters.put("symbol", listing.symbol());
-            parameters.put("newClientOrderId", FORCED + table.nextOrderId());
+            parameters.put("newClientOrderId", ClientOrderIds.FORCED + table.nextOrderId());
             parameters.put("side", position.lots() > 0 ? "SELL" : "BUY");
             parameters.put("type", "LIMIT");
             parameters.put("timeInForce", "IOC");

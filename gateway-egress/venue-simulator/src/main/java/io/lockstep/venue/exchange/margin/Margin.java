@@ -1,14 +1,16 @@
 package io.lockstep.venue.exchange.margin;
 
-import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperMark;
+import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.account.Position;
-import io.lockstep.venue.exchange.account.PositionSide;
+import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.OrderTerms;
-import io.lockstep.venue.exchange.order.PaperOrder;
+import io.lockstep.venue.exchange.order.PositionSide;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.lockstep.venue.exchange.margin;
 
-import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.common.Decimals;
 import java.util.List;
 
 /**

@@ -1,16 +1,18 @@
 package io.lockstep.venue.exchange.margin;
 
-import io.lockstep.venue.exchange.Decimals;
+import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.Holding;
+import io.lockstep.venue.exchange.account.OrderTable;
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperMark;
+import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.account.Position;
 import io.lockstep.venue.exchange.account.UsdmSettings;
-import io.lockstep.venue.exchange.ledger.OrderTable;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.order.OrderTerms;
-import io.lockstep.venue.exchange.order.PaperOrder;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

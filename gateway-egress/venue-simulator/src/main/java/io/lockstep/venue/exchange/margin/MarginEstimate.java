@@ -1,11 +1,12 @@
 package io.lockstep.venue.exchange.margin;
 
+import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.account.Position;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.order.PaperOrder;
 
 /**
  * A quick and cautious version of {@link Margin}, in 10^-8 of a settlement asset. It can only prove that an account has enough

@@ -1,4 +1,4 @@
-/** Perpetual contracts: mark prices, margin, funding and liquidation. */
+/** Margin and liquidation of perpetual contracts. */
 @NullMarked
 package io.lockstep.venue.exchange.margin;
 

@@ -1,14 +1,11 @@
 package io.lockstep.venue.exchange.order;
 
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.account.PositionSide;
-import io.lockstep.venue.exchange.conditional.Stop;
-import io.lockstep.venue.exchange.entry.Filters;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.ledger.Fact;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.request.Refusal;
-import io.lockstep.venue.exchange.request.VenueError;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -208,10 +205,10 @@ public record OrderTerms(
         requirePlaces(listing, text, listing.priceDecimals());
         final long ticks = Decimals.parse(text, listing.rules().priceExponent());
         if (ticks == Decimals.INEXACT) {
-            throw new Refusal(Filters.priceStep(listing.market()));
+            throw new Refusal(listing.market().priceStep());
         }
         if (ticks == Decimals.TOO_LARGE) {
-            throw new Refusal(Filters.priceTooHigh(listing.market()));
+            throw new Refusal(listing.market().priceTooHigh());
         }
         return ticks;
     }
@@ -221,10 +218,10 @@ public record OrderTerms(
         requirePlaces(listing, text, listing.quantityDecimals());
         final long lots = Decimals.parse(text, listing.rules().quantityExponent());
         if (lots == Decimals.INEXACT) {
-            throw new Refusal(Filters.quantityStep(listing.market()));
+            throw new Refusal(listing.market().quantityStep());
         }
         if (lots == Decimals.TOO_LARGE) {
-            throw new Refusal(Filters.quantityTooLarge(listing.market()));
+            throw new Refusal(listing.market().quantityTooLarge());
         }
         return lots;
     }

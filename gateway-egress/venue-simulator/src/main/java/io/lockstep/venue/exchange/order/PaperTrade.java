@@ -1,7 +1,5 @@
 package io.lockstep.venue.exchange.order;
 
-import io.lockstep.venue.exchange.account.PositionSide;
-
 /**
  * A trade of one of our orders.
  *

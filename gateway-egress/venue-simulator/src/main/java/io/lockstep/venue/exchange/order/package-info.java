@@ -1,4 +1,4 @@
-/** Orders, their terms and states, and their trades. */
+/** The terms of orders, their ids, trades and fees. */
 @NullMarked
 package io.lockstep.venue.exchange.order;
 

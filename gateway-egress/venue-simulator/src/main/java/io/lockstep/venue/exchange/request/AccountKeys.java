@@ -1,6 +1,8 @@
 package io.lockstep.venue.exchange.request;
 
-import io.lockstep.venue.exchange.VenueLimits;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.common.VenueLimits;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +30,7 @@ public record AccountKeys(Map<String, AccountKey> byApiKey, boolean isOpen) {
     }
 
     /** The caller is who it says it is. */
-    void requireSigned(Caller caller) throws Refusal {
+    public void requireSigned(Caller caller) throws Refusal {
         requireKnown(caller.apiKey());
         final AccountKey key = byApiKey.get(caller.apiKey());
         if (key == null || caller.proof().isLoggedOn()) {

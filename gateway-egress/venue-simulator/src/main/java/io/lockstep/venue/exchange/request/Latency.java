@@ -48,7 +48,7 @@ public final class Latency {
     }
 
     /** When a request that arrives now takes effect. */
-    long entryAt(Lane lane, long monotonicNs) {
+    public long entryAt(Lane lane, long monotonicNs) {
         if (isSuspended) {
             return monotonicNs;
         }
@@ -58,7 +58,7 @@ public final class Latency {
     }
 
     /** When an answer that is given now arrives. */
-    long responseAt(Lane lane, long monotonicNs) {
+    public long responseAt(Lane lane, long monotonicNs) {
         if (isSuspended) {
             return monotonicNs;
         }

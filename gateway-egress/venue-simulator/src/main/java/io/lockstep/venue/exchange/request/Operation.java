@@ -1,6 +1,5 @@
 package io.lockstep.venue.exchange.request;
 
-import io.lockstep.venue.exchange.conditional.ListKind;
 import io.lockstep.venue.exchange.listing.Market;
 import java.util.EnumMap;
 import java.util.HashSet;

@@ -1,6 +1,8 @@
 package io.lockstep.venue.exchange.request;
 
-import io.lockstep.venue.exchange.VenueLimits;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.common.VenueLimits;
 import io.lockstep.venue.exchange.listing.Market;
 import java.util.Collections;
 import java.util.LinkedHashMap;

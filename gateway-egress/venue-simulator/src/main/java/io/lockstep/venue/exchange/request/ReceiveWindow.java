@@ -1,7 +1,9 @@
 package io.lockstep.venue.exchange.request;
 
-import io.lockstep.venue.exchange.Decimals;
-import io.lockstep.venue.exchange.VenueLimits;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.common.VenueLimits;
 import io.lockstep.venue.exchange.listing.Market;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,7 @@ public record ReceiveWindow(long timestampNs, long windowNs) {
     private static final long NS_PER_MS = 1_000_000;
     private static final long NS_PER_US = 1_000;
 
-    static ReceiveWindow parse(Parameters parameters) throws Refusal {
+    public static ReceiveWindow parse(Parameters parameters) throws Refusal {
         final String timestamp = parameters.require("timestamp");
         if (!TIMESTAMP.matcher(timestamp).matches()) {
             throw new Refusal(VenueError.illegal("timestamp", "^[0-9]{1,20}$"));
@@ -50,7 +52,7 @@ public record ReceiveWindow(long timestampNs, long windowNs) {
         return windowNs;
     }
 
-    void checkOnArrival(long epochNs) throws Refusal {
+    public void checkOnArrival(long epochNs) throws Refusal {
         if (timestampNs >= epochNs + VenueLimits.AHEAD_NS) {
             throw new Refusal(VenueError.EARLY_TIMESTAMP);
         }

@@ -1,4 +1,4 @@
-/** The request pipeline: authentication, parameters, receive window, simulated latency, and outcomes. */
+/** Requests: operations, parameters, authentication, receive window and simulated latency. */
 @NullMarked
 package io.lockstep.venue.exchange.request;
 

@@ -3,10 +3,10 @@ package io.lockstep.venue.exchange.account;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lockstep.venue.exchange.Decimals;
 import io.lockstep.venue.exchange.TestVenue;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.request.Refusal;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

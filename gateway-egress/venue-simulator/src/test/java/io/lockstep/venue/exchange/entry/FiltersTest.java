@@ -11,7 +11,7 @@ import io.lockstep.gatewayingress.feed.FeedFilters.SideBands;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.venue.exchange.TestVenue;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.request.Outcome;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

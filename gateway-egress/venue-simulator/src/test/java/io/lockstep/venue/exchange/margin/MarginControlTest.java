@@ -3,12 +3,12 @@ package io.lockstep.venue.exchange.margin;
 import static io.lockstep.venue.exchange.TestVenue.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.venue.exchange.Decimals;
 import io.lockstep.venue.exchange.TestVenue;
-import io.lockstep.venue.exchange.account.PositionSide;
-import io.lockstep.venue.exchange.order.PaperOrder;
-import io.lockstep.venue.exchange.request.Outcome;
-import io.lockstep.venue.exchange.request.Refusal;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.order.PositionSide;
+import io.lockstep.venue.exchange.service.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.lockstep.cell.deploy.status;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
-import io.lockstep.process.SettingsFile;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.status.ProcessInfo;
 import io.lockstep.process.status.StatusJson;
 import java.io.IOException;

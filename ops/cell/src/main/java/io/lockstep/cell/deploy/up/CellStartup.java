@@ -4,7 +4,7 @@ import com.typesafe.config.ConfigException;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.CellStatus;
 import io.lockstep.cell.deploy.status.StatusClient;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
 import java.io.IOException;

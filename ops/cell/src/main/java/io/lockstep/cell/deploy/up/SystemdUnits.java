@@ -1,7 +1,7 @@
 package io.lockstep.cell.deploy.up;
 
 import io.lockstep.cell.deploy.Shell;
-import io.lockstep.process.ConfigFiles;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;

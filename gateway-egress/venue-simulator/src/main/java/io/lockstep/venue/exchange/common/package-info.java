@@ -1,0 +1,5 @@
+/** What every layer uses: decimals, time, limits, JSON and error codes. */
+@NullMarked
+package io.lockstep.venue.exchange.common;
+
+import org.jspecify.annotations.NullMarked;

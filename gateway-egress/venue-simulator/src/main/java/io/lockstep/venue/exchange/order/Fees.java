@@ -1,0 +1,50 @@
+package io.lockstep.venue.exchange.order;
+
+import io.lockstep.venue.exchange.listing.Market;
+
+/**
+ * Trading fees in parts per million of the notional, in the quote asset. A negative fee is a rebate.
+ *
+ * @param isSpotBuyFeeInBase whether a spot buy pays its fee in the asset bought instead
+ */
+public record Fees(
+        long spotMakerPpm, long spotTakerPpm, long usdmMakerPpm, long usdmTakerPpm, boolean isSpotBuyFeeInBase) {
+    private static final long PPM = 1_000_000;
+
+    public Fees {
+        requireRatio(spotMakerPpm);
+        requireRatio(spotTakerPpm);
+        requireRatio(usdmMakerPpm);
+        requireRatio(usdmTakerPpm);
+    }
+
+    /** With all fees in the quote asset. */
+    public Fees(long spotMakerPpm, long spotTakerPpm, long usdmMakerPpm, long usdmTakerPpm) {
+        this(spotMakerPpm, spotTakerPpm, usdmMakerPpm, usdmTakerPpm, false);
+    }
+
+    public boolean isInBase(Market market, OrderSide side) {
+        return isSpotBuyFeeInBase && market == Market.SPOT && side == OrderSide.BUY;
+    }
+
+    private static void requireRatio(long ppm) {
+        if (Math.abs(ppm) > PPM) {
+            throw new IllegalArgumentException(
+                    "a fee of " + ppm + " ppm exceeds the order's notional: the maximum is 1000000");
+        }
+    }
+
+    public long makerPpm(Market market) {
+        return market == Market.SPOT ? spotMakerPpm : usdmMakerPpm;
+    }
+
+    public long takerPpm(Market market) {
+        return market == Market.SPOT ? spotTakerPpm : usdmTakerPpm;
+    }
+
+    /** In the unit of {@code notionalUnits}, rounded toward zero. */
+    public long feeUnits(Market market, boolean isMaker, long notionalUnits) {
+        final long ppm = isMaker ? makerPpm(market) : takerPpm(market);
+        return notionalUnits / PPM * ppm + notionalUnits % PPM * ppm / PPM;
+    }
+}

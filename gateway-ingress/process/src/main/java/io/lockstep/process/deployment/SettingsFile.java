@@ -1,0 +1,156 @@
+package io.lockstep.process.deployment;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigParseable;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigResolveOptions;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A user's settings file, parsed but not resolved. If it has a section {@code deployment}, it may hold the sections of all processes.
+ *
+ * @param missingIncludes the names of included files that do not exist
+ */
+public record SettingsFile(Config content, List<String> missingIncludes) {
+    /** The launcher sets it to {@code $LOCKSTEP_CONFIG}, or to the lockstep.conf that it has found. */
+    private static final String DEFAULT_FILE_PROPERTY = "lockstep.config";
+
+    /** @throws ConfigException if it is unreadable or malformed, or if a deployment includes a missing file */
+    public static SettingsFile read(Path path) {
+        final Path file = FirmFile.withoutCell(path);
+        final String cell = FirmFile.cellOf(path);
+        final SettingsFile whole = readWhole(file);
+        return cell == null
+                ? whole
+                : new SettingsFile(FirmFile.project(whole.content, file, cell), whole.missingIncludes);
+    }
+
+    private static SettingsFile readWhole(Path file) {
+        if (!Files.isReadable(file) || Files.isDirectory(file)) {
+            throw new ConfigException.Generic("cannot read the configuration file " + file);
+        }
+        final List<String> missing = new ArrayList<>();
+        final SettingsFile parsed;
+        try {
+            // The library resolves includes against the file's parent, which a bare file name does not have.
+            parsed = new SettingsFile(
+                    ConfigFactory.parseFile(
+                            file.toAbsolutePath().toFile(),
+                            ConfigParseOptions.defaults().setIncluder(new IncludeRecorder(null, missing))),
+                    missing);
+        } catch (StackOverflowError e) {
+            throw new ConfigException.Generic("brackets are nested too deeply in " + file, e);
+        }
+        if (parsed.isDeployment() && !missing.isEmpty()) {
+            throw new ConfigException.Generic(missingIncludeMessage(file, missing.getFirst()));
+        }
+        return parsed;
+    }
+
+    public static String missingIncludeMessage(Path file, String name) {
+        return file + " includes \"" + name
+                + "\", which does not exist. A relative path starts at the including file's directory";
+    }
+
+    /** The given file, or else the deployment file that the launcher has found; null if there is neither. */
+    public static @Nullable Path orDefault(@Nullable Path given) {
+        return given != null ? given : ifDeployment(defaultFile());
+    }
+
+    /** The file that the launcher has found, unread; null if there is none. */
+    public static @Nullable Path defaultFile() {
+        final String found = System.getProperty(DEFAULT_FILE_PROPERTY, "");
+        return found.isEmpty() ? null : Path.of(found);
+    }
+
+    /** The file if it is a deployment file, otherwise null. */
+    public static @Nullable Path ifDeployment(@Nullable Path file) {
+        return file != null && read(file).isDeployment() ? file : null;
+    }
+
+    public boolean isDeployment() {
+        return content.root().containsKey(Deployment.SECTION);
+    }
+
+    /** The names in its section {@code cells}: see {@link FirmFile}. */
+    public List<String> cells() {
+        return FirmFile.cellNames(content);
+    }
+
+    /** The sections that it has, among those with a file in {@code ops/config}. */
+    public List<String> sections() {
+        return content.root().keySet().stream()
+                .filter(ConfigFiles::isSection)
+                .sorted()
+                .toList();
+    }
+
+    /** Drops the sections of other processes, which may refer to environment variables that only those have. */
+    Config forSection(String name) {
+        Config own = cells().isEmpty() ? content : content.withoutPath(FirmFile.CELLS);
+        if (isDeployment()) {
+            for (final String section : sections()) {
+                own = section.equals(name) || section.equals(Deployment.SECTION) ? own : own.withoutPath(section);
+            }
+        }
+        return own;
+    }
+
+    /** A checksum of each section with the values that it refers to, which ignores comments, layout and order. */
+    public Map<String, String> checksums() {
+        final Map<String, String> checksums = new TreeMap<>();
+        final Config resolved = resolvedWithinFile();
+        for (final String section : sections()) {
+            final CRC32C checksum = new CRC32C();
+            Stream.of(content, resolved)
+                    .map(each -> each.root().withOnlyKey(section).render(ConfigRenderOptions.concise()))
+                    .distinct()
+                    .forEach(text -> checksum.update(text.getBytes(StandardCharsets.UTF_8)));
+            checksums.put(section, HexFormat.of().toHexDigits((int) checksum.getValue()));
+        }
+        return checksums;
+    }
+
+    private Config resolvedWithinFile() {
+        try {
+            return content.resolve(ConfigResolveOptions.noSystem().setAllowUnresolved(true));
+        } catch (ConfigException _) {
+            return content; // the process that loads the invalid section reports it
+        }
+    }
+
+    /** HOCON skips a missing include silently. */
+    private record IncludeRecorder(@Nullable ConfigIncluder standard, List<String> missing) implements ConfigIncluder {
+        @Override
+        public ConfigIncluder withFallback(ConfigIncluder fallback) {
+            return standard == null ? new IncludeRecorder(fallback, missing) : this;
+        }
+
+        @Override
+        public ConfigObject include(ConfigIncludeContext context, String name) {
+            final ConfigObject included = Objects.requireNonNull(standard).include(context, name);
+            final ConfigParseable file = context.relativeTo(name);
+            if (included.isEmpty() && (file == null || file.origin().filename() == null)) {
+                missing.add(name);
+            }
+            return included;
+        }
+    }
+}
