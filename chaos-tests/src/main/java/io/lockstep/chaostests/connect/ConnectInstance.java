@@ -8,12 +8,10 @@ import io.lockstep.connect.ConnectMain;
 import io.lockstep.connect.ConnectProcess;
 import io.lockstep.connect.runtime.ConnectorStatus;
 import io.lockstep.events.EventJson;
+import io.lockstep.process.status.StatusClient;
 import io.lockstep.services.Server;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,7 +21,7 @@ import org.agrona.CloseHelper;
 final class ConnectInstance implements AutoCloseable {
     private static final ObjectMapper JSON = EventJson.newMapper();
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final StatusClient http = new StatusClient(Duration.ofSeconds(30));
     private final int port = Server.freePort();
     private final CellProcess process;
     private final Thread shutdownHook;
@@ -69,14 +67,7 @@ final class ConnectInstance implements AutoCloseable {
     }
 
     String get(URI page) throws IOException {
-        final HttpRequest request =
-                HttpRequest.newBuilder(page).timeout(Duration.ofSeconds(30)).build();
-        try {
-            return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
+        return http.send("GET", page).body();
     }
 
     @Override

@@ -10,13 +10,9 @@ import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
-import io.lockstep.process.status.StatusJson;
+import io.lockstep.process.status.StatusClient;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,14 +89,9 @@ public final class RiskStatusCommand implements Callable<Integer> {
 
     /** The status of the active service, or else of a standby. */
     public static Optional<FirmStatus> query(List<DeployedProcess> services) {
-        try (HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
+        try (StatusClient http = new StatusClient(TIMEOUT)) {
             return services.stream()
-                    .map(service -> HttpRequest.newBuilder(URI.create("http://" + service.status() + "/status"))
-                            .timeout(TIMEOUT)
-                            .build())
-                    .map(request -> http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
-                            .handle((response, _) -> response == null ? "" : response.body()))
-                    .flatMap(body -> StatusJson.read(body.join(), FirmStatus.class).stream())
+                    .flatMap(service -> http.status(service.status(), FirmStatus.class).stream())
                     .max(Comparator.comparing(FirmStatus::active));
         }
     }

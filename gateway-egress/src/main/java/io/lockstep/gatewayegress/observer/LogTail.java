@@ -12,8 +12,8 @@ import io.lockstep.archivetools.log.LogListener;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
 import io.lockstep.process.status.MemberStatus;
+import io.lockstep.process.status.StatusClient;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -93,8 +93,8 @@ final class LogTail implements AutoCloseable {
 
     /** The commit counter has another number in each member and each run: the member's status server tells it. */
     private static MemberStatus status(ClusterAddress cluster, int memberId, Duration timeout) throws IOException {
-        try (HttpClient client = HttpClient.newBuilder().connectTimeout(timeout).build()) {
-            final MemberStatus member = StatusPages.status(client, cluster, memberId, timeout);
+        try (StatusClient client = new StatusClient(timeout)) {
+            final MemberStatus member = StatusPages.status(client, cluster, memberId);
             if (member.commitPositionCounterId() < 0) {
                 throw new IOException("member " + memberId + " has committed nothing yet");
             }

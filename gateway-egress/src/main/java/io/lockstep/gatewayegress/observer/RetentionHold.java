@@ -5,12 +5,10 @@ import io.lockstep.events.Event;
 import io.lockstep.events.EventKind;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.status.StatusClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
@@ -34,8 +32,7 @@ final class RetentionHold implements EventListener, AutoCloseable {
     private final ClusterAddress cluster;
     private final String name;
     private final boolean holdsOpenBars;
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+    private final StatusClient http = new StatusClient(TIMEOUT);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("retention-hold").factory());
     private final Set<Integer> warnedMembers = new HashSet<>();
@@ -96,13 +93,9 @@ final class RetentionHold implements EventListener, AutoCloseable {
         for (int id = 0; position >= 0 && id < cluster.members().size(); id++) {
             final URI route = URI.create("http://" + cluster.status(id) + "/readers/"
                     + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20") + "/" + position);
-            final HttpRequest request = HttpRequest.newBuilder(route)
-                    .timeout(TIMEOUT)
-                    .PUT(HttpRequest.BodyPublishers.noBody())
-                    .build();
+
             try {
-                if (http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == NOT_FOUND
-                        && warnedMembers.add(id)) {
+                if (http.send("PUT", route).statusCode() == NOT_FOUND && warnedMembers.add(id)) {
                     LOG.warn(
                             "member {} does not retain its log for the reader {}: if retention is enabled, add the name to retain.readers",
                             id,
@@ -111,9 +104,6 @@ final class RetentionHold implements EventListener, AutoCloseable {
             } catch (IOException e) {
                 hasReachedAll = false;
                 LOG.debug("cannot report the reader position to member {}: {}", id, e.toString());
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-                return;
             }
         }
         if (hasReachedAll) {
@@ -124,6 +114,6 @@ final class RetentionHold implements EventListener, AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
-        http.shutdownNow();
+        http.close();
     }
 }

@@ -1,11 +1,10 @@
 package io.lockstep.venue;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.process.status.StatusClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -69,15 +68,12 @@ abstract class TransferCommand implements Callable<Integer> {
     private URI statusUrl = URI.create("http://127.0.0.1:20102");
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         final String query = "?amount=" + encode(amount) + "&asset=" + encode(asset) + "&account=" + encode(account)
                 + "&market=" + encode(market) + "&silent=" + isSilent;
-        try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
-            final HttpRequest request = HttpRequest.newBuilder(statusUrl.resolve("/admin/" + spec.name() + query))
-                    .timeout(TIMEOUT)
-                    .POST(HttpRequest.BodyPublishers.noBody())
-                    .build();
-            final HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+        try (StatusClient client = new StatusClient(TIMEOUT)) {
+            final HttpResponse<String> response =
+                    client.send("POST", statusUrl.resolve("/admin/" + spec.name() + query));
             final boolean isBooked = response.statusCode() == OK;
             (isBooked ? spec.commandLine().getOut() : spec.commandLine().getErr()).println(response.body());
             return isBooked ? 0 : 1;

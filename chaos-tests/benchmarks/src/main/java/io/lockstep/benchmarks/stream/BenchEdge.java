@@ -2,6 +2,7 @@ package io.lockstep.benchmarks.stream;
 
 import io.lockstep.benchmarks.cluster.BenchCluster;
 import io.lockstep.cell.ChildProcess;
+import io.lockstep.process.net.HttpClients;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -60,8 +61,7 @@ final class BenchEdge implements AutoCloseable {
                 .timeout(TIMEOUT)
                 .POST(HttpRequest.BodyPublishers.ofString("{\"link\":\"" + link.group(2) + "\"}"))
                 .build();
-        try (HttpClient client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        try (HttpClient client = HttpClients.direct()) {
             final HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
             final String cookie = response.headers()
                     .firstValue("Set-Cookie")

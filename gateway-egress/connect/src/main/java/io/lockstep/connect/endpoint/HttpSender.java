@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.codecs.Release;
 import io.lockstep.events.EventJson;
+import io.lockstep.process.net.HttpClients;
 import io.lockstep.process.net.Trust;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -108,10 +109,7 @@ public final class HttpSender {
 
     private HttpClient client() {
         if (client == null) {
-            client = HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .sslContext(trust.context())
-                    .build();
+            client = HttpClients.trusting(trust);
         }
         return client;
     }

@@ -4,8 +4,8 @@ import io.lockstep.edge.model.Member;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
 import io.lockstep.process.status.MemberStatus;
+import io.lockstep.process.status.StatusClient;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +29,7 @@ public final class Members implements AutoCloseable {
 
     private final ClusterAddress cluster;
     private final LongSupplier clock;
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+    private final StatusClient http = new StatusClient(TIMEOUT);
     private final Thread thread;
     private volatile Poll latest;
     private volatile long requestedNs;
@@ -75,7 +74,7 @@ public final class Members implements AutoCloseable {
 
     private Member poll(int id) {
         try {
-            final MemberStatus status = StatusPages.status(http, cluster, id, TIMEOUT);
+            final MemberStatus status = StatusPages.status(http, cluster, id);
             final boolean isMember = status.role() != MemberStatus.Role.BACKUP;
             return new Member(
                     id,
@@ -103,6 +102,6 @@ public final class Members implements AutoCloseable {
     public void close() {
         running = false;
         LockSupport.unpark(thread);
-        http.shutdownNow();
+        http.close();
     }
 }

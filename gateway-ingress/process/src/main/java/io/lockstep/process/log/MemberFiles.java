@@ -3,10 +3,10 @@ package io.lockstep.process.log;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Handshake;
 import io.lockstep.codecs.Principals;
+import io.lockstep.process.status.StatusClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,6 @@ public final class MemberFiles {
     public static final String PROOF = "Lockstep-Proof";
 
     private static final HexFormat HEX = HexFormat.of();
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private MemberFiles() {}
@@ -63,10 +62,7 @@ public final class MemberFiles {
             String status, String route, long cellIdentity, Principals.Principal principal, byte[] body)
             throws IOException {
         final URI uri = URI.create("http://" + status + route);
-        try (HttpClient http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .build()) {
+        try (StatusClient http = new StatusClient(TIMEOUT)) {
             final String challenge = text(request(http, HttpRequest.newBuilder(uri)));
             if (!challenge.matches("([0-9a-f]{2}){" + Handshake.CHALLENGE_LENGTH + ",100}")) {
                 throw new IOException(status + " is not the status port of a member: check the setting members");
@@ -93,14 +89,11 @@ public final class MemberFiles {
         return new String(response, StandardCharsets.UTF_8).strip();
     }
 
-    private static byte[] request(HttpClient http, HttpRequest.Builder builder) throws IOException {
-        final HttpRequest request = builder.timeout(TIMEOUT).build();
+    private static byte[] request(StatusClient http, HttpRequest.Builder builder) throws IOException {
+        final HttpRequest request = builder.build();
         final HttpResponse<byte[]> response;
         try {
             response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
         } catch (IOException e) {
             throw new IOException(
                     "no response from " + request.uri().getAuthority()

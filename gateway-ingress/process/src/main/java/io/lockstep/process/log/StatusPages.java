@@ -1,11 +1,10 @@
 package io.lockstep.process.log;
 
 import io.lockstep.process.status.MemberStatus;
+import io.lockstep.process.status.StatusClient;
 import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
@@ -23,10 +22,10 @@ public final class StatusPages {
     /** The status of each member that responds, by member ID. */
     public static Map<Integer, MemberStatus> ask(ClusterAddress cluster) {
         final Map<Integer, MemberStatus> statuses = new TreeMap<>();
-        try (HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
+        try (StatusClient http = new StatusClient(TIMEOUT)) {
             for (int id = 0; id < cluster.members().size(); id++) {
                 try {
-                    statuses.put(id, status(http, cluster, id, TIMEOUT));
+                    statuses.put(id, status(http, cluster, id));
                 } catch (IOException _) {
                     // it is not running, or its status server listens only on its own machine
                 }
@@ -37,15 +36,14 @@ public final class StatusPages {
 
     /** @throws IOException if the member does not respond with a status */
     public static MemberStatus status(ClusterAddress cluster, int id) throws IOException {
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            return status(http, cluster, id, SINGLE_MEMBER_TIMEOUT);
+        try (StatusClient http = new StatusClient(SINGLE_MEMBER_TIMEOUT)) {
+            return status(http, cluster, id);
         }
     }
 
     /** @throws IOException if the member does not respond with a status */
-    public static MemberStatus status(HttpClient http, ClusterAddress cluster, int id, Duration timeout)
-            throws IOException {
-        return StatusJson.read(get(http, cluster, id, "/status", timeout).body(), MemberStatus.class)
+    public static MemberStatus status(StatusClient http, ClusterAddress cluster, int id) throws IOException {
+        return StatusJson.read(get(http, cluster, id, "/status").body(), MemberStatus.class)
                 .orElseThrow(() -> new IOException("the response from http://" + cluster.status(id)
                         + "/status is not the status of a member: check the setting members"));
     }
@@ -57,21 +55,17 @@ public final class StatusPages {
      * @throws IOException if it does not respond
      */
     public static @Nullable String ask(ClusterAddress cluster, int id, String path) throws IOException {
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            final HttpResponse<String> answer = get(http, cluster, id, path, SINGLE_MEMBER_TIMEOUT);
+        try (StatusClient http = new StatusClient(SINGLE_MEMBER_TIMEOUT)) {
+            final HttpResponse<String> answer = get(http, cluster, id, path);
             return answer.statusCode() == NOT_FOUND ? null : answer.body();
         }
     }
 
-    private static HttpResponse<String> get(
-            HttpClient http, ClusterAddress cluster, int id, String path, Duration timeout) throws IOException {
+    private static HttpResponse<String> get(StatusClient http, ClusterAddress cluster, int id, String path)
+            throws IOException {
         final URI page = URI.create("http://" + cluster.status(id) + path);
         try {
-            return http.send(
-                    HttpRequest.newBuilder(page).timeout(timeout).build(), HttpResponse.BodyHandlers.ofString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            return http.send("GET", page);
         } catch (IOException e) {
             throw new IOException("member " + id + " does not respond at " + page, e);
         }

@@ -7,7 +7,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValueFactory;
-import io.lockstep.process.net.Trust;
+import io.lockstep.process.net.HttpClients;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.http.HttpClient;
@@ -122,11 +122,7 @@ final class VaultApi {
 
     private synchronized HttpClient http() throws IOException {
         if (http == null) {
-            final HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-            if (settings.caFile() != null) {
-                builder.sslContext(Trust.only(settings.caFile()).context());
-            }
-            http = builder.build();
+            http = HttpClients.withCaFile(settings.caFile());
         }
         return http;
     }

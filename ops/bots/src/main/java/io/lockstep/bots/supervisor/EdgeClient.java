@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.edge.model.Json;
 import io.lockstep.edge.oidc.OidcSettings;
-import io.lockstep.process.net.Trust;
+import io.lockstep.process.net.HttpClients;
 import io.lockstep.process.secrets.Secret;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -67,9 +67,7 @@ public final class EdgeClient implements AutoCloseable {
         if (!key.matches("[!-~]+")) { // HttpRequest would print the key in its own error
             throw new IOException("the API key in " + apiKey + " must be one word of ASCII characters");
         }
-        final HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
-        http = (caFile == null ? builder : builder.sslContext(Trust.only(caFile).context())).build();
+        http = HttpClients.withCaFile(caFile);
     }
 
     /** The path of a bot. */

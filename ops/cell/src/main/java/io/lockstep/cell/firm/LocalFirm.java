@@ -10,7 +10,7 @@ import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.deploy.FirmTemplate;
 import io.lockstep.cell.deploy.InitMain;
 import io.lockstep.cell.deploy.Layout;
-import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.cell.deploy.up.Launcher;
 import io.lockstep.cli.Subcommand;
 import io.lockstep.firmrisk.RiskConfig;
@@ -134,7 +134,7 @@ public final class LocalFirm implements AutoCloseable {
 
     /** A field of a process's {@code /status}; a missing node if it does not respond. */
     public static JsonNode status(Deployment cell, DeployedProcess process, String field) {
-        try (StatusClient client = new StatusClient(cell)) {
+        try (ProcessProbe client = new ProcessProbe(cell)) {
             return new ObjectMapper()
                     .readTree(client.body(process, "/status").orElse("{}"))
                     .path(field);

@@ -2,7 +2,7 @@ package io.lockstep.cell.deploy.doctor;
 
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.Health;
-import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.clusternode.config.MemberAddresses;
 import io.lockstep.clusternode.peers.Profile;
 import io.lockstep.clusternode.peers.ProfilePort;
@@ -49,7 +49,7 @@ final class CellChecks {
             @Nullable ProcessInfo info,
             long offsetMs,
             @Nullable Profile profile) {
-        static Observation of(DeployedProcess process, StatusClient client) {
+        static Observation of(DeployedProcess process, ProcessProbe client) {
             final Health health = client.health(process);
             ProcessInfo info = null;
             long atLeast = Long.MIN_VALUE;

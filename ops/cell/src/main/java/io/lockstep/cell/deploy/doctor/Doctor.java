@@ -1,7 +1,7 @@
 package io.lockstep.cell.deploy.doctor;
 
 import io.lockstep.cell.deploy.Shell;
-import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.deployment.Deployment;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class Doctor {
         files.addresses();
         final List<Principals.Principal> secrets = files.secrets();
         final List<CellChecks.Observation> observations;
-        try (StatusClient client = new StatusClient(deployment)) {
+        try (ProcessProbe client = new ProcessProbe(deployment)) {
             observations = client
                     .forAll(process -> includesCell || process.isLocal()
                             ? Optional.of(CellChecks.Observation.of(process, client))

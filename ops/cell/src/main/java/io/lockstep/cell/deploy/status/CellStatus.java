@@ -59,7 +59,7 @@ public record CellStatus(
             @Nullable String stop,
             StopState stopState) {}
 
-    public static CellStatus query(Deployment deployment, StatusClient client) {
+    public static CellStatus query(Deployment deployment, ProcessProbe client) {
         final List<Row> rows = client.forAll(process -> row(process, client));
         final Optional<Row> leader = rows.stream()
                 .filter(row -> field(row, "role").equals("LEADER"))
@@ -98,7 +98,7 @@ public record CellStatus(
         return row.status() == null ? "" : row.status().path(name).asText();
     }
 
-    private static Row row(DeployedProcess process, StatusClient client) {
+    private static Row row(DeployedProcess process, ProcessProbe client) {
         final Health health = client.health(process);
         final JsonNode status = health.state() == Health.State.DOWN || process.kind() == ProcessKind.EDGE
                 ? null

@@ -74,7 +74,7 @@ public final class StatusMain extends DeploymentCommand {
     }
 
     private CellStatus await(Deployment cell, long deadlineNs) {
-        try (StatusClient client = new StatusClient(cell)) {
+        try (ProcessProbe client = new ProcessProbe(cell)) {
             CellStatus status = CellStatus.query(cell, client);
             while (!isSatisfied(status) && System.nanoTime() - deadlineNs < 0) {
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));

@@ -3,7 +3,7 @@ package io.lockstep.cell.deploy.up;
 import com.typesafe.config.ConfigException;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.CellStatus;
-import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
@@ -27,7 +27,7 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
 
     /** @return whether the processes became ready before it was told to stop */
     boolean await(BooleanSupplier isStopping) {
-        try (StatusClient client = new StatusClient(launcher.deployment())) {
+        try (ProcessProbe client = new ProcessProbe(launcher.deployment())) {
             CellStatus status = awaitProcesses(client, isStopping);
             if (!status.processesReady()) {
                 return false;
@@ -46,7 +46,7 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
         }
     }
 
-    private CellStatus awaitProcesses(StatusClient client, BooleanSupplier isStopping) {
+    private CellStatus awaitProcesses(ProcessProbe client, BooleanSupplier isStopping) {
         long reportNs = System.nanoTime() + REPORT_NS;
         while (true) {
             final CellStatus status = CellStatus.query(launcher.deployment(), client);

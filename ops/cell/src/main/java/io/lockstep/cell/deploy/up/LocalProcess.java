@@ -1,7 +1,7 @@
 package io.lockstep.cell.deploy.up;
 
 import io.lockstep.cell.deploy.Shell;
-import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.process.PlannedRestart;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -41,7 +41,7 @@ public record LocalProcess(Deployment deployment, DeployedProcess process, Shell
     }
 
     /** A gateway keeps its open orders. */
-    public void restart(StatusClient client) throws IOException {
+    public void restart(ProcessProbe client) throws IOException {
         final boolean mustKill = process.kind() == ProcessKind.GATEWAY
                 && client.info(process)
                         .filter(info -> info.version().equals(WITHOUT_PLANNED_RESTART))

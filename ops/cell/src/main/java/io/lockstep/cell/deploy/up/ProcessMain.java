@@ -2,7 +2,7 @@ package io.lockstep.cell.deploy.up;
 
 import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.Shell;
-import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -46,7 +46,7 @@ public final class ProcessMain extends DeploymentCommand {
     @Override
     protected int run() throws IOException {
         final LocalProcess process = find();
-        try (StatusClient client = new StatusClient(process.deployment())) {
+        try (ProcessProbe client = new ProcessProbe(process.deployment())) {
             switch (action) {
                 case STOP -> process.stop();
                 case START -> process.start();

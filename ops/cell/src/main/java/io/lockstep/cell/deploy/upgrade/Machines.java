@@ -1,7 +1,7 @@
 package io.lockstep.cell.deploy.upgrade;
 
 import io.lockstep.cell.deploy.Shell;
-import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.cell.deploy.up.Launcher;
 import io.lockstep.cell.deploy.up.LocalProcess;
 import io.lockstep.codecs.Release;
@@ -31,7 +31,7 @@ final class Machines implements Platform {
             Set.of("node", "feed", "gateway", "edge", "risk", "connect", "offsite", "operator");
 
     private final Deployment deployment;
-    private final StatusClient client;
+    private final ProcessProbe client;
     private final Shell shell;
     private final @Nullable String restartCommand;
     private final Map<Unit, DeployedProcess> processes = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class Machines implements Platform {
     /** @param restartCommand a shell command that reads {@code $HOST} and {@code $NAME}; null for systemd or {@code up} */
     Machines(
             Deployment deployment,
-            StatusClient client,
+            ProcessProbe client,
             Shell shell,
             @Nullable String restartCommand,
             boolean restartsAll) {

@@ -5,7 +5,7 @@ import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.Findings;
-import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.deployment.Deployment;
 import java.io.IOException;
@@ -95,7 +95,7 @@ public final class UpgradeMain extends DeploymentCommand {
             findings.print(Findings.Level.FAIL, this::print);
             throw new IllegalArgumentException("nothing was restarted, because the settings are invalid");
         }
-        try (StatusClient client = new StatusClient(deployment)) {
+        try (ProcessProbe client = new ProcessProbe(deployment)) {
             return upgrade(new Machines(deployment, client, shell, restartCommand, restartsAll));
         }
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.cell.deploy.Cli;
 import io.lockstep.cell.deploy.Shell;
-import io.lockstep.cell.deploy.status.StatusClient;
+import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.SettingsFile;
@@ -34,7 +34,7 @@ final class MachinesTest {
             commands.add(String.join(" ", command));
             return result;
         };
-        try (StatusClient client = new StatusClient(deployment)) {
+        try (ProcessProbe client = new ProcessProbe(deployment)) {
             final Machines machines = new Machines(deployment, client, recorder, restartCommand, false);
             final Platform.Unit first = machines.units().getFirst();
             machines.restart(first);

@@ -7,58 +7,37 @@ import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.status.ProcessInfo;
+import io.lockstep.process.status.StatusClient;
 import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
 
 /** Reads the status ports of a deployment's processes. */
-public final class StatusClient implements AutoCloseable {
+public final class ProcessProbe implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int OK = 200;
 
     private final Deployment deployment;
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(TIMEOUT)
-            .build();
+    private final StatusClient http = new StatusClient(TIMEOUT);
 
-    public StatusClient(Deployment deployment) {
+    public ProcessProbe(Deployment deployment) {
         this.deployment = deployment;
     }
 
     /** Empty if the process does not respond. */
     public Optional<HttpResponse<String>> request(DeployedProcess process, String path) {
-        try {
-            return Optional.of(http.send(
-                    HttpRequest.newBuilder(URI.create("http://" + process.status() + path))
-                            .timeout(TIMEOUT)
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString()));
-        } catch (IOException | IllegalArgumentException _) {
-            return Optional.empty();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
+        return http.tryGet(process.status(), path);
     }
 
     /** Empty unless the response has status 200. */
     public Optional<String> body(DeployedProcess process, String path) {
-        return request(process, path)
-                .filter(response -> response.statusCode() == OK)
-                .map(HttpResponse::body);
+        return http.page(process.status(), path);
     }
 
     /** Empty for the edge, and for a process that is down or runs an older release. */
@@ -104,16 +83,11 @@ public final class StatusClient implements AutoCloseable {
 
     /** Applies a query to all processes concurrently, so that unreachable ones cost one timeout together. */
     public <T> List<T> forAll(Function<DeployedProcess, T> query) {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            final List<CompletableFuture<T>> results = deployment.processes().stream()
-                    .map(process -> CompletableFuture.supplyAsync(() -> query.apply(process), threads))
-                    .toList();
-            return results.stream().map(CompletableFuture::join).toList();
-        }
+        return StatusClient.concurrently(deployment.processes(), query);
     }
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }
