@@ -2,7 +2,7 @@ package io.lockstep.codecs;
 
 /** Identifies this build. */
 public final class Release {
-    /** The version of the build, as pom.xml has it: TidyTest compares them. */
+    /** Copied from pom.xml by ops/package/sync-version. */
     public static final String VERSION = "0.4.0";
 
     public static final String NAME = "Lockstep " + VERSION;

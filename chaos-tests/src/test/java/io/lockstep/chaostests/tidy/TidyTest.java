@@ -1,5 +1,6 @@
 package io.lockstep.chaostests.tidy;
 
+import io.lockstep.services.Programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.Release;
@@ -52,9 +53,9 @@ final class TidyTest {
     }
 
     @Test
-    void shouldTellTheVersionOfTheBuild() throws IOException {
-        assertThat(Files.readString(ROOT.resolve("pom.xml")))
-                .contains("<artifactId>lockstep</artifactId>\n  <version>" + Release.VERSION + "</version>");
+    void shouldHaveOneVersion() throws IOException {
+        assertThat(Programs.run(List.of(ROOT.resolve("ops/package/sync-version").toString(), "--check"), ""))
+                .isEmpty();
     }
 
     private static boolean isTest(String path) {

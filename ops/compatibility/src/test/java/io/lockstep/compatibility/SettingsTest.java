@@ -1,5 +1,11 @@
 package io.lockstep.compatibility;
 
+import com.typesafe.config.ConfigResolveOptions;
+import io.lockstep.cell.deploy.InitMain;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.nio.file.DirectoryStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -62,6 +68,41 @@ final class SettingsTest {
                     .as("a field is no longer read: %s is the same as %s", item, setting)
                     .isTrue();
         }
+    }
+
+    /** A process rejects a path that its defaults lack, so a removed one would break the files that set it. */
+    @Test
+    void shouldAcceptEveryReleasedPath() throws IOException {
+        final Set<String> paths = new TreeSet<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("../config"), "*.conf")) {
+            files.forEach(file -> addPaths("", ConfigFactory.parseFile(file.toFile()).resolve(ConfigResolveOptions.noSystem().setAllowUnresolved(true)).root(), paths));
+        }
+        new ReleasedList("setting-paths").check(paths);
+    }
+
+    private static void addPaths(String prefix, ConfigObject object, Set<String> paths) {
+        object.forEach((key, value) -> {
+            paths.add(prefix + key);
+            if (value instanceof ConfigObject inner) {
+                addPaths(prefix + key + ".", inner, paths);
+            }
+        });
+    }
+
+    @Test
+    void shouldConfigureEveryProcessFromAReleasedDeploymentFile(@TempDir Path directory) throws IOException {
+        final Path cell = directory.resolve("cell");
+        Programs.run(InitMain.class, 0, cell, "--hosts", "10.0.0.1,10.0.0.2,10.0.0.3", "--operators", "alice,bob");
+        final Path file = Files.write(
+                cell.resolve("lockstep.conf"), Files.readAllBytes(StoredFolder.file("c04bf2de/deployment/lockstep.conf")));
+        final String egress = "egress-host=localhost";
+        assertThat(List.of(
+                        NodeConfig.load(file, List.of("id=1")),
+                        GatewayConfig.load(file, List.of("id=2", egress)),
+                        FeedConfig.load(file, List.of("source-id=1", egress)),
+                        EdgeConfig.load(file, List.of(egress))))
+                .allSatisfy(config -> assertThat(Described.text(config)).contains("10.0.0.3"));
+        assertThat(Described.text(CellConfig.load(file, List.of()))).contains("ETHUSDT", "hold", "maker-btc-spot");
     }
 
     /** At a release each new setting gets a line with its default; give it another value, or the test above says so. */

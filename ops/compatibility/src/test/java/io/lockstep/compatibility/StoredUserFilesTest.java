@@ -1,5 +1,7 @@
 package io.lockstep.compatibility;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.archivetools.profit.PnlMain;
@@ -29,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What users of release 7392738b keep beside a cell: strategies, converted market data, capsules and the edge's users. */
+/** Files that users of a release keep beside a cell: strategies, converted market data, capsules and the edge's users. */
 @Tag("slow")
 final class StoredUserFilesTest {
     private static final String CANDLES = "files/BTCUSDT-1h.converted";
@@ -114,6 +116,18 @@ final class StoredUserFilesTest {
         final String result =
                 Programs.run(BacktestMain.class, 0, "--json", "--strategy", jar, "--source", stored(CANDLES));
         assertThat(Long.parseLong(values(result).getOrDefault("trades", "0"))).isPositive();
+    }
+
+    @Test
+    void shouldTradeWithAPortfolioJar() throws IOException {
+        final Path jar = StoredFolder.file("c04bf2de/strategies/hold.jar");
+        final Path candles = Files.writeString(
+                directory.resolve("BTCUSDT-1s.csv"),
+                IntStream.range(0, 30)
+                        .mapToObj("2024-01-01T00:00:%02dZ,40000,40010,39990,40000,100\n"::formatted)
+                        .collect(Collectors.joining("", "time,open,high,low,close,volume\n", "")));
+        assertThat(values(Programs.run(BacktestMain.class, 0, "--json", "--strategy", jar, "--source", candles, "--set", "size=0.01")))
+                .containsEntry("fills", "1");
     }
 
     @Test

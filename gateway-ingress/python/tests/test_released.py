@@ -1,0 +1,60 @@
+"""Programs and bots that were written against a release keep working."""
+
+import importlib
+import inspect
+import json
+import os
+from pathlib import Path
+
+import pytest
+
+from manual import ROOT
+
+RELEASED = ROOT / "ops/compatibility/src/test/resources/released/python.txt"
+NEEDS = " needs "
+
+
+def describe_parameters(name, function):
+    parameters = [each for each in inspect.signature(function).parameters.values() if each.name != "self"]
+    for position, each in enumerate(parameters):
+        if each.kind in (each.VAR_POSITIONAL, each.VAR_KEYWORD):
+            yield f"{name} is {each.kind.description}"
+            continue
+        yield f"{name} takes {each.name}" + ("" if each.kind is each.KEYWORD_ONLY else f" at {position}")
+        if each.default is each.empty:
+            yield name + NEEDS + each.name
+
+
+def describe(name, value):
+    yield name
+    if inspect.isfunction(value):
+        yield from describe_parameters(name, value)
+    elif inspect.isclass(value):
+        # Users create only these; the engine creates the others.
+        if name in ("Client", "AsyncClient", "Param"):
+            yield from describe_parameters(name, value.__init__)
+        own = [base for base in value.__mro__ if base.__module__.startswith("lockstep")]
+        for member in {member for base in own for member in (*vars(base), *inspect.get_annotations(base))}:
+            if not member.startswith("_"):
+                yield from describe(f"{name}.{member}", getattr(value, member, None))
+
+
+def test_the_api_only_grows():
+    modules = map(importlib.import_module, ["lockstep", "lockstep.client"])
+    today = {item for module in modules for name in module.__all__ for item in describe(name, getattr(module, name))}
+    heading, *released = RELEASED.read_text().splitlines()
+    assert [item for item in released if NEEDS not in item and item not in today] == []
+    assert [item for item in today.difference(released) if NEEDS in item and item.split(NEEDS)[0] in released] == []
+    if "LOCKSTEP_REWRITE" in os.environ:
+        RELEASED.write_text("\n".join([heading, *sorted(today.union(released)), ""]))
+
+
+@pytest.mark.slow
+def test_a_released_bot_trades(engine):
+    bot = Path(os.environ.get("LOCKSTEP_STORED", ROOT.parent / "shared/compat")) / "c04bf2de/strategies/keeper.py"
+    if not bot.exists():
+        pytest.skip(f"{bot} is missing: set LOCKSTEP_STORED to the folder of stored cells")
+    rows = [f"2024-01-01T00:00:{second:02}Z,40000,40010,39990,40000,100" for second in range(30)]
+    Path("BTCUSDT-1s.csv").write_text("\n".join(["time,open,high,low,close,volume", *rows]))
+    result = json.loads(engine.run("backtest", "--json", "--bot", bot, "--source", "BTCUSDT-1s.csv").stdout)
+    assert result["fills"] == 1
