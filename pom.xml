@@ -112,6 +112,8 @@
     <!-- Most tests are too short for the optimising compiler to pay off. A module whose tests compute for long overrides this. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <test.timeout>2 m</test.timeout>
+    <!-- ./lockstep test runs these with its option "long". -->
+    <excludedGroups>long</excludedGroups>
     <rewrite>false</rewrite>
     <!-- What tests print is in target/surefire-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>

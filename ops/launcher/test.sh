@@ -2,38 +2,92 @@
 # ./lockstep test. Sourced by the launcher.
 # shellcheck disable=SC2154
 
+long_parts=(components cells members simulation benchmarks python drills package)
+
 test_usage() {
     cat <<EOF
-Usage: lockstep test [--quick] [MAVEN_OPTIONS...]
-Builds everything, and runs all linters and tests. Python is checked last, unless the options select modules or tests.
-See ops/docs/development/hacking.md.
+Usage: lockstep test [--quick | --long [PART]] [MAVEN_OPTIONS...]
+Builds everything, runs the linters and tests, and lists the slowest and the skipped test classes. Python is checked last, unless the
+options select modules or tests. See ops/docs/development/testing.md.
 
-  --quick   Leaves out the tests that are tagged slow, and runs Error Prone and the format check only on the Java files that
-            differ from the upstream branch.
+  --quick        Leaves out the tests that are tagged slow, and runs Error Prone and the format check only on the Java files that
+                 differ from the upstream branch.
+  --long [PART]  Instead, runs repetitions and drills. PART is all (the default), or one of:
+                 ${long_parts[*]}
 
-Exit codes: 0 everything passed, 1 something failed.
+Exit codes: 0 everything passed, 1 something failed, 2 invalid options.
 EOF
 }
 
 test_command() {
-    local argument is_quick='' options=()
-    for argument in "$@"; do
-        case "$argument" in
+    local is_quick='' part='' options=() status=0
+    while [ $# -gt 0 ]; do
+        case $1 in
             --help | -h) test_usage; return ;;
             --quick) is_quick=1 ;;
-            *) options+=("$argument") ;;
+            --long) part=all; [[ ${2:--} = -* ]] || { part=$2; shift; } ;;
+            *) options+=("$1") ;;
         esac
+        shift
     done
+    [[ -z $part || " all ${long_parts[*]} " = *" $part "* ]] || fail "test --long has no part $part. Its parts: ${long_parts[*]}"
+    [[ -z $part || -z $is_quick ]] || fail "test takes either --quick or --long"
     require_maven
     MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" # the build is too short for the optimising compiler to pay off
-    if [ -n "$is_quick" ]; then select_quick_checks; else select_all_checks; fi
     # Members and gateways that tests start run on the class path that they have in production.
-    export LOCKSTEP_CORE_CLASSPATH="$home/ops/cli/target/cli-$version.jar:$home/ops/cli/target/lib/*"
-    # Two modules at a time, because many tests wait. The modules that run whole cells depend on each other, and so take turns.
-    maven verify ${options[@]+"${options[@]}"} -T 2 2>&1 | summarise
-    [[ " $* " =~ \ (-pl|--projects|-Dtest=|-DskipTests) ]] ||
-        JAVA_HOME=$jdk "$home/gateway-ingress/python/check" ${is_quick:+--quick}
+    export LOCKSTEP_CORE_CLASSPATH="$home/ops/cli/target/cli-$version.jar:$home/ops/cli/target/lib/*" JAVA_HOME=$jdk
+    rm -rf "$home"/{*,*/*}/target/surefire-reports
+    if [ -n "$part" ]; then run_long_part "$part"; else run_regular_tests; fi || status=1
+    print_test_summary || status=1
+    return "$status"
 }
+
+run_regular_tests() {
+    local given=" ${options[*]:-} "
+    [[ $given != *' -Dtest='* ]] || options+=(-DexcludedGroups=) # a named test runs even if it is tagged long
+    if [ -n "$is_quick" ]; then select_quick_checks; else select_all_checks; fi
+    # Two modules at a time, because many tests wait. The modules that run whole cells depend on each other, and so take turns.
+    maven verify ${options[@]+"${options[@]}"} -T 2 2>&1 | summarise || return
+    [[ $given =~ \ (-pl|--projects|-Dtest=|-DskipTests) ]] || "$home/gateway-ingress/python/check" ${is_quick:+--quick}
+}
+
+run_long_part() {
+    local each status=0 archive=$home/target/lockstep-$version.tar.gz
+    echo "Long tests: $1"
+    case $1 in
+        all) for each in "${long_parts[@]}"; do run_long_part "$each" || status=1; done ;;
+        components) run_long_classes '!io/lockstep/'{cell,chaostests,simulation,benchmarks} ;;
+        cells) run_long_classes io/lockstep/cell ;;
+        members) run_long_classes io/lockstep/chaostests ;;
+        simulation | benchmarks) run_long_classes "io/lockstep/$1" ;;
+        python) build && "$home/gateway-ingress/python/check" pytest -m long ;;
+        drills)
+            for each in 'chaos --scenario '{bot,worker,firm} 'check-feed --fast --for 60s' check-upkeep; do
+                # shellcheck disable=SC2086 # a command with its options
+                "$home/lockstep" $each || status=1
+            done
+            ;;
+        package)
+            "$home/lockstep" package && "$home/ops/package/check-three-machines" "$archive" &&
+                "$home/ops/package/check-restore" "$archive" && "$home/lockstep" check-upgrade --from c04bf2de
+            ;;
+    esac || status=1
+    return "$status"
+}
+
+# run_long_classes PACKAGE…   runs the tests that are tagged long, without the linters. A leading ! excludes a package.
+run_long_classes() {
+    mkdir -p "$home/target"
+    touch "$home/target/.unchecked"
+    maven package -Dsource.checks=-XDunchecked -Dgroups=long -DexcludedGroups= "-Dtest=$(printf '%s/**/*Test,' "$@")" \
+        -Dsurefire.failIfNoSpecifiedTests=false ${options[@]+"${options[@]}"} 2>&1 | summarise
+}
+
+print_test_summary() (
+    shopt -s nullglob
+    "$jdk/bin/java" "$home/chaos-tests/services/src/main/java/io/lockstep/services/TestSummary.java" \
+        "$home"/{*,*/*}/target/surefire-reports/TEST-*.xml
+)
 
 # recompile MODULE…   Maven compiles, and so lints, only modules whose classes are missing or stale.
 recompile() {
@@ -60,7 +114,7 @@ changed_java_files() (
 # Error Prone takes most of a build's time, and the files that are already upstream have passed it. Adds to `options`.
 select_quick_checks() {
     local files file checks pattern=''
-    options+=(-DexcludedGroups=slow -Dcyclonedx.skip -Dtest.jit=-XX:TieredStopAtLevel=1)
+    options+=('-DexcludedGroups=slow,long' -Dcyclonedx.skip -Dtest.jit=-XX:TieredStopAtLevel=1)
     # A longer list would not fit into one argument.
     if ! files=$(changed_java_files) || [ ${#files} -gt 100000 ]; then
         select_all_checks

@@ -38,6 +38,7 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasurePython() {
         assumeTrue(
                 System.getenv("LOCKSTEP_REQUIRE_SERVICES") != null || Python.isAvailable(), "needs Python with NumPy");
@@ -49,6 +50,7 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasureReplay() {
         final Map<String, Double> figures = run("replay", "--quick", "--json");
 
@@ -61,6 +63,7 @@ final class BenchSmokeTest {
     /** The exit code is part of it: all orders were open, and the snapshot was taken. */
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasureTheSnapshotPause() {
         assertThat(run("snapshot", "--quick", "--json"))
                 .containsKeys("snapshot.firstPauseMillis", "snapshot.pauseMillis", "snapshot.longestWaitWithoutMillis")
@@ -69,6 +72,7 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasureTheVenue() {
         final Map<String, Double> figures = run("venue", "--quick", "--json");
 
@@ -78,6 +82,7 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasureTheGateway() {
         final Map<String, Double> figures = run("gateway", "--quick", "--json", "--rate", "200");
 
@@ -91,6 +96,7 @@ final class BenchSmokeTest {
     /** The exit code is part of it: no client missed an event. */
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasureTheStream() {
         final Map<String, Double> figures = run("stream", "--quick", "--json");
 
@@ -103,6 +109,7 @@ final class BenchSmokeTest {
     /** The exit code is part of it: the audit was clean. */
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasureFailover() {
         final Map<String, Double> figures = run("failover", "--kills", "1", "--json");
 
@@ -116,6 +123,7 @@ final class BenchSmokeTest {
     /** As above, the exit code says that the audit was clean. */
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasureACell() {
         final Map<String, Double> figures = run("cell", "--quick", "--json");
 
@@ -134,6 +142,7 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasureMarketData() {
         final Map<String, Double> figures = run("data", "--quick", "--json");
 
@@ -147,6 +156,7 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasureBacktests() {
         final Map<String, Double> figures = run("backtest", "--quick", "--json");
 
@@ -166,6 +176,7 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasureTheFeed() {
         final Map<String, Double> figures = run("feed", "--quick", "--json");
 
@@ -177,6 +188,7 @@ final class BenchSmokeTest {
     /** The exit code is part of it: the audit of all four accounts was clean. */
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMeasureScale() {
         final Map<String, Double> figures = run("scale", "--quick", "--json");
 
@@ -187,6 +199,7 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldCompareOrderThroughput() {
         assertThat(run("orders", "--quick", "--json"))
                 .containsKeys("orders.lockstep", "orders.exchangeCore", "orders.ratio", "orders.limited.ratio")

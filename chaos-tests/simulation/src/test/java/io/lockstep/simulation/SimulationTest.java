@@ -74,6 +74,7 @@ final class SimulationTest {
     /** Other worlds each time: what they find, their seed finds again. */
     @Test
     @Timeout(value = 600, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldHoldInWorldsOfToday() {
         final long first = ThreadLocalRandom.current().nextLong(1_000_000, Long.MAX_VALUE / 2);
         System.out.printf("worlds from seed %d%n", first);
@@ -102,6 +103,7 @@ final class SimulationTest {
 
     @Test
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldMakeTheSameOfTheSameSeedInAnotherJvm() throws IOException, InterruptedException {
         final List<String> said = ChildOutput.of(
                 ChildProcess.command(OTHER_JVM, SimulateMain.class.getName(), List.of("--seed", "5", "--json")));
@@ -176,6 +178,7 @@ final class SimulationTest {
     /** What a defect does to risk, ledger and orders is seen at once, where nothing else would ever show. */
     @Test
     @Timeout(value = 600, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldCatchWhatOnlyTheModelSees() {
         final List<Mutant> mutants = Stream.of(Mutant.values())
                 .filter(mutant -> mutant.checker() == Checker.MODEL)
@@ -206,6 +209,7 @@ final class SimulationTest {
     /** Without any of them something is let through. */
     @Test
     @Timeout(value = 600, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldNeedEachChecker() throws IOException {
         final String manual = Files.readString(PLANTED);
         assertThat(CheckerTable.seek(checker -> seedIn(manual, checker), CHECKER_SEEDS, 2, line -> {})

@@ -15,9 +15,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** What of {@code ./lockstep chaos} needs containers most; faults of processes are in other tests, too. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -40,11 +39,18 @@ final class ChaosTest {
     private static final List<String> BUSY_MACHINE = List.of(
             "election-timeout=2s", "leader-heartbeat-timeout=4s", "startup-canvass-timeout=8s", "session-timeout=8s");
 
-    @ParameterizedTest
-    @EnumSource(
-            value = Scenario.class,
-            names = {"PARTITION", "POWER"})
-    void nothingIsLostOrInventedAndAllMembersAreEqual(Scenario scenario) throws IOException {
+    @Test
+    void shouldLoseNothingInPartitions() throws IOException {
+        assertNoViolation(Scenario.PARTITION);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldLoseNothingInPowerCuts() throws IOException {
+        assertNoViolation(Scenario.POWER);
+    }
+
+    private static void assertNoViolation(Scenario scenario) throws IOException {
         assumeTrue(
                 Images.isEngineThere(),
                 "no Docker engine answers: the tests in containers are left out; .ci/run installs one on Debian");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Trains the AOT caches in an installation with the libraries of a package, and uses them after it has been moved. */
 @Tag("slow")
+@Tag("long")
 final class AotCacheTest {
     private static final Path ROOT =
             Path.of(System.getProperty("lockstep.root", "..")).toAbsolutePath().normalize();

@@ -125,7 +125,7 @@ final class CatchUpTest {
                 .singleElement()
                 .asString()
                 .contains("rebuilds its state");
-        cluster.errors().excuse(leader.id());
+        cluster.errors().excuse("rebuilds its state");
         tradeAndCheck();
     }
 

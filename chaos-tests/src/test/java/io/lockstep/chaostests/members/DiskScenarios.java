@@ -226,7 +226,7 @@ final class DiskScenarios {
                 flip(segment.file(), at);
             }
         }
-        cluster.errors().excuse(follower.id());
+        cluster.errors().excuse("a power failure is not the cause");
         assertThatThrownBy(follower::start).hasMessageContaining("a power failure is not the cause");
         replace(cluster, follower);
     }

@@ -12,16 +12,10 @@ final class Errors {
     private record Reported(int member, String error) {}
 
     private final Queue<Reported> all = new ConcurrentLinkedQueue<>();
-    private final Set<Integer> excused = new HashSet<>();
     private final Set<String> provoked = new HashSet<>();
 
     void add(int member, Throwable error) {
         all.add(new Reported(member, error.toString()));
-    }
-
-    /** Whatever this one reports has its reason in what was done to it. */
-    void excuse(int member) {
-        excused.add(member);
     }
 
     /** The test provokes errors that contain this text. */
@@ -29,10 +23,9 @@ final class Errors {
         provoked.add(text);
     }
 
-    /** Those that none of the patterns is found in, of members that are not excused. */
+    /** The errors that are not excused and match none of the patterns. */
     List<String> otherThan(List<Pattern> expected) {
         return all.stream()
-                .filter(reported -> !excused.contains(reported.member))
                 .filter(reported -> provoked.stream().noneMatch(reported.error::contains))
                 .filter(reported -> expected.stream()
                         .noneMatch(pattern -> pattern.matcher(reported.error).find()))

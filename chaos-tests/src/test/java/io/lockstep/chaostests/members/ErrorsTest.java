@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.exceptions.AeronException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class ErrorsTest {
     private final Errors errors = new Errors();
 
@@ -26,10 +24,10 @@ class ErrorsTest {
     }
 
     @Test
-    void onlyWhoWasSpoiledIsExcused() {
-        errors.excuse(1);
+    void onlyTheNamedErrorIsExcused() {
+        errors.excuse("no such recording");
         errors.add(1, new IllegalStateException("no such recording"));
-        errors.add(2, new IllegalStateException("no such recording"));
+        errors.add(2, new IllegalStateException("no such snapshot"));
         assertThat(errors.otherThan(ExpectedErrors.ALWAYS))
                 .singleElement()
                 .asString()

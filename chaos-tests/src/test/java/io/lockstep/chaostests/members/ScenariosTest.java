@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Scenarios on real clusters. {@code -Dscenario=WORDS} runs those whose name contains the words, {@code -Dscenario=all} every
- * one; otherwise all that are told run, and some of the table's. {@code -Dscenario.seed=N} makes the same draw again.
+ * one; otherwise the long run has the handwritten ones, and some combinations. {@code -Dscenario.seed=N} makes the same draw again.
  */
 @Tag("slow")
 final class ScenariosTest {
@@ -43,8 +43,20 @@ final class ScenariosTest {
                 .filter(scenario -> WANTED.equals(ALL) || scenario.toString().contains(WANTED));
     }
 
+    static Stream<Scenario> firstOfEachKind() {
+        return Stream.of(LeaderScenarios.all(), NetworkScenarios.all(), DiskScenarios.all())
+                .map(List::getFirst);
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource
+    void firstOfEachKind(Scenario scenario) throws IOException {
+        scenarios(scenario);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource
+    @Tag("long")
     void scenarios(Scenario scenario) throws IOException {
         try {
             ScenarioRun.run(scenario, directory, SEED);

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * fast or too slow, all at once. {@code -Dstorms=N} runs N of them, {@code -Dstorm=SEED} from that one on.
  */
 @Tag("slow")
+@Tag("long")
 final class StormsTest {
     private static final long FIRST = Long.getLong("storm", System.nanoTime() & 0xFFFFFF);
     private static final int COUNT = Integer.getInteger("storms", 2);
@@ -53,8 +54,8 @@ final class StormsTest {
         }
         for (MemberUnderTest member : cluster.members()) {
             member.settableClock().drift(0);
-            cluster.errors().excuse(member.id()); // there is no telling which
         }
+        cluster.errors().excuse("rebuilds its state"); // a former leader that has applied a lost tail
     }
 
     private static void strike(MemberCluster cluster, Random random) throws IOException {

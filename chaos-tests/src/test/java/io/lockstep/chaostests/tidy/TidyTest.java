@@ -1,11 +1,9 @@
 package io.lockstep.chaostests.tidy;
 
-import io.lockstep.services.Programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.codecs.Release;
+import io.lockstep.services.Programs;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,11 @@ package io.lockstep.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.profit.PnlMain;
+import io.lockstep.archivetools.whatif.NewVersion;
+import io.lockstep.archivetools.whatif.Outcome;
+import io.lockstep.archivetools.whatif.WhatIf;
 import io.lockstep.backtest.BacktestMain;
 import io.lockstep.clusternode.Member;
 import io.lockstep.strategies.MissingStrategyError;
@@ -68,6 +72,24 @@ final class OwnStrategiesTest {
                         "--set=quantityLots=0.01"))
                 .contains("come from the cell's log")
                 .containsPattern("fills +[1-9]");
+        assertWhatIfFindsTheFirstChangedDecision(cell.directory(), jar);
+    }
+
+    private void assertWhatIfFindsTheFirstChangedDecision(Path cell, Path jar) throws IOException {
+        final History history = History.open(cell, null);
+        assertThat(WhatIf.of(history, new NewVersion(jar)).different()).isZero();
+
+        final Path careful = TurnsStrategy.jar(
+                directory, "new", TurnsStrategy.SOURCE.replace("shard.book().askTicks()", "shard.book().bidTicks()"));
+        final Outcome outcome = WhatIf.of(history, new NewVersion(careful));
+        assertThat(outcome.isCut()).isTrue();
+        assertThat(outcome.deviations()).singleElement().satisfies(first -> {
+            assertThat(first.entry()).contains(" quote ");
+            // It is refused where the cell had no gateway yet, and says the price all the same.
+            assertThat(first.original().said()).first().asString().contains(" BUY 0.01000@");
+            assertThat(first.changed().said()).first().asString().contains(" BUY 0.01000@");
+            assertThat(first.changed().said()).isNotEqualTo(first.original().said());
+        });
     }
 
     /** One that starts from a snapshot needs the jar before it has read any of the log. */

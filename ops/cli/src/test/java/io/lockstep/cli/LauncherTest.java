@@ -155,6 +155,18 @@ final class LauncherTest {
     }
 
     @Test
+    void shouldRunANamedPartOfTheLongTestsAndReportItsFailure() throws Exception {
+        installSourceTree();
+        assertThat(lockstep(0, "test", "--long", "cells"))
+                .contains("-Dgroups=long", "-Dtest=io/lockstep/cell/**/*Test", "TestSummary.java");
+        assertThat(lockstep(2, "test", "--long", "sells")).contains("no part sells", "cells");
+
+        script("jdk/bin/mvn", "exit 1");
+        lockstep(1, "test", "--long", "cells");
+        assertThat(lockstep(1, "test")).contains("TestSummary.java").doesNotContain("checked Python");
+    }
+
+    @Test
     void shouldLintChangedFilesInAQuickTestAndAllInTheNextFullOne() throws Exception {
         installSourceTree();
         run(

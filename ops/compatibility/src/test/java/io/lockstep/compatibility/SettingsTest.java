@@ -1,19 +1,15 @@
 package io.lockstep.compatibility;
 
-import com.typesafe.config.ConfigResolveOptions;
-import io.lockstep.cell.deploy.InitMain;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.nio.file.DirectoryStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.lockstep.cell.deploy.InitMain;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.edge.EdgeConfig;
 import io.lockstep.gatewayegress.GatewayConfig;
@@ -24,12 +20,16 @@ import io.lockstep.gatewayingress.record.RecordConfig;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.venue.VenueConfig;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -75,7 +75,12 @@ final class SettingsTest {
     void shouldAcceptEveryReleasedPath() throws IOException {
         final Set<String> paths = new TreeSet<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("../config"), "*.conf")) {
-            files.forEach(file -> addPaths("", ConfigFactory.parseFile(file.toFile()).resolve(ConfigResolveOptions.noSystem().setAllowUnresolved(true)).root(), paths));
+            files.forEach(file -> addPaths(
+                    "",
+                    ConfigFactory.parseFile(file.toFile())
+                            .resolve(ConfigResolveOptions.noSystem().setAllowUnresolved(true))
+                            .root(),
+                    paths));
         }
         new ReleasedList("setting-paths").check(paths);
     }
@@ -94,7 +99,8 @@ final class SettingsTest {
         final Path cell = directory.resolve("cell");
         Programs.run(InitMain.class, 0, cell, "--hosts", "10.0.0.1,10.0.0.2,10.0.0.3", "--operators", "alice,bob");
         final Path file = Files.write(
-                cell.resolve("lockstep.conf"), Files.readAllBytes(StoredFolder.file("c04bf2de/deployment/lockstep.conf")));
+                cell.resolve("lockstep.conf"),
+                Files.readAllBytes(StoredFolder.file("c04bf2de/deployment/lockstep.conf")));
         final String egress = "egress-host=localhost";
         assertThat(List.of(
                         NodeConfig.load(file, List.of("id=1")),

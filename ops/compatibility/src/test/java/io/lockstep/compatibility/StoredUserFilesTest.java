@@ -1,7 +1,5 @@
 package io.lockstep.compatibility;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.archivetools.profit.PnlMain;
@@ -24,6 +22,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,7 +126,8 @@ final class StoredUserFilesTest {
                 IntStream.range(0, 30)
                         .mapToObj("2024-01-01T00:00:%02dZ,40000,40010,39990,40000,100\n"::formatted)
                         .collect(Collectors.joining("", "time,open,high,low,close,volume\n", "")));
-        assertThat(values(Programs.run(BacktestMain.class, 0, "--json", "--strategy", jar, "--source", candles, "--set", "size=0.01")))
+        assertThat(values(Programs.run(
+                        BacktestMain.class, 0, "--json", "--strategy", jar, "--source", candles, "--set", "size=0.01")))
                 .containsEntry("fills", "1");
     }
 
