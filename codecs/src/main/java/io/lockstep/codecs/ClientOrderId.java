@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param cell the cluster's number, 0 to 1295
  */
 public record ClientOrderId(int cell, int shardId, long orderId, int attempt) {
+    /** The number of a backstop's only attempt. Its name alone then identifies it as a stop, which some venues list separately. */
+    public static final int STOP_ATTEMPT = 65_535;
+
     private static final int RADIX = 36;
     private static final int MAX_CELL = RADIX * RADIX - 1;
     private static final String PREFIX = "L-";

@@ -11,7 +11,6 @@ import io.lockstep.gatewayegress.outbox.SentAttempts;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
 import io.lockstep.gatewayegress.venue.SessionFigures;
-import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
@@ -90,7 +89,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         doubts = new Doubts(
                 settings.absenceMarginNs(),
                 session.unknownOrderCode(),
-                new Inquiry(session, shards, tradeReader, new Found()));
+                new Inquiry(session, shards, tradeReader, this::orders));
         cancels = new Cancels(session, shards, this::onCancelRefused, this::doubt);
         orders = new KnownOrders(reports, tradeReader, doubts, cancels, shards, gate::onEnded);
         sender = new Sender(session, journal, gate, statistics, orders);
@@ -250,7 +249,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     private void place(PlaceRequest request) {
         if (!killSwitch.holdsBack(request)) {
-            deadMan.need(nowNs, request.id().shardId());
+            deadMan.need(nowNs, request.id());
             send(request);
         }
     }
@@ -381,20 +380,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         }
     }
 
-    private final class Found implements Inquiry.Sink {
-        @Override
-        public void onAnswer(AttemptId id, VenueAnswer<VenueOrder> answer) {
-            doubts.onAnswer(nowNs, id, answer);
-        }
-
-        @Override
-        public void onFound(AttemptId id, VenueOrder order) {
-            orders.tell(id, order);
-        }
-
-        @Override
-        public void onAbsent(AttemptId id) {
-            orders.absent(id);
-        }
+    private KnownOrders orders() {
+        return orders;
     }
 }

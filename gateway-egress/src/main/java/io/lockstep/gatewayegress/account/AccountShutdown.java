@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** What a graceful shutdown does with one account's orders: cancels them, and lists those that remain at the venue. */
+/** What a graceful shutdown does with one account's orders: cancels them, and lists those that remain at the venue. Backstops stay. */
 public final class AccountShutdown {
     private final int cell;
     private final Map<Integer, VenueShard> shards;
@@ -31,12 +31,13 @@ public final class AccountShutdown {
     }
 
     public boolean hasOpenOrders() {
-        return !orders.atVenue().isEmpty();
+        return !orders.atVenue().stream().allMatch(id -> id.isStop() && !orders.isOnTheWay(id));
     }
 
     /** The orders that may be open at the venue, with the symbol and client order id by which the venue lists them. */
     public List<String> openOrders() {
         return orders.atVenue().stream()
+                .filter(id -> !id.isStop())
                 .sorted(Comparator.comparingLong(AttemptId::orderId))
                 .map(this::describe)
                 .toList();

@@ -4,6 +4,7 @@ import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueSession;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The venue's own last resort: it cancels a symbol's orders when nobody has told it for a while that somebody watches
  * them. Who holds the lease tells it, for each symbol with orders, three times within each countdown; whoever does not hold
- * it tells nothing. When it fires, the cancels come as any others do.
+ * it tells nothing. When it fires, the cancels come as any others do. It is off for a symbol with a backstop that it might cancel.
  */
 final class DeadManSwitch {
     /** How often it is told within a countdown, so that two of the words may be lost. */
@@ -44,6 +45,7 @@ final class DeadManSwitch {
     private final long countdownNs;
     private final long everyNs;
     private long dueNs;
+    private final Set<String> symbolsWithStops = new HashSet<>();
     private final Map<String, Countdown> bySymbol = new TreeMap<>();
 
     /** A copy of its values, which a callback cannot change during a poll. */
@@ -63,10 +65,10 @@ final class DeadManSwitch {
         countdowns = List.of();
     }
 
-    /** Orders of the shard are at the venue, or on their way there. */
-    void need(long nowNs, int shardId) {
-        final VenueShard shard = shards.get(shardId);
-        if (countdownNs == 0 || shard == null) {
+    /** An order is at the venue, or on its way there. */
+    void need(long nowNs, AttemptId id) {
+        final VenueShard shard = shards.get(id.shardId());
+        if (countdownNs == 0 || shard == null || (id.isStop() && session.countdownSparesStops())) {
             return;
         }
         Countdown countdown = bySymbol.get(shard.symbol());
@@ -74,6 +76,12 @@ final class DeadManSwitch {
             countdown = new Countdown(shard);
             bySymbol.put(shard.symbol(), countdown);
             countdowns = List.copyOf(bySymbol.values());
+        }
+        if (id.isStop()) {
+            symbolsWithStops.add(shard.symbol());
+            countdown.isSet |=
+                    countdown.nextNs == 0 && !countdown.isAsking; // an earlier lease may have left it running
+            return;
         }
         countdown.neededNs = nowNs;
         if (!countdown.isSet) {
@@ -87,7 +95,7 @@ final class DeadManSwitch {
             return;
         }
         if (!onBook.isEmpty()) {
-            onBook.forEach(id -> need(nowNs, id.shardId()));
+            onBook.forEach(id -> need(nowNs, id));
         }
         dueNs = nowNs + LOOK_NS;
         final List<Countdown> current = countdowns;
@@ -97,10 +105,11 @@ final class DeadManSwitch {
                 poll(nowNs, each);
             }
         }
+        symbolsWithStops.clear();
     }
 
     private void poll(long nowNs, Countdown symbol) {
-        final boolean isNeeded = nowNs - symbol.neededNs < everyNs;
+        final boolean isNeeded = nowNs - symbol.neededNs < everyNs && !symbolsWithStops.contains(symbol.shard.symbol());
         if (isNeeded && nowNs >= symbol.nextNs) {
             symbol.nextNs = nowNs + everyNs;
             tell(nowNs, symbol, countdownNs);

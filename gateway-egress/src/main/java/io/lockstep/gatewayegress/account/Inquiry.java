@@ -5,35 +5,33 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks the venue what became of an order that is in doubt. */
 final class Inquiry implements Doubts.Investigation {
-    /** Takes what was found. */
-    interface Sink {
-        void onAnswer(AttemptId id, VenueAnswer<VenueOrder> answer);
-
-        void onFound(AttemptId id, VenueOrder order);
-
-        void onAbsent(AttemptId id);
-    }
 
     private static final Logger LOG = LoggerFactory.getLogger(Inquiry.class);
 
     private final VenueSession session;
     private final Map<Integer, VenueShard> shards;
     private final TradeReader tradeReader;
-    private final Sink sink;
+    private final Supplier<KnownOrders> orders;
 
     /** @param shards of the account, by number; looked at, not changed */
-    Inquiry(VenueSession session, Map<Integer, VenueShard> shards, TradeReader tradeReader, Sink sink) {
+    Inquiry(
+            VenueSession session,
+            Map<Integer, VenueShard> shards,
+            TradeReader tradeReader,
+            Supplier<KnownOrders> orders) {
         this.session = session;
         this.shards = shards;
         this.tradeReader = tradeReader;
-        this.sink = sink;
+        this.orders = orders;
     }
 
     @Override
@@ -43,7 +41,29 @@ final class Inquiry implements Doubts.Investigation {
 
     @Override
     public void query(long nowNs, AttemptId id) {
-        ofShard(id, shard -> session.query(nowNs, id, shard, answer -> sink.onAnswer(id, answer)));
+        ofShard(
+                id,
+                shard -> session.query(nowNs, id, shard, answer -> {
+                    if (id.isStop()
+                            && answer instanceof VenueAnswer.Refused<VenueOrder> refused
+                            && refused.code() == session.unknownOrderCode()) {
+                        searchOpenOrders(orders.get().nowNs(), id, shard, answer);
+                    } else {
+                        orders.get().onQueried(id, answer);
+                    }
+                }));
+    }
+
+    /** Venues have reported a stop as unknown while it was still open, so the lists must agree. */
+    private void searchOpenOrders(long nowNs, AttemptId id, VenueShard shard, VenueAnswer<VenueOrder> unknown) {
+        final Consumer<VenueAnswer<VenueOrder>> then = answer -> orders.get().onQueried(id, answer);
+        final Consumer<List<VenueOrder>> search = open -> then.accept(open.stream()
+                .filter(order ->
+                        tradeReader.attempt(shard, order.clientOrderId()).equals(id))
+                .findFirst()
+                .<VenueAnswer<VenueOrder>>map(VenueAnswer.Ok::new)
+                .orElse(unknown));
+        session.openOrdersAndStops(nowNs, shard, VenueAnswer.onOk(search, then));
     }
 
     @Override
@@ -60,12 +80,12 @@ final class Inquiry implements Doubts.Investigation {
 
     @Override
     public void found(AttemptId id, VenueOrder order) {
-        sink.onFound(id, order);
+        orders.get().tell(id, order);
     }
 
     @Override
     public void absent(AttemptId id) {
         LOG.info("{} is unknown to the venue", id);
-        sink.onAbsent(id);
+        orders.get().absent(id);
     }
 }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Cancels what is at the venue as soon as a kill file stops it, whether the engine answers or not, and again until it has
  * ended. Each order by its own name: a request for all of a symbol would also end what others have there, and miss what is
- * still on its way.
+ * still on its way. Backstops are exempt.
  */
 final class KillSwitch {
     private static final Logger LOG = LoggerFactory.getLogger(KillSwitch.class);
@@ -74,7 +74,9 @@ final class KillSwitch {
      */
     boolean holdsBack(PlaceRequest request) {
         final VenueShard shard = shards.get(request.id().shardId());
-        return (isAllStopped || (shard != null && files.isStoppedByCommand(shard))) && heldBack.add(request);
+        return !request.id().isStop()
+                && (isAllStopped || (shard != null && files.isStoppedByCommand(shard)))
+                && heldBack.add(request);
     }
 
     /** Stops every shard for good, as a command's kill file would: the gateway is shutting down. */
@@ -117,7 +119,7 @@ final class KillSwitch {
 
     private void look() {
         final Set<AttemptId> stopped = orders.atVenue();
-        stopped.removeIf(id -> !isStopped(id));
+        stopped.removeIf(id -> id.isStop() || !isStopped(id));
         killed.removeIf(id -> {
             if (!stopped.contains(id)) {
                 cancels.forget(id);

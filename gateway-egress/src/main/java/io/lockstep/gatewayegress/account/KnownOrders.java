@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.account;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.util.Collections;
@@ -80,6 +81,14 @@ final class KnownOrders implements Sender.Outcome {
 
     void at(long newNowNs) {
         nowNs = newNowNs;
+    }
+
+    long nowNs() {
+        return nowNs;
+    }
+
+    void onQueried(AttemptId id, VenueAnswer<VenueOrder> answer) {
+        doubts.onAnswer(nowNs, id, answer);
     }
 
     /** Whether none lies on the book or is in doubt. */

@@ -105,7 +105,7 @@ final class OpenOrders {
     private void ask(long nowNs, VenueShard shard, Look look) {
         final int ofRound = round;
         final Set<AttemptId> before = onBook(shard);
-        session.openOrders(nowNs, shard, answer -> {
+        session.openOrdersAndStops(nowNs, shard, answer -> {
             if (ofRound == round && answer instanceof VenueAnswer.Ok<List<VenueOrder>>(var open)) {
                 onLook(nowNs, shard, look, before, open);
             }

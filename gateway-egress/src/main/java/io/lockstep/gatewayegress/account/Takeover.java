@@ -99,7 +99,7 @@ final class Takeover {
     }
 
     private void readOpenOrders(long nowNs, VenueShard shard, int ofRound) {
-        session.openOrders(nowNs, shard, answer -> {
+        session.openOrdersAndStops(nowNs, shard, answer -> {
             if (ofRound == round && isUnderWay && answer instanceof VenueAnswer.Ok<List<VenueOrder>>(var open)) {
                 listener.onOpenOrders(shard, open);
                 if (shardsLeft.remove(shard.shardId()) && shardsLeft.isEmpty()) {

@@ -4,6 +4,11 @@ import io.lockstep.codecs.ClientOrderId;
 
 /** Which attempt of which synthetic order, on which shard. */
 public record AttemptId(int shardId, long orderId, int attempt) {
+    /** Whether it is a backstop: a stop-market order that waits at the venue. */
+    public boolean isStop() {
+        return attempt == ClientOrderId.STOP_ATTEMPT;
+    }
+
     /** The name it has at the venue. */
     public String clientOrderId(int cell) {
         return new ClientOrderId(cell, shardId, orderId, attempt).text();
@@ -17,6 +22,6 @@ public record AttemptId(int shardId, long orderId, int attempt) {
     /** As in {@code archive log}. */
     @Override
     public String toString() {
-        return orderId + "/EA-" + attempt + " on shard " + shardId;
+        return orderId + (isStop() ? "/backstop" : "/EA-" + attempt) + " on shard " + shardId;
     }
 }

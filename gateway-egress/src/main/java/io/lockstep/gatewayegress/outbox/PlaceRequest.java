@@ -9,6 +9,7 @@ import io.lockstep.codecs.outbox.TimeInForce;
  * An attempt to be sent to the venue, once.
  *
  * @param reduceOnly whether it may only make the position smaller, also by the venue's count
+ * @param priceTicks the limit price; of a STOP_MARKET order, the last price that triggers it
  * @param committedTimeNs the log's time of it: signed, so that the venue refuses it when it comes late
  * @param deadlineNs after this it must not be sent
  * @param causeTimeNs receive time of the market data that led to it; 0 is none
@@ -34,7 +35,7 @@ public record PlaceRequest(
                 m.side(),
                 m.orderType(),
                 m.timeInForce(),
-                m.flags().postOnly(),
+                m.flags().postOnly() && m.orderType() != OrderType.STOP_MARKET,
                 m.flags().reduceOnly(),
                 m.priceTicks(),
                 m.quantityLots(),

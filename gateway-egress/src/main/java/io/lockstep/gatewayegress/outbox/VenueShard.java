@@ -4,6 +4,7 @@ import io.lockstep.codecs.outbox.LeaseShardDecoder;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A shard as the gateway must know it: how to speak of it at the venue, and what it changes there.
@@ -44,5 +45,13 @@ public record VenueShard(
     /** Whether its trades are exchanges of one asset for another; otherwise they change a position. */
     public boolean isSpot() {
         return VenueRegistry.isSpot(venue);
+    }
+
+    /** Parses a venue's name of a position side, in any case. Anything but long and short is one-way mode. */
+    public static PositionSide positionSide(@Nullable String name) {
+        if ("long".equalsIgnoreCase(name)) {
+            return PositionSide.LONG;
+        }
+        return "short".equalsIgnoreCase(name) ? PositionSide.SHORT : PositionSide.NET;
     }
 }

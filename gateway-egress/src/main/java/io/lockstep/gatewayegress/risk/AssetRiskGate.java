@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.risk;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.Side;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
@@ -76,7 +77,11 @@ public final class AssetRiskGate {
         if (sent.contains(request.id())) {
             return breach("the engine requested " + request.id() + " a second time");
         }
-        final String killed = killFiles.refusal(nowNs, request, shard);
+        // Below level 8 an ordinary order can reach the attempt number of stops, and could then not be cancelled.
+        if (request.id().isStop() != (request.type() == OrderType.STOP_MARKET)) {
+            return new Refusal(NotSentCause.UNKNOWN, "its attempt number does not match its order type");
+        }
+        final String killed = request.id().isStop() && closes ? null : killFiles.refusal(nowNs, request, shard);
         if (killed != null) {
             return new Refusal(NotSentCause.KILL_FILE, killed);
         }
@@ -115,7 +120,7 @@ public final class AssetRiskGate {
         final String asset = asset(request, shard);
         // A late balance report must not block a stop or a close, so the venue judges a market sale.
         final boolean isMarketSale = shard.isSpot() && request.side() == Side.SELL && request.priceTicks() == 0;
-        if (isMarketSale || funds.has(asset, neededUnits(request, shard))) {
+        if (isMarketSale || request.id().isStop() || funds.has(asset, neededUnits(request, shard))) {
             return null;
         }
         final long lockedUnits = funds.lockedUnits(asset);
@@ -214,12 +219,14 @@ public final class AssetRiskGate {
 
     /** The order leaves. */
     public void count(long nowNs, PlaceRequest request, VenueShard shard) {
-        ordersInSecond.add(nowNs, 1);
-        ordersInMinute.add(nowNs, 1);
-        unitsInMinute.add(nowNs, notionalUnits(request, shard));
-        funds.onSent(request.id(), asset(request, shard), neededUnits(request, shard));
-        onPrice(shard, request.priceTicks());
-        budget.onSent(request, shard);
+        if (!request.id().isStop()) { // a backstop adds no risk, and its replacements must not close the gate
+            ordersInSecond.add(nowNs, 1);
+            ordersInMinute.add(nowNs, 1);
+            unitsInMinute.add(nowNs, notionalUnits(request, shard));
+            funds.onSent(request.id(), asset(request, shard), neededUnits(request, shard));
+            onPrice(shard, request.priceTicks());
+            budget.onSent(request, shard);
+        }
         sent.add(request.id());
         if (sent.size() > REMEMBERED) {
             sent.remove(sent.iterator().next());

@@ -8,6 +8,11 @@ import java.util.function.Consumer;
 public interface AccountQueries {
     void openOrders(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then);
 
+    /** The open conditional orders that {@link #openOrders} does not list, because the venue keeps them separately. */
+    default void openStops(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
+        then.accept(new VenueAnswer.Ok<>(List.of()));
+    }
+
     /** The account's trades from a trade's number on, oldest first, as many as the venue gives at once. */
     void trades(long nowNs, VenueShard shard, long fromTradeId, Consumer<VenueAnswer<List<VenueTrade>>> then);
 

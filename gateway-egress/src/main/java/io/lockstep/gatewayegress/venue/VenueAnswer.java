@@ -1,5 +1,7 @@
 package io.lockstep.gatewayegress.venue;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** What came of a request to a venue: an answer, a refusal, or nothing that would settle it. */
@@ -20,6 +22,24 @@ public sealed interface VenueAnswer<T> {
                 case Ok<T>(var value) -> next.accept(value);
                 case Refused<T>(var code, var message) -> then.accept(new Refused<>(code, message));
                 case Unknown<T>(var why) -> then.accept(new Unknown<>(why));
+            }
+        };
+    }
+
+    /** Joins concurrent requests: after the last response, passes on all their elements, or the first failure. */
+    static <T> Consumer<VenueAnswer<List<T>>> joining(int requests, Consumer<VenueAnswer<List<T>>> then) {
+        final List<VenueAnswer<List<T>>> answers = new ArrayList<>();
+        final List<T> all = new ArrayList<>();
+        return answer -> {
+            answers.add(answer);
+            if (answer instanceof Ok<List<T>>(var elements)) {
+                all.addAll(elements);
+            }
+            if (answers.size() == requests) {
+                then.accept(answers.stream()
+                        .filter(each -> !(each instanceof Ok))
+                        .findFirst()
+                        .orElse(new Ok<>(all)));
             }
         };
     }

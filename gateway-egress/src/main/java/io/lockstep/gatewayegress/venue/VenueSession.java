@@ -87,7 +87,29 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
     /** Time passes: connects, keeps alive, gives up on answers. */
     void onTimer(long nowNs);
 
-    /** Sends an attempt. */
+    /** Both lists of open orders. */
+    default void openOrdersAndStops(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
+        final Consumer<VenueAnswer<List<VenueOrder>>> joined = VenueAnswer.joining(2, then);
+        openOrders(nowNs, shard, joined);
+        openStops(nowNs, shard, joined);
+    }
+
+    /** Whether a triggered stop places orders under other names. {@link #triggeredOrders} then identifies them. */
+    default boolean renamesTriggeredStops() {
+        return false;
+    }
+
+    /** The venue's ids of the orders that a stop has placed. Refused with {@link #unknownOrderCode} if it does not know the stop. */
+    default void triggeredOrders(long nowNs, AttemptId stop, Consumer<VenueAnswer<List<Long>>> then) {
+        then.accept(new VenueAnswer.Ok<>(List.of()));
+    }
+
+    /** Whether the dead-man switch is known to leave stops alone. Otherwise it is off for a symbol that has one. */
+    default boolean countdownSparesStops() {
+        return false;
+    }
+
+    /** Sends an attempt: a MARKET or LIMIT order, or a STOP_MARKET order if {@link AttemptId#isStop}. */
     void place(long nowNs, PlaceRequest request, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then);
 
     void cancel(long nowNs, AttemptId id, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then);

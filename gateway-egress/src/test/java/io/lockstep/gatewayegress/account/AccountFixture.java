@@ -107,7 +107,7 @@ abstract class AccountFixture {
         public void close(Channel channel) {}
 
         @Override
-        public void post(long requestId, String pathAndQuery, Map<String, String> headers) {
+        public void post(long requestId, String pathAndQuery, Map<String, String> headers, String content) {
             asked.add(pathAndQuery.replaceFirst("&timestamp.*", ""));
             final String length = pathAndQuery.replaceFirst(".*countdownTime=([0-9]*).*", "$1");
             final String body = "{\"symbol\":\"BTCUSDT\",\"countdownTime\":\"" + length + "\"}";

@@ -101,7 +101,7 @@ public final class ModelledWire implements VenueWire {
     }
 
     @Override
-    public void post(long requestId, String pathAndQuery, Map<String, String> headers) {
+    public void post(long requestId, String pathAndQuery, Map<String, String> headers, String body) {
         ask(requestId, HttpMethod.POST, pathAndQuery);
     }
 

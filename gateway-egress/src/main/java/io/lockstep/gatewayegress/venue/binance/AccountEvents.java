@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.venue.binance;
 
 import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueOrder;
@@ -12,6 +13,7 @@ import io.lockstep.gatewayegress.venue.protocol.FieldWatch;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget;
 import java.io.IOException;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,6 @@ final class AccountEvents {
             Map.entry("externalLockUpdate", BinanceFields.EXTERNAL_LOCK_UPDATE),
             Map.entry("listStatus", BinanceFields.LIST_STATUS),
             Map.entry("TRADE_LITE", BinanceFields.TRADE_LITE),
-            Map.entry("ALGO_UPDATE", BinanceFields.ALGO_UPDATE),
             Map.entry("CONDITIONAL_ORDER_TRIGGER_REJECT", BinanceFields.CONDITIONAL_ORDER_TRIGGER_REJECT),
             Map.entry("MARGIN_CALL", BinanceFields.MARGIN_CALL),
             Map.entry("STRATEGY_UPDATE", BinanceFields.STRATEGY_UPDATE),
@@ -53,7 +54,7 @@ final class AccountEvents {
     private final RequestBudget budget;
     private final Anomalies anomalies;
     private final FieldWatch fields;
-    private final Map<String, VenueShard> bySymbol = new HashMap<>();
+    private final Map<String, Map<PositionSide, VenueShard>> bySymbol = new HashMap<>();
 
     AccountEvents(
             BinanceDialect dialect,
@@ -71,7 +72,8 @@ final class AccountEvents {
     }
 
     void shards(List<VenueShard> shards) {
-        shards.forEach(shard -> bySymbol.put(shard.symbol(), shard));
+        shards.forEach(shard -> bySymbol.computeIfAbsent(shard.symbol(), _ -> new EnumMap<>(PositionSide.class))
+                .put(shard.positionSide(), shard));
     }
 
     /** @return null for a message that is no event */
@@ -97,6 +99,10 @@ final class AccountEvents {
             fields.look(ofAccount, json, envelope);
             onAccountEvent(ofAccount, json, envelope);
             return true;
+        }
+        if (type.equals("ALGO_UPDATE")) {
+            fields.look(BinanceFields.ALGO_UPDATE, json, envelope);
+            return onAlgoEvent(json);
         }
         if (!isOrder) {
             final BinanceFields ignored = IGNORED.get(type);
@@ -149,10 +155,40 @@ final class AccountEvents {
         tell.run();
     }
 
+    /** In hedge mode a symbol has a shard for each position side. Null if the cell does not trade the event's position. */
+    private @Nullable VenueShard shard(FlatJson json, String p) throws IOException {
+        final Map<PositionSide, VenueShard> sides = bySymbol.getOrDefault(json.text(p + "s"), Map.of());
+        return sides.getOrDefault(VenueShard.positionSide(json.find(p + "ps")), sides.get(PositionSide.NET));
+    }
+
+    /** Any state but a cancellation may involve trades, so the stop is queried. */
+    private boolean onAlgoEvent(FlatJson json) {
+        try {
+            final VenueShard shard = shard(json, "o.");
+            final String name = json.text("o.caid");
+            final String status = json.text("o.X");
+            if (shard == null || !ClientOrderId.isOurs(name) || status.equals("NEW")) {
+                return true;
+            }
+            if (status.equals("CANCELED")) {
+                listener.onOrder(
+                        shard,
+                        new VenueOrder(name, json.number("o.aid"), VenueOrder.Status.CANCELLED),
+                        json.timeNs("T"));
+            } else {
+                listener.onUnclear(shard, name);
+            }
+            return true;
+        } catch (IOException e) {
+            anomalies.add(Anomalies.Kind.SENSELESS, "a conditional order's event: " + e.getMessage());
+            return false;
+        }
+    }
+
     private boolean onOrderEvent(FlatJson json, String p) {
         VenueShard shard = null;
         try {
-            shard = bySymbol.get(json.text(p + "s"));
+            shard = shard(json, p);
             if (shard != null) {
                 tell(shard, json, p);
             }

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.ParameterSink;
@@ -143,6 +144,10 @@ enum BinanceDialect {
             params.put("type", "MARKET");
             return;
         }
+        if (request.type() == OrderType.STOP_MARKET) {
+            describeStop(request, shard, params);
+            return;
+        }
         params.putDecimal("price", request.priceTicks(), shard.priceExponent());
         if (this == SPOT && request.postOnly()) {
             params.put("type", "LIMIT_MAKER");
@@ -152,6 +157,21 @@ enum BinanceDialect {
         params.put(
                 "timeInForce",
                 request.postOnly() ? "GTX" : request.timeInForce().name());
+    }
+
+    /** It omits priceProtect, which can suppress the trigger. */
+    private void describeStop(PlaceRequest request, VenueShard shard, ParameterSink params) {
+        params.put("type", this == SPOT ? "STOP_LOSS" : "STOP_MARKET");
+        params.putDecimal(this == SPOT ? "stopPrice" : "triggerPrice", request.priceTicks(), shard.priceExponent());
+        if (this == USDM) {
+            params.put("algoType", "CONDITIONAL");
+            params.put("workingType", "CONTRACT_PRICE");
+        }
+    }
+
+    /** Whether an attempt uses the endpoints of conditional orders. A spot stop is an ordinary order. */
+    boolean isAlgo(AttemptId id) {
+        return this == USDM && id.isStop();
     }
 
     /** An order in the words of REST and of the answers over web socket. */

@@ -53,13 +53,20 @@ enum BinanceFields implements KnownFields {
                     "the same trade is reported again with its fee, and only that report is used",
                     "E T s q p m c S L l t i st")),
     ALGO_UPDATE(
-            "e",
+            "e T o.caid o.aid o.s o.X",
             new Ignored(
-                    "the engine emulates conditional orders, and does not use the venue's",
-                    "E T o.caid o.aid o.at o.o o.s o.S o.ps o.f o.q o.X o.ai o.ap o.aq o.act o.tp o.p o.V o.wt o.pm"
-                            + " o.cp o.pP o.R o.tt o.gtd o.rm o.ia st")),
-    CONDITIONAL_ORDER_TRIGGER_REJECT(
-            "e", new Ignored("the venue's conditional orders are not used", "E T or.s or.i or.r")),
+                    "the terms are constant, and the triggered order is queried",
+                    "E o.at o.o o.S o.ps o.f o.q o.ai o.ap o.aq o.act o.tp o.p o.V o.wt o.pm o.cp o.pP o.R o.tt o.gtd o.rm o.ia st")),
+    ALGO_ORDER(
+            "algoId clientAlgoId algoStatus actualOrderId",
+            terms("algoType orderType symbol side positionSide timeInForce quantity triggerPrice price icebergQuantity"
+                    + " selfTradePreventionMode workingType priceMatch closePosition priceProtect reduceOnly activatePrice"
+                    + " callbackRate goodTillDate tpTriggerPrice tpPrice slTriggerPrice slPrice tpOrderType"),
+            new Ignored(
+                    "the triggered order and its trades are queried",
+                    "actualPrice actualQty actualType createTime updateTime triggerTime"),
+            new Ignored("confirms a cancellation: the status is sufficient", "code msg")),
+    CONDITIONAL_ORDER_TRIGGER_REJECT("e", new Ignored("ALGO_UPDATE reports the rejection too", "E T or.s or.i or.r")),
     ACCOUNT_CONFIG_UPDATE("e ac.s", new Ignored("the symbol's margin terms are queried again", "E T ac.l ai.j st")),
     MARGIN_CALL(
             "e",

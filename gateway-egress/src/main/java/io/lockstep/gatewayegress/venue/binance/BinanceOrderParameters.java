@@ -13,10 +13,13 @@ public final class BinanceOrderParameters implements OrderParameters {
     @Override
     public void place(int cell, PlaceRequest request, VenueShard shard, ParameterSink params) {
         final AttemptId id = request.id();
+        final BinanceDialect dialect = BinanceDialect.of(shard.venue());
         about(shard, request.committedTimeNs(), params);
-        params.putClientOrderId("newClientOrderId", new ClientOrderId(cell, id.shardId(), id.orderId(), id.attempt()));
+        params.putClientOrderId(
+                dialect.isAlgo(id) ? "clientAlgoId" : "newClientOrderId",
+                new ClientOrderId(cell, id.shardId(), id.orderId(), id.attempt()));
         params.putNumber("recvWindow", TimeUnit.NANOSECONDS.toMillis(request.deadlineNs() - request.committedTimeNs()));
-        BinanceDialect.of(shard.venue()).describe(request, shard, params);
+        dialect.describe(request, shard, params);
     }
 
     @Override

@@ -40,7 +40,8 @@ final class BinanceProtocol implements VenueProtocol {
     private static final int OK = 200;
 
     /** USD-M sends only the event types that the stream's URL lists. */
-    private static final String EVENTS = "ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/ACCOUNT_CONFIG_UPDATE/listenKeyExpired";
+    private static final String EVENTS =
+            "ORDER_TRADE_UPDATE/ALGO_UPDATE/ACCOUNT_UPDATE/ACCOUNT_CONFIG_UPDATE/listenKeyExpired";
 
     private final BinanceDialect dialect;
     private final VenueKey key;

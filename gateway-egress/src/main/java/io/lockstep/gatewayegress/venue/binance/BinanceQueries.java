@@ -10,6 +10,7 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.binance.IncomeReading.Income;
+import io.lockstep.gatewayegress.venue.protocol.ConditionalOrder;
 import io.lockstep.gatewayegress.venue.protocol.FieldWatch;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Use;
@@ -66,6 +67,35 @@ final class BinanceQueries implements AccountQueries {
                 BinanceFields.ORDER,
                 then,
                 documents -> BinanceLists.read(documents, document -> BinanceDialect.order(document, "")));
+    }
+
+    @Override
+    public void openStops(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
+        if (dialect == BinanceDialect.SPOT) {
+            then.accept(new VenueAnswer.Ok<>(List.of()));
+            return;
+        }
+        final Map<String, String> params = new LinkedHashMap<>(Map.of("symbol", shard.symbol()));
+        rest(
+                nowNs,
+                dialect.restPath() + "/openAlgoOrders",
+                1,
+                params,
+                BinanceFields.ALGO_ORDER,
+                then,
+                documents -> BinanceLists.read(documents, json -> AlgoOrders.order(json, "", VenueOrder.Status.OPEN)));
+    }
+
+    void algoOrder(long nowNs, String name, Consumer<VenueAnswer<ConditionalOrder>> then) {
+        final Map<String, String> params = new LinkedHashMap<>(Map.of("clientAlgoId", name));
+        rest(
+                nowNs,
+                dialect.restPath() + "/algoOrder",
+                1,
+                params,
+                BinanceFields.ALGO_ORDER,
+                then,
+                documents -> AlgoOrders.read(FlatJson.only(documents), ""));
     }
 
     @Override
@@ -189,7 +219,13 @@ final class BinanceQueries implements AccountQueries {
                 10,
                 then,
                 atNs -> send(
-                        atNs, path, params, BinanceFields.COUNTDOWN, then, BinanceDialect::countdownNs, wire::post));
+                        atNs,
+                        path,
+                        params,
+                        BinanceFields.COUNTDOWN,
+                        then,
+                        BinanceDialect::countdownNs,
+                        (id, target, headers) -> wire.post(id, target, headers, "")));
     }
 
     <T> void rest(

@@ -21,8 +21,8 @@ final class BinanceRequests {
     private final BinanceDialect dialect;
     private final FieldWatch fields;
     private final PendingRequests pending;
-    private final PendingRequests.Reader<VenueOrder> orderReader = (status, documents) ->
-            read(status, documents, "error.", json -> BinanceDialect.order(json.getFirst(), "result."));
+    private final PendingRequests.Reader<VenueOrder> orderReader =
+            (status, documents) -> read(status, documents, "error.", json -> result(json.getFirst()));
 
     BinanceRequests(BinanceDialect dialect, FieldWatch fields, PendingRequests pending) {
         this.dialect = dialect;
@@ -33,6 +33,16 @@ final class BinanceRequests {
     /** A request over web socket, about an order. @return its number */
     long add(long nowNs, Consumer<VenueAnswer<VenueOrder>> then) {
         return pending.add(nowNs, then, orderReader);
+    }
+
+    /** The response to the cancellation of a conditional order has no status. */
+    private static VenueOrder result(FlatJson json) throws IOException {
+        if (!json.has("result.algoId")) {
+            return BinanceDialect.order(json, "result.");
+        }
+        return json.has("result.algoStatus")
+                ? AlgoOrders.read(json, "result.").stop()
+                : AlgoOrders.order(json, "result.", VenueOrder.Status.CANCELLED);
     }
 
     <T> long addRest(long nowNs, Consumer<VenueAnswer<T>> then, Reader<T> reader) {

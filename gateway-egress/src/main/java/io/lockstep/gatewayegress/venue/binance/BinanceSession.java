@@ -144,7 +144,7 @@ public final class BinanceSession extends ProtocolSession {
             anomalies.add(Anomalies.Kind.SENSELESS_ANSWER, id + ": " + e.getMessage());
             return; // it will not become ready, and begins anew
         }
-        fields.look(BinanceFields.ORDER, json, "result.");
+        fields.look(json.has("result.algoId") ? BinanceFields.ALGO_ORDER : BinanceFields.ORDER, json, "result.");
         requests.onAnswer(id, json);
     }
 
@@ -172,7 +172,7 @@ public final class BinanceSession extends ProtocolSession {
         }
         final JsonRequest params = newRequest();
         PARAMETERS.place(cell, request, shard, params);
-        send(nowNs, "order.place", params, answer -> {
+        send(nowNs, dialect.isAlgo(request.id()) ? "algoOrder.place" : "order.place", params, answer -> {
             budget.answeredOrder();
             then.accept(answer);
         });
@@ -181,6 +181,13 @@ public final class BinanceSession extends ProtocolSession {
     @Override
     public void cancel(long nowNs, AttemptId id, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
         ask(nowNs, Use.CANCEL, 1, then, atNs -> {
+            if (dialect.isAlgo(id)) {
+                final JsonRequest params = newRequest();
+                params.putNumber("timestamp", clock.venueMs(atNs));
+                params.put("clientAlgoId", id.clientOrderId(cell));
+                send(atNs, "algoOrder.cancel", params, then);
+                return;
+            }
             final JsonRequest params = params(shard, clock.venueNs(atNs));
             params.put("origClientOrderId", id.clientOrderId(cell));
             send(atNs, "order.cancel", params, then);
@@ -189,7 +196,25 @@ public final class BinanceSession extends ProtocolSession {
 
     @Override
     public void query(long nowNs, AttemptId id, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
-        query(nowNs, shard, "origClientOrderId", id.clientOrderId(cell), then);
+        if (dialect.isAlgo(id)) {
+            queries.algoOrder(
+                    nowNs, id.clientOrderId(cell), VenueAnswer.onOk(stop -> stop.resolve(this, shard, then), then));
+        } else {
+            query(nowNs, shard, "origClientOrderId", id.clientOrderId(cell), then);
+        }
+    }
+
+    @Override
+    public boolean renamesTriggeredStops() {
+        return dialect == BinanceDialect.USDM;
+    }
+
+    @Override
+    public void triggeredOrders(long nowNs, AttemptId id, Consumer<VenueAnswer<List<Long>>> then) {
+        queries.algoOrder(
+                nowNs,
+                id.clientOrderId(cell),
+                VenueAnswer.onOk(stop -> then.accept(new VenueAnswer.Ok<>(stop.triggeredIds())), then));
     }
 
     @Override

@@ -89,10 +89,7 @@ final class AccountEvents {
                 return shard;
             }
         }
-        final String side = json.find(p + "posSide");
-        final PositionSide position = side == null || side.isEmpty() || side.equals("net")
-                ? PositionSide.NET
-                : side.equals("long") ? PositionSide.LONG : PositionSide.SHORT;
+        final PositionSide position = VenueShard.positionSide(json.find(p + "posSide"));
         for (final VenueShard shard : shards.values()) {
             if (shard.symbol().equals(symbol) && shard.positionSide() == position) {
                 return shard;

@@ -42,7 +42,7 @@ enum OkxDialect {
      * so that it was sent.
      */
     private static final Set<Long> UNKNOWN_OUTCOME =
-            Set.of(50001L, 50004L, 50026L, 51016L, 51054L, 51149L, 51412L, 63999L, 64007L);
+            Set.of(50001L, 50004L, 50026L, 51016L, 51054L, 51065L, 51149L, 51412L, 63999L, 64007L);
 
     /** Too many requests, of ours or of all: nothing was done, and the next should wait. */
     private static final Set<Long> TOO_MANY = Set.of(50011L, 50013L, 50040L, 50061L, 60014L);
@@ -103,6 +103,10 @@ enum OkxDialect {
         if (this == SPOT) {
             args.put("tradeQuoteCcy", shard.quoteAsset()); // mandatory in some regions
         }
+        if (request.type() == OrderType.STOP_MARKET) {
+            describeStop(request, shard, args);
+            return;
+        }
         args.put("ordType", isMarket ? "market" : orderType(request));
         args.put("sz", Decimals.plain(request.quantityLots(), shard.quantityExponent()));
         if (!isMarket) {
@@ -111,6 +115,29 @@ enum OkxDialect {
             args.put("tgtCcy", "base_ccy"); // else what is bought is counted in what is paid
             args.put("banAmend", "true"); // else the venue makes it as small as the account can pay
         }
+    }
+
+    /** On spot a trigger order locks nothing. An order price of -1 means at market. */
+    private void describeStop(PlaceRequest request, VenueShard shard, Map<String, String> args) {
+        args.put("ordType", this == SPOT ? "trigger" : "conditional");
+        args.put("sz", Decimals.plain(request.quantityLots(), shard.quantityExponent()));
+        args.put(
+                this == SPOT ? "triggerPx" : "slTriggerPx",
+                Decimals.plain(request.priceTicks(), shard.priceExponent()));
+        args.put(this == SPOT ? "orderPx" : "slOrdPx", "-1");
+    }
+
+    /** Appends members of a JSON object. Values are plain names and numbers, as text, or true: none of them needs escaping. */
+    static void appendArguments(StringBuilder json, Map<String, String> args) {
+        args.forEach((name, value) -> {
+            final String quote = value.equals("true") ? "" : "\"";
+            json.append(",\"")
+                    .append(name)
+                    .append("\":")
+                    .append(quote)
+                    .append(value)
+                    .append(quote);
+        });
     }
 
     private static String orderType(PlaceRequest request) {

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** What a session asks over REST. Lists come a hundred at a time, the newest first: each is read to where it began. */
 final class OkxQueries implements AccountQueries {
@@ -49,6 +50,7 @@ final class OkxQueries implements AccountQueries {
 
     private final OkxDialect dialect;
     private final OkxRest rest;
+    private final List<Consumer<VenueAnswer<List<OkxStops.Pending>>>> stopReaders = new ArrayList<>();
 
     OkxQueries(OkxDialect dialect, OkxRest rest) {
         this.dialect = dialect;
@@ -118,6 +120,28 @@ final class OkxQueries implements AccountQueries {
         params.put("instId", shard.symbol());
         final Element<VenueOrder> order = new Element<>(OkxFields.ORDER, "ordId", OkxDialect::order);
         pages(nowNs, TRADE + "orders-pending", 1, params, order, _ -> false, new LinkedHashMap<>(), then);
+    }
+
+    /** Shards that ask together share one list, because its rate limit would otherwise delay a takeover. */
+    @Override
+    public void openStops(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
+        stopReaders.add(
+                VenueAnswer.onOk(all -> then.accept(new VenueAnswer.Ok<>(OkxStops.Pending.of(shard, all))), then));
+        if (stopReaders.size() > 1) {
+            return;
+        }
+        final Consumer<VenueAnswer<List<OkxStops.Pending>>> joined =
+                VenueAnswer.joining(OkxStops.TYPES.size(), answer -> {
+                    final var readers = List.copyOf(stopReaders);
+                    stopReaders.clear();
+                    readers.forEach(reader -> reader.accept(answer));
+                });
+        final Element<OkxStops.Pending> stop = new Element<>(null, "algoId", OkxStops.Pending::read);
+        for (final String type : OkxStops.TYPES) {
+            final Map<String, String> params = params("instType", dialect.name());
+            params.put("ordType", type);
+            pages(nowNs, TRADE + "orders-algo-pending", 1, params, stop, _ -> false, new LinkedHashMap<>(), joined);
+        }
     }
 
     /** Those that ended within the last seven days. */
@@ -259,7 +283,7 @@ final class OkxQueries implements AccountQueries {
     }
 
     /** How a line of a list is read. */
-    private record Element<T>(OkxFields fields, String id, OkxLists.Element<T> reader) {}
+    private record Element<T>(@Nullable OkxFields fields, String id, OkxLists.Element<T> reader) {}
 
     /**
      * Reads page by page, until one is not full or something in it was long enough ago. A venue whose pages lead nowhere has

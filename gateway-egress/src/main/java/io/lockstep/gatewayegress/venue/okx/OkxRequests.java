@@ -30,9 +30,14 @@ final class OkxRequests {
         this.tooMany = tooMany;
     }
 
-    /** A request over web socket, about an order. @return its number */
+    /** A request that places or cancels an order. @return its number */
     long add(long nowNs, Consumer<VenueAnswer<VenueOrder>> then) {
-        return pending.add(nowNs, then, (_, documents) -> ordered(FlatJson.only(documents)));
+        return pending.add(
+                nowNs,
+                then,
+                (status, documents) -> status >= SERVER_ERROR
+                        ? new VenueAnswer.Unknown<>("status " + status)
+                        : ordered(FlatJson.only(documents)));
     }
 
     private VenueAnswer<VenueOrder> ordered(FlatJson json) throws IOException {
@@ -49,7 +54,8 @@ final class OkxRequests {
             throw new IOException("code " + code + " contradicts sCode " + orderCode);
         }
         return orderCode == 0
-                ? new VenueAnswer.Ok<>(OkxDialect.taken(json, FIRST))
+                ? new VenueAnswer.Ok<>(
+                        json.has(FIRST + "algoId") ? OkxStops.open(json, FIRST) : OkxDialect.taken(json, FIRST))
                 : refused(orderCode, json.text(FIRST + "sMsg"));
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends GET requests to OKX within the documented rate limit of each endpoint. OKX counts by user, so another program can use up
+ * Sends REST requests to OKX within the documented rate limit of each endpoint. OKX counts by user, so another program can use up
  * a limit too: a request that is rejected for its rate is repeated after the session's pause, and a read of many pages continues
  * where it was.
  */
@@ -24,16 +24,18 @@ final class OkxRest {
     private static final long JITTER_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Endpoints that are not listed allow more than the session's budget does. */
-    private final Map<String, EndpointLimit> limits = Map.of(
-            "/api/v5/account/bills", limit(5, 1),
-            "/api/v5/account/config", limit(5, 2),
-            "/api/v5/account/trade-fee", limit(5, 2),
-            "/api/v5/account/balance", limit(10, 2),
-            "/api/v5/account/positions", limit(10, 2),
-            "/api/v5/account/instruments", limit(20, 2),
-            "/api/v5/public/instruments", limit(20, 2),
-            "/api/v5/trade/fills-history", limit(10, 2),
-            "/api/v5/trade/orders-history", limit(40, 2));
+    private final Map<String, EndpointLimit> limits = Map.ofEntries(
+            Map.entry("/api/v5/account/bills", limit(5, 1)),
+            Map.entry("/api/v5/account/config", limit(5, 2)),
+            Map.entry("/api/v5/account/trade-fee", limit(5, 2)),
+            Map.entry("/api/v5/account/balance", limit(10, 2)),
+            Map.entry("/api/v5/account/positions", limit(10, 2)),
+            Map.entry("/api/v5/account/instruments", limit(20, 2)),
+            Map.entry("/api/v5/public/instruments", limit(20, 2)),
+            Map.entry("/api/v5/trade/fills-history", limit(10, 2)),
+            Map.entry("/api/v5/trade/orders-history", limit(40, 2)),
+            Map.entry("/api/v5/trade/order-algo", limit(20, 2)),
+            Map.entry("/api/v5/trade/orders-algo-pending", limit(20, 2)));
 
     private final OkxSession session;
     private final RestHeaders headers;
@@ -76,6 +78,11 @@ final class OkxRest {
             return value;
         };
         send(nowNs, new Request<>(path, target, weight, watching, then), RETRIES);
+    }
+
+    /** Sends a POST at once, and never repeats it. The venue rejects it after the deadline, which may be {@link Long#MAX_VALUE}. */
+    void post(long requestId, long deadlineNs, String path, String body) {
+        wire.post(requestId, path, headers.ofPost(nowNs(), deadlineNs, path, body), body);
     }
 
     private record Request<T>(

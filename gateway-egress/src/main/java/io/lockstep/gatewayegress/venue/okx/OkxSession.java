@@ -8,6 +8,7 @@ import io.lockstep.gatewayegress.venue.AccountReview;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.protocol.Anomalies;
+import io.lockstep.gatewayegress.venue.protocol.ConditionalOrder;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Use;
@@ -36,6 +37,8 @@ public final class OkxSession extends ProtocolSession {
     private final OkxQueries queries;
     private final InstrumentCodes codes;
     private final AccountMode mode;
+    private final OkxStops stops;
+    private final Listener listener;
 
     public OkxSession(
             SessionSettings settings, VenueKey key, VenueWire.Opener wires, WireJournal journal, Listener listener) {
@@ -46,7 +49,10 @@ public final class OkxSession extends ProtocolSession {
         requests = new OkxRequests(pending, this::onTooMany);
         events = new AccountEvents(cell, listener, anomalies, fields);
         final RestHeaders headers = new RestHeaders(key, clock, settings.isTestnet());
-        queries = new OkxQueries(dialect, new OkxRest(this, headers, requests, fields, wire));
+        final OkxRest rest = new OkxRest(this, headers, requests, fields, wire);
+        queries = new OkxQueries(dialect, rest);
+        stops = new OkxStops(rest, requests, cell);
+        this.listener = listener;
         codes = new InstrumentCodes(queries::instrument);
         mode = new AccountMode(queries::accountMode);
     }
@@ -150,13 +156,19 @@ public final class OkxSession extends ProtocolSession {
             return;
         }
         final Map<String, String> args = new LinkedHashMap<>();
+        final Consumer<VenueAnswer<VenueOrder>> counted = answer -> {
+            budget.answeredOrder();
+            then.accept(answer);
+        };
+        if (request.id().isStop()) {
+            dialect.describe(request, shard, spotMode, args);
+            stops.place(request, shard, args, counted);
+            return;
+        }
         args.put("clOrdId", OrderNames.atVenue(request.id(), cell));
         dialect.describe(request, shard, spotMode, args);
         final String expiry = Long.toString(TimeUnit.NANOSECONDS.toMillis(request.deadlineNs()));
-        send(atNs, "order", "\"expTime\":\"" + expiry + "\",", instrument.code(), args, answer -> {
-            budget.answeredOrder();
-            then.accept(answer);
-        });
+        send(atNs, "order", "\"expTime\":\"" + expiry + "\",", instrument.code(), args, counted);
     }
 
     @Override
@@ -168,13 +180,36 @@ public final class OkxSession extends ProtocolSession {
             return;
         }
         ask(atNs, Use.CANCEL, 1, then, sentNs -> {
+            if (id.isStop()) {
+                cancelStop(id, shard, then);
+                return;
+            }
             final Map<String, String> args = new LinkedHashMap<>();
             args.put("clOrdId", OrderNames.atVenue(id, cell));
             send(sentNs, "cancel-order", "", instrument.code(), args, then);
         });
     }
 
-    /** Values are plain names and numbers, as text, or true: none of them needs escaping. */
+    /** No event reports the cancellation, and the response only means that it was accepted. */
+    private void cancelStop(AttemptId id, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
+        stops.cancel(id, shard, answer -> {
+            then.accept(answer);
+            if (answer instanceof VenueAnswer.Ok<VenueOrder>) {
+                stops.query(nowNs(), id, state -> onStopCancelled(id, shard, state));
+            }
+        });
+    }
+
+    private void onStopCancelled(AttemptId id, VenueShard shard, VenueAnswer<ConditionalOrder> state) {
+        if (state instanceof VenueAnswer.Ok(ConditionalOrder(var stop, var triggeredIds))
+                && stop.status() == VenueOrder.Status.CANCELLED
+                && triggeredIds.isEmpty()) {
+            listener.onOrder(shard, stop, nowNs());
+        } else {
+            listener.onUnclear(shard, id.clientOrderId(cell));
+        }
+    }
+
     private void send(
             long atNs,
             String op,
@@ -191,11 +226,7 @@ public final class OkxSession extends ProtocolSession {
                 .append("\",")
                 .append(expiry);
         text.append("\"args\":[{\"instIdCode\":").append(instrumentCode);
-        args.forEach((name, value) -> {
-            final String quote = value.equals("true") ? "" : "\"";
-            text.append(",\"").append(name).append("\":");
-            text.append(quote).append(value).append(quote);
-        });
+        OkxDialect.appendArguments(text, args);
         wire.send(Channel.ORDERS, text.append("}]}").toString());
     }
 
@@ -203,7 +234,21 @@ public final class OkxSession extends ProtocolSession {
 
     @Override
     public void query(long atNs, AttemptId id, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
-        queries.order(atNs, shard, "clOrdId", OrderNames.atVenue(id, cell), orUnknown(then));
+        if (id.isStop()) {
+            stops.query(atNs, id, VenueAnswer.onOk(stop -> stop.resolve(this, shard, then), then));
+        } else {
+            queries.order(atNs, shard, "clOrdId", OrderNames.atVenue(id, cell), orUnknown(then));
+        }
+    }
+
+    @Override
+    public boolean renamesTriggeredStops() {
+        return true;
+    }
+
+    @Override
+    public void triggeredOrders(long atNs, AttemptId id, Consumer<VenueAnswer<List<Long>>> then) {
+        stops.query(atNs, id, VenueAnswer.onOk(stop -> then.accept(new VenueAnswer.Ok<>(stop.triggeredIds())), then));
     }
 
     @Override

@@ -52,9 +52,9 @@ public final class JournalledWire implements VenueWire {
     }
 
     @Override
-    public void post(long requestId, String pathAndQuery, Map<String, String> headers) {
-        wire.post(requestId, pathAndQuery, headers);
-        asked(requestId, "POST " + pathAndQuery);
+    public void post(long requestId, String pathAndQuery, Map<String, String> headers, String body) {
+        wire.post(requestId, pathAndQuery, headers, body);
+        asked(requestId, "POST " + pathAndQuery + (body.isEmpty() ? "" : " " + body));
     }
 
     private void asked(long requestId, String what) {

@@ -97,8 +97,8 @@ public final class NettyVenueWire implements VenueWire {
     }
 
     @Override
-    public void post(long requestId, String pathAndQuery, Map<String, String> headers) {
-        rest.post(pathAndQuery, headers, answer(requestId));
+    public void post(long requestId, String pathAndQuery, Map<String, String> headers, String body) {
+        rest.post(pathAndQuery, headers, body, answer(requestId));
     }
 
     private RestLink.Answer answer(long requestId) {

@@ -274,6 +274,11 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     }
 
     @Override
+    public final void openStops(long atNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
+        queries().openStops(atNs, shard, orNone(failures.logging(atNs, "conditional orders", then)));
+    }
+
+    @Override
     public final void trades(long atNs, VenueShard shard, long fromId, Consumer<VenueAnswer<List<VenueTrade>>> then) {
         queries().trades(atNs, shard, fromId, orNone(failures.logging(atNs, "trades", then)));
     }

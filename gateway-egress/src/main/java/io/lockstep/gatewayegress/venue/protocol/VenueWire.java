@@ -27,8 +27,8 @@ public interface VenueWire extends AutoCloseable {
      */
     void get(long requestId, String pathAndQuery, Map<String, String> headers);
 
-    /** The same, of a request that changes something; what it is about stands in the query. */
-    void post(long requestId, String pathAndQuery, Map<String, String> headers);
+    /** The same, of a request that changes something. The body is empty if the parameters are in the query. */
+    void post(long requestId, String pathAndQuery, Map<String, String> headers, String body);
 
     /** Closes whatever is open: the session is over. */
     @Override

@@ -193,7 +193,7 @@ final class ScriptedVenue implements VenueWire, VenueSession.Listener {
     }
 
     @Override
-    public void post(long requestId, String pathAndQuery, Map<String, String> headers) {
+    public void post(long requestId, String pathAndQuery, Map<String, String> headers, String content) {
         story.add("post " + requestId + " " + pathAndQuery);
     }
 

@@ -36,7 +36,7 @@ final class SessionLifeTest {
                         "open ORDERS /ws-fapi/v1",
                         "send ORDERS {\"id\":\"subscription\",\"method\":\"userDataStream.start\","
                                 + "\"params\":{\"apiKey\":\"paper\"}}",
-                        "open USER /private/ws?listenKey=key1&events=ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/ACCOUNT_CONFIG_UPDATE/listenKeyExpired",
+                        "open USER /private/ws?listenKey=key1&events=ORDER_TRADE_UPDATE/ALGO_UPDATE/ACCOUNT_UPDATE/ACCOUNT_CONFIG_UPDATE/listenKeyExpired",
                         "ready");
     }
 
@@ -130,7 +130,7 @@ final class SessionLifeTest {
         venue.session.onOpened(venue.nowNs, Channel.USER);
         assertThat(venue.story.subList(4, 6))
                 .containsExactly(
-                        "open USER /private/ws?listenKey=key2&events=ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/ACCOUNT_CONFIG_UPDATE/listenKeyExpired",
+                        "open USER /private/ws?listenKey=key2&events=ORDER_TRADE_UPDATE/ALGO_UPDATE/ACCOUNT_UPDATE/ACCOUNT_CONFIG_UPDATE/listenKeyExpired",
                         "ready");
     }
 

@@ -184,7 +184,7 @@ final class ScriptedVenue implements VenueWire, VenueSession.Listener {
     }
 
     @Override
-    public void post(long requestId, String pathAndQuery, Map<String, String> headers) {
+    public void post(long requestId, String pathAndQuery, Map<String, String> headers, String content) {
         throw new AssertionError("nothing is changed over REST: " + pathAndQuery);
     }
 

@@ -204,6 +204,10 @@ public final class PaperVenue implements AutoCloseable {
         return history;
     }
 
+    public AlgoOrders algos() {
+        return algos;
+    }
+
     /** Spot's order lists. */
     public OrderLists lists() {
         return lists;

@@ -31,6 +31,7 @@ final class AccountApi {
     private final OrderRows orders;
     private final AccountRows accounts;
     private final Bills bills;
+    private final AlgoDesk algos;
     private final PublicApi publicApi;
 
     AccountApi(
@@ -39,7 +40,9 @@ final class AccountApi {
             AccountModes modes,
             OrderRows orders,
             AccountRows accounts,
-            PublicApi publicApi) {
+            PublicApi publicApi,
+            AlgoDesk algos) {
+        this.algos = algos;
         this.venue = venue;
         this.instruments = instruments;
         this.modes = modes;
@@ -80,6 +83,8 @@ final class AccountApi {
             case "GET trade/orders-pending" -> account -> orders(account, args, true);
             case "GET trade/orders-history", "GET trade/orders-history-archive" ->
                 account -> orders(account, args, false);
+            case "GET trade/order-algo" -> account -> List.of(algos.status(account, args));
+            case "GET trade/orders-algo-pending" -> account -> algos.pending(account, args);
             case "GET trade/fills", "GET trade/fills-history" -> account -> fills(account, args);
             case "GET asset/currencies" -> account -> currencies(account);
             case "GET asset/balances" -> _ -> List.of(); // all there is, is for trading

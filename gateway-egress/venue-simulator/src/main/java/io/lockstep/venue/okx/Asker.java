@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who asks, and over what.
@@ -61,6 +62,12 @@ record Asker(Connection connection, String apiKey, RequestSignature proof) {
                 connection,
                 apiKey,
                 new RequestSignature(time + "GET/users/self/verify", hexadecimal(logOn.text("sign")), false));
+    }
+
+    /** When the signature of a request expires, in milliseconds; null if it has no time. */
+    static @Nullable String expiry(Face.Request request) throws Refusal {
+        final String time = request.headers().getOrDefault("ok-access-timestamp", "");
+        return time.isEmpty() ? null : Long.toString(millis(time) + GOOD_MS);
     }
 
     private static long millis(String time) throws Refusal {

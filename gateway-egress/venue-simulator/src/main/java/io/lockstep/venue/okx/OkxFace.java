@@ -6,6 +6,7 @@ import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.entry.AlgoRequest;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.service.Outcome;
 import io.lockstep.venue.faults.FaultPlan;
@@ -38,6 +39,7 @@ final class OkxFace implements Face {
     private final PublicApi publicApi;
     private final AccountApi accountApi;
     private final TradeDesk trades;
+    private final AlgoDesk algos;
     private final PublicChannels publicChannels;
     private final PrivateChannels privateChannels;
 
@@ -57,7 +59,8 @@ final class OkxFace implements Face {
         final MarketRows market = new MarketRows(venue);
         sessions = new Sessions(venue, plan);
         publicApi = new PublicApi(venue, instruments, market);
-        accountApi = new AccountApi(venue, instruments, modes, orders, accounts, publicApi);
+        algos = new AlgoDesk(venue, instruments, modes, new TradeFaults(venue, plan));
+        accountApi = new AccountApi(venue, instruments, modes, orders, accounts, publicApi, algos);
         trades = new TradeDesk(venue, instruments, modes, orders, new TradeFaults(venue, plan));
         publicChannels = new PublicChannels(venue, instruments, market, onListener);
         privateChannels = new PrivateChannels(venue, instruments, orders, accounts, new EventFaults(venue, plan));
@@ -107,6 +110,10 @@ final class OkxFace implements Face {
             trades.status(asker, query, reply);
         } else if (name.equals("POST trade/cancel-all-after")) {
             trades.countDown(asker, first, reply);
+        } else if (name.equals("POST trade/order-algo")) {
+            algos.change(asker, AlgoRequest.PLACE, body, Asker.expiry(request), reply);
+        } else if (name.equals("POST trade/cancel-algos")) {
+            algos.change(asker, AlgoRequest.CANCEL, body, Asker.expiry(request), reply);
         } else if (isPost && path.startsWith(TRADE)) {
             final String expiry = request.headers().getOrDefault("exptime", first.text("expTime"));
             if (!trades.ask(asker, path.substring(TRADE.length()), body, expiry, reply)) {

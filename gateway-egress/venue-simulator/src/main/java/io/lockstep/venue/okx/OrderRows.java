@@ -6,6 +6,7 @@ import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.common.VenueTime;
+import io.lockstep.venue.exchange.entry.AlgoTerms;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.OrderStatus;
 import io.lockstep.venue.exchange.order.OrderTerms;
@@ -38,7 +39,11 @@ final class OrderRows {
     }
 
     static String name(PaperOrder order) {
-        return order.clientOrderId().startsWith(UNNAMED) || order.isForced() ? "" : order.clientOrderId();
+        return order.clientOrderId().startsWith(UNNAMED)
+                        || order.clientOrderId().startsWith(AlgoTerms.UNNAMED)
+                        || order.isForced()
+                ? ""
+                : order.clientOrderId();
     }
 
     /** The beginning of an answer about an order. */

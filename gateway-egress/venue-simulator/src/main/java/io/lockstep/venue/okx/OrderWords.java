@@ -67,6 +67,38 @@ final class OrderWords {
         parameters.put(isByMoney ? "quoteOrderQty" : "quantity", isByMoney ? size : quantity(instrument, size));
     }
 
+    /** Reads a stop-market algo order, of the type conditional or trigger. */
+    static void placeStop(Instrument instrument, Args order, String spotMode, Parameters parameters) throws Refusal {
+        final String type = order.require("ordType");
+        if (!type.equals("conditional") && !type.equals("trigger")) {
+            throw new Refusal(OkxErrors.wrong("ordType"));
+        }
+        final String trigger = type.equals("trigger") ? "triggerPx" : "slTriggerPx";
+        final String price = type.equals("trigger") ? "orderPx" : "slOrdPx";
+        if (!order.require(price).equals("-1")) {
+            throw new Refusal(OkxErrors.wrong(price));
+        }
+        final Parameters placed = new Parameters();
+        place(instrument, order.with("ordType", "market").with(trigger, ""), spotMode, placed);
+        for (final String name : List.of("symbol", "side", "quantity", "positionSide", "reduceOnly", "tag")) {
+            parameters.copy(placed, name, name);
+        }
+        parameters.put("algoType", "CONDITIONAL");
+        parameters.put("type", "STOP_MARKET");
+        parameters.put("dialectType", type);
+        parameters.put("triggerPrice", checked(trigger, order.require(trigger), DECIMAL));
+        parameters.put("workingType", order.text(trigger + "Type").equals("mark") ? "MARK_PRICE" : "CONTRACT_PRICE");
+        nameStop(order, parameters);
+    }
+
+    static void nameStop(Args order, Parameters parameters) throws Refusal {
+        if (order.find("algoId") != null) {
+            parameters.put("algoId", order.text("algoId"));
+        } else if (order.find("algoClOrdId") != null) {
+            parameters.put("clientAlgoId", checked("algoClOrdId", order.text("algoClOrdId"), NAME));
+        }
+    }
+
     /** A position of its own for each direction, or one for both. */
     private static void position(Instrument instrument, Args order, Parameters parameters) throws Refusal {
         final String position = order.text("posSide");

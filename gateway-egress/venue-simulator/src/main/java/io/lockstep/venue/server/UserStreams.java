@@ -139,7 +139,9 @@ final class UserStreams
 
     @Override
     public void onAlgo(AlgoOrder order) {
-        send(Market.USDM, order.account(), null, AlgoJson.event(order));
+        if (order.listing().market() == Market.USDM) {
+            send(Market.USDM, order.account(), null, AlgoJson.event(order));
+        }
     }
 
     @Override

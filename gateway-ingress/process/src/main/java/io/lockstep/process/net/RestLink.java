@@ -51,7 +51,7 @@ public final class RestLink implements AutoCloseable {
         void onAnswer(int status, Map<String, String> headers, String body);
     }
 
-    private record Request(HttpMethod method, String target, Map<String, String> headers, Answer answer) {}
+    private record Request(HttpMethod method, String target, Map<String, String> headers, String body, Answer answer) {}
 
     private final URI base;
     private final Route route;
@@ -70,16 +70,17 @@ public final class RestLink implements AutoCloseable {
     }
 
     public void get(String pathAndQuery, Map<String, String> headers, Answer answer) {
-        submit(HttpMethod.GET, pathAndQuery, headers, answer);
+        submit(HttpMethod.GET, pathAndQuery, headers, "", answer);
     }
 
-    /** Sends a POST without a body; its parameters are in the query. */
-    public void post(String pathAndQuery, Map<String, String> headers, Answer answer) {
-        submit(HttpMethod.POST, pathAndQuery, headers, answer);
+    /** @param body empty if the parameters are in the query */
+    public void post(String pathAndQuery, Map<String, String> headers, String body, Answer answer) {
+        submit(HttpMethod.POST, pathAndQuery, headers, body, answer);
     }
 
-    private void submit(HttpMethod method, String pathAndQuery, Map<String, String> headers, Answer answer) {
-        final Request request = new Request(method, URI.create(pathAndQuery).toASCIIString(), headers, answer);
+    private void submit(
+            HttpMethod method, String pathAndQuery, Map<String, String> headers, String body, Answer answer) {
+        final Request request = new Request(method, URI.create(pathAndQuery).toASCIIString(), headers, body, answer);
         execute(() -> {
             final Connection connection = idle.pollLast();
             if (connection == null) {
@@ -161,7 +162,8 @@ public final class RestLink implements AutoCloseable {
                             base.getPort() < 0 ? base.getHost() : base.getHost() + ":" + base.getPort())
                     .set(HttpHeaderNames.USER_AGENT, "lockstep");
             if (next.method.equals(HttpMethod.POST)) {
-                HttpUtil.setContentLength(message, 0);
+                HttpUtil.setContentLength(
+                        message, message.content().writeCharSequence(next.body, StandardCharsets.UTF_8));
             }
             next.headers.forEach(message.headers()::set);
             if (channel != null) {

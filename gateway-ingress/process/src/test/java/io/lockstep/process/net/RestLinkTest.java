@@ -59,7 +59,7 @@ final class RestLinkTest {
         final RestLink.Answer answer =
                 (status, headers, body) -> responses.add(status + " " + headers.get("x-echo") + " " + body);
         if (isPost) {
-            link.post(target, Map.of("X-Key", "k"), answer);
+            link.post(target, Map.of("X-Key", "k"), "", answer);
         } else {
             link.get(target, Map.of("X-Key", "k"), answer);
         }

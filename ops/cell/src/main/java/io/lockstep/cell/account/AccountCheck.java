@@ -158,7 +158,7 @@ final class AccountCheck implements AutoCloseable {
         final Terms terms =
                 client.ask("fees", (session, nowNs, then) -> session.review().terms(nowNs, at, then));
         final List<VenueOrder> open =
-                client.ask("open orders", (session, nowNs, then) -> session.openOrders(nowNs, at, then));
+                client.ask("open orders", (session, nowNs, then) -> session.openOrdersAndStops(nowNs, at, then));
         final BigDecimal price = lastPrice(instrument.symbol());
         final Map<String, String> entry = new LinkedHashMap<>();
         entry.put("symbol", instrument.symbol());

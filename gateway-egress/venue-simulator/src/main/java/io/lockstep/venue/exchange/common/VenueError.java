@@ -123,6 +123,8 @@ public record VenueError(int code, String message, int httpStatus) {
     public static final VenueError USDM_MARKET_TOO_FAR =
             bad(-4131, "The counterparty's best price does not meet the PERCENT_PRICE filter limit.");
     public static final VenueError USDM_WORKING_TYPE = bad(-4031, "Invalid parameter working type");
+    public static final VenueError USDM_CLOSE_EXISTS =
+            bad(-4130, "An open stop or take profit order with GTE and closePosition in the direction is existing.");
     public static final VenueError USDM_TOO_MANY_STOPS = bad(-4045, "Reach max stop order limit.");
     public static final VenueError USDM_CLOSE_QUANTITY =
             bad(-4137, "Quantity must be zero with closePosition equals true");

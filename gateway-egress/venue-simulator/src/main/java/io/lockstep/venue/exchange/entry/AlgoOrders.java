@@ -30,10 +30,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The conditional orders of USD-M. A triggered one places an ordinary order. Waiting orders are in the ledger, but a trailing
+ * Conditional orders, which lock no funds. A triggered one places an ordinary order. Waiting orders are in the ledger, but a trailing
  * stop's best price is not, so after a restart it trails from the next price.
  */
 public final class AlgoOrders implements MarketTape.Listener {
+    /** The ledger names the market only of a spot order. */
+    private static final String SPOT = "spot";
+
     private static final int LISTED = 500;
     private static final int LISTED_MAX = 1_000;
 
@@ -68,7 +71,11 @@ public final class AlgoOrders implements MarketTape.Listener {
     }
 
     public void listen(AlgoOrder.Listener newListener) {
-        listener = newListener;
+        final AlgoOrder.Listener before = listener;
+        listener = order -> {
+            before.onAlgo(order);
+            newListener.onAlgo(order);
+        };
     }
 
     Outcome place(Caller caller, Parameters parameters) throws Refusal {
@@ -80,10 +87,11 @@ public final class AlgoOrders implements MarketTape.Listener {
         final Stop stop = AlgoTerms.stop(listing, parameters);
         if (parameters.isTrue("closePosition")) {
             AlgoTerms.checkClosing(parameters);
+            checkOnlyClosing(caller, listing, stop);
         } else {
             // what it will place must make sense today
             final Parameters placed = AlgoTerms.placed(parameters, 0);
-            entry.checkWaiting(recorder.describe(0, Market.USDM, caller.apiKey(), placed), placed, stop);
+            entry.checkWaiting(recorder.describe(0, caller.market(), caller.apiKey(), placed), placed, stop);
         }
         if (find(caller.apiKey(), AlgoOrders::isOpen).size() >= VenueLimits.OPEN_ALGO_ORDERS) {
             throw new Refusal(VenueError.USDM_TOO_MANY_STOPS);
@@ -104,13 +112,25 @@ public final class AlgoOrders implements MarketTape.Listener {
 
         // From here on it waits.
         final long id = table.nextAlgoId();
-        final AlgoOrder order = add(recorder.await(
-                id,
-                caller.apiKey(),
-                sent == null ? "paper-algo-" + id : sent,
-                parameters.printable(Fact.ALGO_PARAMETERS)));
+        final Map<String, String> words = new LinkedHashMap<>(parameters.printable(Fact.ALGO_PARAMETERS));
+        if (caller.market() == Market.SPOT) {
+            words.put(SPOT, "true");
+        }
+        final AlgoOrder order =
+                add(recorder.await(id, caller.apiKey(), sent == null ? "paper-algo-" + id : sent, words));
         listener.onAlgo(order);
         return new Outcome.Algos(List.of(order), true);
+    }
+
+    private void checkOnlyClosing(Caller caller, Listing listing, Stop stop) throws Refusal {
+        for (final AlgoOrder other : find(caller.apiKey(), AlgoOrders::isOpen)) {
+            if (other.listing() == listing
+                    && other.parameters().isTrue("closePosition")
+                    && other.stop().side() == stop.side()
+                    && other.stop().isReached(1) == stop.isReached(1)) {
+                throw new Refusal(VenueError.USDM_CLOSE_EXISTS);
+            }
+        }
     }
 
     private AlgoOrder add(Fact.Waiting fact) throws Refusal {
@@ -118,7 +138,8 @@ public final class AlgoOrders implements MarketTape.Listener {
         for (final Map.Entry<String, String> word : fact.words().entrySet()) {
             parameters.put(word.getKey(), word.getValue());
         }
-        final Listing listing = listings.require(Market.USDM, parameters.find("symbol"));
+        final Listing listing =
+                listings.require(parameters.isTrue(SPOT) ? Market.SPOT : Market.USDM, parameters.find("symbol"));
         final Stop stop = AlgoTerms.stop(listing, parameters);
         final long nowMs = VenueTime.toMs(fact.timeNs());
         final AlgoOrder order = new AlgoOrder(
@@ -185,9 +206,13 @@ public final class AlgoOrders implements MarketTape.Listener {
 
     Outcome cancelAll(Caller caller, Parameters parameters) throws Refusal {
         final Listing listing = listings.require(caller.market(), parameters.find("symbol"));
-        find(caller.apiKey(), order -> isOpen(order) && order.listing() == listing)
-                .forEach(order -> end(order, AlgoOrder.Status.CANCELED, 0));
+        cancelAll(caller.apiKey(), listing);
         return new Outcome.AlgoCancelled(null);
+    }
+
+    public void cancelAll(String account, Listing listing) {
+        find(account, order -> isOpen(order) && order.listing() == listing)
+                .forEach(order -> end(order, AlgoOrder.Status.CANCELED, 0));
     }
 
     Outcome status(Caller caller, Parameters parameters) throws Refusal {
@@ -201,6 +226,7 @@ public final class AlgoOrders implements MarketTape.Listener {
                 find(
                         caller.apiKey(),
                         order -> isOpen(order)
+                                && order.listing().market() == caller.market()
                                 && (symbol == null || order.listing().symbol().equals(symbol))
                                 && (algoId == 0 || order.algoId() == algoId)),
                 false);
@@ -246,7 +272,8 @@ public final class AlgoOrders implements MarketTape.Listener {
         return value == null ? parameters.find(other) : value;
     }
 
-    private List<AlgoOrder> find(String account, Predicate<AlgoOrder> wanted) {
+    /** An account's orders, oldest first. */
+    public List<AlgoOrder> find(String account, Predicate<AlgoOrder> wanted) {
         return orders.values().stream()
                 .filter(order -> order.account().equals(account) && wanted.test(order))
                 .toList();
@@ -300,9 +327,9 @@ public final class AlgoOrders implements MarketTape.Listener {
                 end(algo, AlgoOrder.Status.EXPIRED, 0);
                 return;
             }
-            final Fact.Received order = recorder.receive(Market.USDM, algo.account(), parameters);
+            final Fact.Received order = recorder.receive(algo.listing().market(), algo.account(), parameters);
             try {
-                final OrderTerms terms = entry.checkOnArrival(Market.USDM, order, parameters);
+                final OrderTerms terms = entry.checkOnArrival(algo.listing().market(), order, parameters);
                 entry.place(order, terms);
                 end(algo, AlgoOrder.Status.TRIGGERED, order.orderId());
             } catch (Refusal refusal) {

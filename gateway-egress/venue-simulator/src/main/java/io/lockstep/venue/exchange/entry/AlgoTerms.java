@@ -9,11 +9,15 @@ import io.lockstep.venue.exchange.order.OrderTerms;
 import io.lockstep.venue.exchange.order.PositionSide;
 import io.lockstep.venue.exchange.order.Stop;
 import io.lockstep.venue.exchange.request.Parameters;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The trigger of a conditional order and the order that it places, parsed from its parameters. */
 public final class AlgoTerms {
+    /** Precedes the algo id in the name of a triggered order, unless the request has named that order. */
+    public static final String UNNAMED = "algo-";
+
     private static final String TRAILING = "TRAILING_STOP_MARKET";
     private static final Pattern RATE = Pattern.compile("[0-9]{1,2}(\\.[0-9]{1,8})?");
 
@@ -102,7 +106,8 @@ public final class AlgoTerms {
             order.copy(algo, "priceMatch", "priceMatch");
             order.put("timeInForce", algo.find("timeInForce") == null ? "GTC" : algo.require("timeInForce"));
         }
-        order.put("newClientOrderId", "algo-" + algoId);
+        order.copy(algo, "tag", "tag");
+        order.put("newClientOrderId", Objects.requireNonNullElse(algo.find("newClientOrderId"), UNNAMED + algoId));
         return order;
     }
 }

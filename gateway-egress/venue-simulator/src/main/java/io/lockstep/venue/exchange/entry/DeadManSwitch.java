@@ -23,19 +23,20 @@ final class DeadManSwitch {
     }
 
     /** @param countdownMs 0 stops it */
-    Outcome set(Holding holding, long countdownMs) {
+    Outcome set(Holding holding, long countdownMs, Runnable onExpiry) {
         final long mine = ++number;
         numbers.remove(holding);
         if (countdownMs > 0) {
             numbers.put(holding, mine);
-            path.later(TimeUnit.MILLISECONDS.toNanos(countdownMs), () -> end(holding, mine));
+            path.later(TimeUnit.MILLISECONDS.toNanos(countdownMs), () -> end(holding, mine, onExpiry));
         }
         return new Outcome.Countdown(holding.listing(), countdownMs);
     }
 
-    private void end(Holding holding, long mine) {
+    private void end(Holding holding, long mine, Runnable onExpiry) {
         if (numbers.remove(holding, mine)) {
             changes.cancelAll(holding);
+            onExpiry.run();
             path.commit();
         }
     }

@@ -29,6 +29,7 @@ public final class OrderRequests {
     private final AlgoOrders algos;
     private final AccountService accounts;
     private final DeadManSwitch deadMan;
+    private boolean countdownCancelsAlgos;
 
     public OrderRequests(
             VenueTime time,
@@ -134,13 +135,35 @@ public final class OrderRequests {
     public void countDown(Caller caller, Parameters parameters, Outcome.Answer answer) {
         path.ask(caller, Operation.COUNTDOWN, parameters, answer, _ -> {
             parameters.require("countdownTime");
-            return deadMan.set(holding(caller, parameters), parameters.findNumber("countdownTime", 0));
+            final Holding holding = holding(caller, parameters);
+            return deadMan.set(holding, parameters.findNumber("countdownTime", 0), () -> {
+                if (countdownCancelsAlgos) {
+                    algos.cancelAll(caller.apiKey(), holding.listing());
+                }
+            });
         });
+    }
+
+    /** Makes USD-M's dead-man switch cancel conditional orders too. Binance does not document whether it does. */
+    public void cancelAlgosOnCountdown() {
+        countdownCancelsAlgos = true;
     }
 
     /** Conditional orders of USD-M. */
     public void algo(Caller caller, AlgoRequest request, Parameters parameters, Outcome.Answer answer) {
-        path.ask(caller, Operation.ALGO, parameters, answer, _ -> request.run(algos, caller, parameters));
+        path.ask(caller, Operation.ALGO, parameters, answer, window -> {
+            window.checkAtMatching(caller.market(), time.epochNs());
+            return request.run(algos, caller, parameters);
+        });
+    }
+
+    /** Conditional orders of an account with one wallet, on either market. */
+    public void unifiedAlgo(Caller caller, AlgoRequest request, Parameters parameters, Outcome.Answer answer) {
+        path.ask(caller, Operation.ALGO_UNIFIED, parameters, answer, window -> {
+            window.checkAtMatching(caller.market(), time.epochNs());
+            path.account(caller).unify();
+            return request.run(algos, caller, parameters);
+        });
     }
 
     private void askAboutOrder(

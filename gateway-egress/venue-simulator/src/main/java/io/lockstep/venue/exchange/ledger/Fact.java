@@ -31,7 +31,10 @@ public sealed interface Fact {
             "activatePrice",
             "activationPrice",
             "callbackRate",
-            "selfTradePreventionMode");
+            "selfTradePreventionMode",
+            "newClientOrderId",
+            "tag",
+            "dialectType");
 
     /** By the venue's own clock, in nanoseconds since the Unix epoch. */
     long timeNs();

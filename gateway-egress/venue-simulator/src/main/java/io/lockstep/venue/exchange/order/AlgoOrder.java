@@ -4,7 +4,7 @@ import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.request.Parameters;
 
 /**
- * A conditional order of USD-M: it waits for a price, and then places an order.
+ * A conditional order: it waits for a price, and then places an order.
  *
  * @param parameters of the request, in the venue's words
  * @param stop what it waits for

@@ -45,6 +45,10 @@ public enum Operation {
                     + " closePosition priceProtect reduceOnly activatePrice activationPrice callbackRate clientAlgoId"
                     + " newOrderRespType selfTradePreventionMode goodTillDate algoId algoid clientalgoid startTime endTime"
                     + " page limit"),
+    ALGO_UNIFIED(
+            "algoType symbol side type quantity triggerPrice workingType clientAlgoId algoId newClientOrderId tag dialectType",
+            "",
+            "positionSide reduceOnly"),
     LEVERAGE("", "", "symbol leverage"),
     MARGIN_TYPE("", "", "symbol marginType"),
     GENERAL(
