@@ -3,6 +3,7 @@
 import importlib
 from typing import TYPE_CHECKING
 
+from lockstep import indicators
 from lockstep.amounts import Amount
 from lockstep.bars import History
 from lockstep.bot import Bot
@@ -10,6 +11,7 @@ from lockstep.errors import BacktestWarning, BotWarning, LockstepError, LookAhea
 from lockstep.events import Bar, Fill, Order, Position, Quote, Rejection, Timer, Trade
 from lockstep.instrument import Instrument
 from lockstep.params import Param
+from lockstep.trade_rules import TradeRules
 from lockstep.version import __version__
 
 if TYPE_CHECKING:
@@ -41,9 +43,11 @@ __all__ = [
     "Rejection",
     "Timer",
     "Trade",
+    "TradeRules",
     "__version__",
     "backtest",
     "history",
+    "indicators",
     "optimize",
     "read",
     "search",

@@ -13,6 +13,7 @@ from lockstep.bridge.intents import Reasons
 from lockstep.events import Bar, Fill, Order, Position, Quote, Rejection, Timer, Trade, time_of
 from lockstep.instrument import Instrument
 from lockstep.timers import duration_ns, next_scheduled_ns
+from lockstep.trade_rules import Duration, TradeRules, period_ns
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -42,6 +43,8 @@ class Bot:
     """The oldest version of Lockstep that can run the bot."""
     allow_look_ahead: bool = False
     """Whether a signal column that depends on the future is only a warning."""
+    trade_rules: TradeRules | None = None
+    """A limit on open positions, a cooldown and profit targets by age. They are read at each start."""
     state: dict[str, Any]
     """Saved with each decision, and restored after a restart. Other attributes are lost."""
 
@@ -50,8 +53,8 @@ class Bot:
     def signals(self, frame: pd.DataFrame) -> pd.DataFrame | None:
         """Adds columns to one instrument's candles of the shortest time frame, which are indexed by open time.
 
-        Callbacks read them as `bar["name"]`. The columns enter_long, exit_long, enter_short, exit_short, weight,
-        stop_loss, take_profit and trailing_stop trade at the candle's close.
+        Callbacks read them as `bar["name"]`. Columns such as enter_long, exit_long, weight and stop_loss trade at
+        the candle's close.
         """
         return frame
 
@@ -125,6 +128,10 @@ class Bot:
         """Returns the bot's own position. Orders of the current callback are not part of it."""
         return self._lockstep.portfolio().position(self.instrument(symbol))
 
+    def open_positions(self) -> int:
+        """Counts the instruments with a position or a pending entry, after the targets of the current callback."""
+        return self._lockstep.portfolio().open_positions(self._lockstep.intents.invested)
+
     @property
     def equity(self) -> Amount | None:
         """Cash plus the value of the bot's positions; None until the venue has reported the balances."""
@@ -135,17 +142,29 @@ class Bot:
         """The money that is free for new positions; None until the venue has reported the balances."""
         return self._lockstep.portfolio().cash()
 
-    def target_position(self, symbol: str, quantity: Number, *, because: Reasons = None) -> None:
+    def target_position(
+        self, symbol: str, quantity: Number, *, because: Reasons = None, tag: str | None = None
+    ) -> None:
         """Trades at market until the position has this size; negative is short. Cancels earlier limit orders."""
+        self._lockstep.intents.tag(symbol, tag)
         self._lockstep.intents.target_position(symbol, quantity, because)
 
-    def target_weight(self, symbol: str, weight: Number, *, because: Reasons = None) -> None:
+    def target_weight(self, symbol: str, weight: Number, *, because: Reasons = None, tag: str | None = None) -> None:
         """Like `target_position`, for a fraction of equity. Each call rebalances."""
+        self._lockstep.intents.tag(symbol, tag)
         self._lockstep.intents.target_weight(symbol, weight, because)
 
-    def close(self, symbol: str, *, because: Reasons = None) -> None:
-        """Cancels the exits and limit orders, and closes the position at market."""
-        self._lockstep.intents.target_weight(symbol, 0.0, because)
+    def close(self, symbol: str, *, fraction: Number = 1, because: Reasons = None) -> None:
+        """Cancels the limit orders, and closes the position, or a fraction of it, at market. Exits follow its size."""
+        if fraction == 1:
+            self._lockstep.intents.target_weight(symbol, 0.0, because)
+        else:
+            self._lockstep.intents.partial_exit(symbol, fraction, because)
+
+    def pause_entries(self, symbol: str | None, duration: Duration) -> None:
+        """Skips the orders that would open a position in one instrument, or in all. Replaces an earlier pause."""
+        for each in self._lockstep.market.by_symbol if symbol is None else [symbol]:
+            self._lockstep.intents.pause_entries(each, period_ns("duration", duration))
 
     def stop_loss(self, symbol: str, price: Number | None) -> None:
         """Sets or moves the stop of the position, or of the entry that is being made. None or 0 removes it."""
@@ -155,16 +174,25 @@ class Bot:
         """Sets or moves the take-profit. None or 0 removes it."""
         self._lockstep.intents.exit_price(symbol, "take_profit", price)
 
-    def trailing_stop(self, symbol: str, distance: Number | None) -> None:
-        """Sets the trailing stop's distance from the best price, as a fraction up to 0.5. None or 0 removes it."""
-        self._lockstep.intents.trailing_stop(symbol, distance)
+    def trailing_stop(self, symbol: str, distance: Number | None, *, activation: Number | None = None) -> None:
+        """Sets the trailing stop's distance from the best price, as a fraction up to 0.5. None or 0 removes it.
 
-    def buy_limit(self, symbol: str, quantity: Number, price: Number, *, because: Reasons = None) -> int:
+        With an `activation` price, it works only once the market has reached that price.
+        """
+        self._lockstep.intents.trailing_stop(symbol, distance, activation)
+
+    def buy_limit(
+        self, symbol: str, quantity: Number, price: Number, *, because: Reasons = None, tag: str | None = None
+    ) -> int:
         """Places a limit order, with the price rounded down. Returns its key."""
+        self._lockstep.intents.tag(symbol, tag)
         return self._lockstep.intents.limit(symbol, "buy", quantity, price, because)
 
-    def sell_limit(self, symbol: str, quantity: Number, price: Number, *, because: Reasons = None) -> int:
+    def sell_limit(
+        self, symbol: str, quantity: Number, price: Number, *, because: Reasons = None, tag: str | None = None
+    ) -> int:
         """Places a limit order, with the price rounded up. Returns its key. On spot it is reduced to the position."""
+        self._lockstep.intents.tag(symbol, tag)
         return self._lockstep.intents.limit(symbol, "sell", quantity, price, because)
 
     def cancel(self, key: int) -> None:

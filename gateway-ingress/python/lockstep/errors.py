@@ -1,6 +1,9 @@
 """The package's own exceptions."""
 
 import warnings
+from contextvars import ContextVar
+
+_collected: ContextVar[list[str]] = ContextVar("warnings")
 
 
 class LockstepError(Exception):
@@ -23,6 +26,13 @@ class BotWarning(UserWarning):
     """A bot has a likely mistake."""
 
 
+def collect_warnings() -> list[str]:
+    """Returns a list that receives this thread's warnings until the next call, for a backtest's report."""
+    _collected.set([])
+    return _collected.get()
+
+
 def warn(message: str) -> None:
     """Unlike `warnings.warn`, it repeats the warning in each backtest, and shows no line of this package."""
+    _collected.get([]).append(message)
     warnings.warn_explicit(message, BotWarning, "lockstep", 0)

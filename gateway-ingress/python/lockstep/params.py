@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any, Generic, TypeVar, cast, overload
 
 from lockstep.amounts import amount, exact
 
-T = TypeVar("T", bool, int, float, Decimal)
-
+T = TypeVar("T", bool, int, float, Decimal, str)
 _LIMIT = 10**10
 _PLACES = 8
 
@@ -17,18 +17,33 @@ class Param(Generic[T]):
     """A class attribute that `--set NAME=VALUE` and parameter searches can change.
 
     The default's type is the parameter's type. A float or `Decimal` has up to 8 decimal places, and all values lie
-    within 10 billion of zero.
+    within 10 billion of zero. A text is one of its `choices`.
     """
 
-    def __init__(self, default: T, min: float | Decimal | None = None, max: float | Decimal | None = None) -> None:
-        if not isinstance(default, (int, float, Decimal)):
-            raise TypeError(f"a Param must be an int, float, Decimal or bool, but the default is {default!r:.60}")
+    def __init__(
+        self,
+        default: T,
+        min: float | Decimal | None = None,
+        max: float | Decimal | None = None,
+        *,
+        choices: Sequence[str] = (),
+    ) -> None:
         self.default: T = default
+        self.choices = list(choices)
         self.bounds = None if min is None or max is None else (min, max)
-        self.is_decimal = not isinstance(default, int)
-        low, high = (0, 1) if isinstance(default, bool) else (-_LIMIT, _LIMIT)
         # The engine stores parameters as whole numbers.
-        self.scaled_default = self._scaled("the default", int(default) if isinstance(default, bool) else default)
+        number: object = default
+        low, high = -_LIMIT, _LIMIT
+        if isinstance(default, str) or self.choices:
+            if (min, max) != (None, None):
+                raise TypeError("a text Param has no min or max: write Param('ema', choices=['sma', 'ema'])")
+            number, low, high = _index(default, self.choices), 0, len(self.choices) - 1
+        elif isinstance(default, bool):
+            number, low, high = int(default), 0, 1
+        elif not isinstance(default, (int, float, Decimal)):
+            raise TypeError(f"a Param must be an int, float, Decimal, bool or str, but the default is {default!r:.60}")
+        self.is_decimal = not isinstance(number, int)
+        self.scaled_default = self._scaled("the default", number)
         self.scaled_min = self._scaled("min", low if min is None else min)
         self.scaled_max = self._scaled("max", high if max is None else max)
         if not self.scaled_min <= self.scaled_default <= self.scaled_max:
@@ -50,8 +65,10 @@ class Param(Generic[T]):
     def value(self, scaled: int) -> T:
         """Converts the engine's whole number to the type of the default."""
         default: object = self.default
-        if isinstance(default, int):
-            value: object = bool(scaled) if isinstance(default, bool) else scaled
+        if self.choices:
+            value: object = self.choices[scaled]
+        elif isinstance(default, int):
+            value = bool(scaled) if isinstance(default, bool) else scaled
         else:
             value = amount(scaled) if isinstance(default, Decimal) else scaled / 10**_PLACES
         return cast(T, value)
@@ -66,3 +83,15 @@ class Param(Generic[T]):
 
     def __repr__(self) -> str:
         return f"Param({self.default!r})"
+
+
+def _index(default: object, choices: list[str]) -> int:
+    if not isinstance(default, str) or default not in choices:
+        raise TypeError(
+            f"a text Param must be one of its choices, as in Param('ema', choices=['sma', 'ema']),"
+            f" but is {default!r:.60}"
+        )
+    for each in choices:
+        if not isinstance(each, str) or not each or each != each.strip() or "," in each or ".." in each:
+            raise ValueError(f"a choice must be a text without a comma, '..' or outer spaces, but is {each!r:.60}")
+    return choices.index(default)

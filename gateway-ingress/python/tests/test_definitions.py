@@ -39,7 +39,7 @@ def error_of(source: str, argument: str = "example.py") -> str:
         ("max_history = -1", "max_history must be a whole number"),
         ("timeout = 0", "timeout must be a positive number"),
         ("requires = '99.1'", "version mismatch: the bot requires Lockstep 99.1"),
-        ("fast = Param('10')", "TypeError: a Param must be an int"),
+        ("fast = Param('10')", "TypeError: a text Param must be one of its choices"),
         ("fast = Param(10, min=20)", "ValueError: the default of a Param must be from 20"),
         ("close = Param(1)", "the name close is taken"),
         ("def on_fill(self): pass", "on_fill has the wrong signature: write def on_fill(self, fill)"),

@@ -64,6 +64,14 @@
             <validValue name="SELL_LIMIT" description="value: lots; with priceTicks and key">7</validValue>
             <validValue name="CANCEL" description="The limit order with this key. The shard is ignored.">8</validValue>
             <validValue name="CANCEL_ALL" description="The shard's limit orders.">9</validValue>
+            <validValue name="CLEAR_RULES" description="Removes the portfolio's position limit, cooldown and profit targets.">10</validValue>
+            <validValue name="MAX_POSITIONS" description="value: the portfolio's limit on open positions">11</validValue>
+            <validValue name="COOLDOWN" description="value: ns without an entry after each exit, for all shards">12</validValue>
+            <validValue name="PROFIT_TARGET" description="value: the return in ppm; key: the age in ns from which it applies, for all shards">13</validValue>
+            <validValue name="PAUSE_ENTRIES" description="value: ns from now">14</validValue>
+            <validValue name="TRAILING_ACTIVATION" description="value: ticks; follows TRAILING_STOP">15</validValue>
+            <validValue name="PARTIAL_EXIT" description="value: ppm of the position">16</validValue>
+            <validValue name="TAG" description="value: 8 bytes of the next trade's tag; key: their index">17</validValue>
         </enum>
         <enum name="DecisionEnd" encodingType="uint8" description="What follows one message of a bot's decision.">
             <validValue name="MORE" description="The decision continues in the next message. Nothing takes effect yet.">1</validValue>

@@ -19,6 +19,7 @@ from lockstep.bridge.mistakes import Mistakes
 from lockstep.bridge.protocol import text, words
 from lockstep.events import Side
 from lockstep.instrument import Instrument
+from lockstep.trade_rules import TradeRules
 
 Reasons: TypeAlias = Mapping[str, object] | str | None
 
@@ -28,6 +29,7 @@ MAX_TEXT_LENGTH = 1000
 # In the order of ExitKind.
 _EXITS = ("stop_loss", "trailing_stop", "take_profit")
 _TARGET = struct.Struct("<qqq").pack
+_FLAT = words(0)
 _BECAUSE = struct.Struct("<qqd").pack
 _COMMON_NUMBERS = (Amount, float, np.float64, int)
 _MAX_TRADES = 10_000
@@ -38,6 +40,8 @@ class Intents:
     def __init__(self, market: Market, response: bytearray, clock: Callable[[], int]) -> None:
         self.trades: deque[tuple[int, int]] = deque(maxlen=_MAX_TRADES)
         """The legs and times of the latest limit orders and changed targets."""
+        self.invested: dict[int, bool] = {}
+        """For each leg with a target that the view does not include yet, whether that is a position."""
         self._clock = clock
         self._targets: dict[int, bytes] = {}
         self._weights: dict[int, float] = {}
@@ -86,6 +90,7 @@ class Intents:
     def _add_target(self, leg: int, record: bytes) -> bool:
         """Returns whether the target has changed."""
         self._add(record)
+        self.invested[leg] = not record.endswith(_FLAT)
         if self._targets.get(leg) == record:
             return False
         self._targets[leg] = record
@@ -104,12 +109,46 @@ class Intents:
             self._mistakes.check_exit(instrument, kind, float(price))
         self._add(words(protocol.EXIT, instrument.leg, _EXITS.index(kind), ticks))
 
-    def trailing_stop(self, symbol: str, distance: Number | None) -> None:
+    def trailing_stop(self, symbol: str, distance: Number | None, activation: Number | None) -> None:
         instrument = self._instrument(symbol)
         fraction = Decimal(0) if distance is None else exact("distance", distance)
         if fraction and not Decimal("0.000001") <= fraction <= Decimal("0.5"):
             raise ValueError(f"distance must be a fraction from 0.000001 to 0.5 (0.02 is 2 %), but is {distance}")
         self._add(words(protocol.EXIT, instrument.leg, _EXITS.index("trailing_stop"), round(fraction * 10**6)))
+        if fraction and activation is not None and exact("activation", activation):
+            self._mistakes.check_exit(instrument, "activation", float(activation))
+            self._manage(instrument.leg, protocol.TRAILING_ACTIVATION, instrument.ticks(activation, "nearest"))
+
+    def _manage(self, leg: int, request: int, value: int, key: int = 0) -> None:
+        self._add(words(protocol.MANAGE, leg, request, value, key))
+
+    def set_rules(self, rules: TradeRules) -> None:
+        self._manage(0, protocol.CLEAR_RULES, 0)
+        self._manage(0, protocol.COOLDOWN, rules.cooldown_ns)
+        if rules.max_open_positions is not None:
+            self._manage(0, protocol.MAX_POSITIONS, rules.max_open_positions)
+        for age_ns, ppm in rules.ppm_by_age_ns.items():
+            self._manage(0, protocol.PROFIT_TARGET, ppm, age_ns)
+
+    def pause_entries(self, symbol: str, duration_ns: int) -> None:
+        self._manage(self._instrument(symbol).leg, protocol.PAUSE_ENTRIES, duration_ns)
+
+    def partial_exit(self, symbol: str, fraction: Number, because: Reasons) -> None:
+        leg, value = self._instrument(symbol).leg, exact("fraction", fraction)
+        if not 0 <= value <= 1:
+            raise ValueError(f"fraction must be from 0 to 1 (0.5 is half of the position), but is {fraction}")
+        self.explain(leg, because)
+        self._manage(leg, protocol.PARTIAL_EXIT, round(value * 10**6))
+
+    def tag(self, symbol: str, tag: str | None) -> None:
+        if tag is None or tag == "":
+            return
+        if not isinstance(tag, str) or len(encoded := tag.encode()) > 8 * protocol.TAG_WORDS:
+            raise ValueError(f"tag must be a string of up to {8 * protocol.TAG_WORDS} bytes, but is {tag!r:.100}")
+        leg = self._instrument(symbol).leg
+        self.explain(leg, f"tag {tag}")
+        for index, (word,) in enumerate(struct.iter_unpack("<q", encoded + bytes(-len(encoded) % 8))):
+            self._manage(leg, protocol.TAG, word, index)
 
     def limit(self, symbol: str, side: Side, quantity: Number, price: Number, because: Reasons) -> int:
         instrument = self._instrument(symbol)

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Callable
+from dataclasses import astuple
 from datetime import datetime
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from lockstep.amounts import Amount, amount
-from lockstep.bridge.protocol import UNKNOWN_AMOUNT
-from lockstep.events import Position, Quote
+from lockstep.bridge.protocol import TAG_WORDS, UNKNOWN_AMOUNT, words
+from lockstep.events import Position, Quote, time_of
 from lockstep.instrument import Instrument
 
 
@@ -32,6 +34,7 @@ class LegView(NamedTuple):
 
 
 LEG_FIELDS = len(LegView._fields)
+TRADE_FIELDS = 3 + TAG_WORDS
 
 
 def known_price(instrument: Instrument, ticks: int) -> Amount | None:
@@ -55,6 +58,7 @@ class Portfolio:
 
     def __init__(self, legs: int) -> None:
         self.legs = [[0] * LEG_FIELDS] * legs
+        self.trades = [[0] * TRADE_FIELDS] * legs
         self.equity_units = UNKNOWN_AMOUNT
         self.cash_units = UNKNOWN_AMOUNT
 
@@ -73,18 +77,64 @@ class Portfolio:
     def funding_rate(self, instrument: Instrument) -> Amount:
         return amount(LegView(*self.legs[instrument.leg]).funding_ppb, -9)
 
+    def open_positions(self, changed: dict[int, bool]) -> int:
+        return sum(changed.get(leg, trade[0]) for leg, trade in enumerate(self.trades))
+
     def position(self, instrument: Instrument) -> Position:
-        leg = LegView(*self.legs[instrument.leg])
-        has_equity = self.equity_units not in (0, UNKNOWN_AMOUNT)
-        return Position(
-            symbol=instrument.symbol,
-            quantity=instrument.quantity(leg.lots),
-            is_flat=leg.side == 0,
-            entry_price=Amount(leg.cost_units) / leg.units if leg.lots else None,
-            weight=0.0 if not leg.lots else leg.value_units / self.equity_units if has_equity else math.nan,
-            pnl=amount(leg.pnl_units),
-            stop_price=known_price(instrument, leg.stop_ticks),
-            open_orders=leg.open_orders,
-            unrealised_pnl=amount(leg.value_units - leg.cost_units),
-            unrealised_return=(leg.value_units - leg.cost_units) / abs(leg.cost_units) if leg.cost_units else 0.0,
-        )
+        leg = self.legs[instrument.leg]
+        position = object.__new__(_LazyPosition)
+        _set_source(position, (instrument, leg, self.trades[instrument.leg], self.equity_units))
+        _set_is_flat(position, not leg[_SIDE])
+        return position
+
+
+class _Source(NamedTuple):
+    instrument: Instrument
+    leg: LegView
+    trade: list[int]
+    equity_units: int
+
+
+def _weight(leg: LegView, equity_units: int) -> float:
+    return 0.0 if not leg.lots else math.nan if equity_units in (0, UNKNOWN_AMOUNT) else leg.value_units / equity_units
+
+
+def _return(leg: LegView) -> float:
+    return (leg.value_units - leg.cost_units) / abs(leg.cost_units) if leg.cost_units else 0.0
+
+
+_FIELDS: dict[str, Callable[[_Source], Any]] = {
+    "symbol": lambda of: of.instrument.symbol,
+    "quantity": lambda of: of.instrument.quantity(of.leg.lots),
+    "entry_price": lambda of: Amount(of.leg.cost_units) / of.leg.units if of.leg.lots else None,
+    "weight": lambda of: _weight(of.leg, of.equity_units),
+    "pnl": lambda of: amount(of.leg.pnl_units),
+    "stop_price": lambda of: known_price(of.instrument, of.leg.stop_ticks),
+    "open_orders": lambda of: of.leg.open_orders,
+    "unrealised_pnl": lambda of: amount(of.leg.value_units - of.leg.cost_units),
+    "unrealised_return": lambda of: _return(of.leg),
+    "entry_time": lambda of: time_of(of.trade[1]) if of.trade[1] else None,
+    "exit_time": lambda of: time_of(of.trade[2]) if of.trade[2] else None,
+    "tag": lambda of: words(*of.trade[3:]).rstrip(b"\0").decode(errors="replace"),
+}
+
+
+class _LazyPosition(Position):
+    """Converts a field when it is read, because most callbacks read only one."""
+
+    __slots__ = ("_source",)
+    __qualname__ = "Position"
+
+    def __getattr__(self, name: str) -> Any:
+        if name not in _FIELDS:
+            raise AttributeError(f"'Position' object has no attribute {name!r}")
+        instrument, leg, trade, equity_units = self._source
+        return _FIELDS[name](_Source(instrument, LegView(*leg), trade, equity_units))
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return Position, astuple(self)
+
+
+_SIDE = LegView._fields.index("side")
+# The slots' own setters, because the class is frozen.
+_set_source, _set_is_flat = (getattr(_LazyPosition, name).__set__ for name in ("_source", "is_flat"))

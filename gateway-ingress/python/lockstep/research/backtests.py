@@ -21,10 +21,10 @@ from lockstep.errors import BacktestWarning
 from lockstep.research.frames import (
     PathLike,
     Time,
-    fee_text,
     option_text,
     options_of,
     parameter_text,
+    rate_text,
     typed,
     write_candles,
 )
@@ -79,6 +79,7 @@ def backtest(
     end: Time = None,
     capital: Number | None = None,
     fees: str | float | None = None,
+    slippage: str | float | None = None,
     market: str = "spot",
     report: PathLike | None = None,
     options: Sequence[str] = (),
@@ -97,7 +98,7 @@ def backtest(
             )
     with tempfile.TemporaryDirectory(prefix="lockstep-") as folder:
         files = Path(report or Path(folder, "report"))
-        arguments = [*backtest_arguments(source, symbols, values, start, end, capital, fees, files), *options]
+        arguments = [*backtest_arguments(source, symbols, values, start, end, capital, fees, slippage, files), *options]
         result = _run(bot, candles, market, arguments, exact)
 
         def table(name: str) -> pd.DataFrame:
@@ -131,6 +132,7 @@ def search(
     end: Time = None,
     capital: Number | None = None,
     fees: str | float | None = None,
+    slippage: str | float | None = None,
     market: str = "spot",
     report: PathLike | None = None,
     options: Sequence[str] = (),
@@ -144,7 +146,7 @@ def search(
     }
     if not any("," in text or ".." in text for text in values.values()):
         raise ValueError(f"params must give several values for a parameter, such as range(10, 50, 10), but is {values}")
-    arguments = [*backtest_arguments(source, symbols, values, start, end, capital, fees, report), *options]
+    arguments = [*backtest_arguments(source, symbols, values, start, end, capital, fees, slippage, report), *options]
     trials = _run(bot, candles, market, arguments, is_exact=False)["trials"]
     frame = pd.DataFrame([{**trial.pop("parameters"), **trial} for trial in trials])
     for name in frame.columns.intersection(list(values)):
@@ -161,6 +163,7 @@ def backtest_arguments(
     end: Time,
     capital: Number | None,
     fees: str | float | None,
+    slippage: str | float | None,
     report: PathLike | None,
 ) -> list[str]:
     sources = source if isinstance(source, Sequence) and not isinstance(source, str) else [source]
@@ -169,7 +172,7 @@ def backtest_arguments(
         *(option for each in sources for option in options_of({"source": each})),
         *(f"--set={name}={text}" for name, text in values.items()),
         *options_of({"symbol": names, "from": start, "to": end, "capital": capital, "report": report}),
-        *options_of({"fees": fee_text(fees)}),
+        *options_of({"fees": rate_text("fees", fees), "slippage": rate_text("slippage", slippage)}),
     ]
 
 
@@ -193,7 +196,9 @@ def _run(bot: type[Bot] | PathLike, candles: Candles, market: str, arguments: li
             raise TypeError(f"bot must be a subclass of Bot or the path of a file, but is {bot!r:.60}")
         command = ["backtest", choice, "--json", *arguments]
         output = engine.run(command, success=(0, 1), meanwhile=server.serve if server else None, variables=variables)
+    shown = server.warnings if server else []
     result = json.loads(output, parse_float=Amount if is_exact else float)
     for warning in result["warnings"]:
-        warnings.warn(warning, BacktestWarning, stacklevel=3)
+        if not warning.endswith(tuple(shown)):
+            warnings.warn(warning, BacktestWarning, stacklevel=3)
     return result

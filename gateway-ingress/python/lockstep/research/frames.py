@@ -31,13 +31,15 @@ def parameter_text(value: object) -> str:
     return option_text((round(float(value), 8) or float(value)) if isinstance(value, (float, np.floating)) else value)
 
 
-def fee_text(fees: str | float | None) -> str | None:
+def rate_text(name: str, rate: str | float | None) -> str | None:
     """A number is a fraction of the traded value."""
-    if fees is None or isinstance(fees, str):
-        return fees
-    if not abs(fees) < 0.02:
-        raise ValueError(f"fees must be a fraction below 0.02, such as 0.001, or a text such as '0.1%', but is {fees}")
-    return f"{round(fees * 1_000_000)}ppm"
+    if rate is None or isinstance(rate, str):
+        return rate
+    if not abs(rate) < 0.02:
+        raise ValueError(
+            f"{name} must be a fraction below 0.02, such as 0.001, or a text such as '0.1%', but is {rate}"
+        )
+    return f"{round(rate * 1_000_000)}ppm"
 
 
 def options_of(values: Mapping[str, object]) -> list[str]:

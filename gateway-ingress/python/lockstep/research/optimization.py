@@ -42,6 +42,7 @@ def optimize(
     end: Time = None,
     capital: Number | None = None,
     fees: str | float | None = None,
+    slippage: str | float | None = None,
     market: str = "spot",
     options: Sequence[str] = (),
 ) -> OptimizeResult:
@@ -66,7 +67,7 @@ def optimize(
         raise TypeError(f"bot must be a subclass of Bot or a Python file, but is {bot!r:.60}")
     with tempfile.TemporaryDirectory(prefix="lockstep-") as temporary:
         folder = Path(temporary)
-        arguments = [*backtest_arguments(source, symbols, {}, start, end, capital, fees, None), *options]
+        arguments = [*backtest_arguments(source, symbols, {}, start, end, capital, fees, slippage, None), *options]
         if candles is not None:
             write_candles(candles, market, folder / "candles")
             arguments.append(f"--source={folder / 'candles'}")

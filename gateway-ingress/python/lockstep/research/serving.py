@@ -24,6 +24,8 @@ class BotServer:
 
     def __init__(self, spec: Spec, folder: Path) -> None:
         self._spec = spec
+        self.warnings = list(spec.warnings)
+        """Those that the bot has already issued in this process."""
         self.address = f"socket:{folder / 'bot'}"
         self._socket = socket.socket(socket.AF_UNIX)
         self._socket.bind(str(folder / "bot"))
@@ -42,7 +44,10 @@ class BotServer:
                 channel = Channel(cast(BinaryIO, reader), connection.sendall)
                 greet(channel, self._spec)
                 with fresh_attributes([each for each in self._spec.cls.__mro__ if each not in Bot.__mro__]):
-                    Session(self._spec, channel, Watchdog()).run()
+                    session = Session(self._spec, channel, Watchdog())
+                    with contextlib.suppress(Closed):
+                        session.run()
+                    self.warnings += session.warnings
 
     def close(self) -> None:
         self._socket.close()

@@ -20,10 +20,10 @@ from lockstep.research.warm_engine import Backtests
 
 
 def search_space(declared: Mapping[str, Param[Any]], given: Mapping[str, Any]) -> dict[str, BaseDistribution]:
-    """A parameter that is not given is searched if it declares both bounds."""
+    """A parameter that is not given is searched if it declares choices or both bounds."""
     if unknown := given.keys() - declared.keys():
         raise ValueError(f"unknown parameter {min(unknown)}: the bot has {', '.join(declared) or 'none'}")
-    bounds = {name: each.bounds for name, each in declared.items() if each.bounds}
+    bounds = {name: each.choices or each.bounds for name, each in declared.items() if each.choices or each.bounds}
     space = {name: _distribution(declared[name], values) for name, values in {**bounds, **given}.items()}
     if all(each.single() for each in space.values()):
         raise ValueError("nothing to optimise: give a Param min and max, or pass params={'fast': (5, 50)}")
@@ -33,7 +33,7 @@ def search_space(declared: Mapping[str, Param[Any]], given: Mapping[str, Any]) -
 def _distribution(param: Param[Any], values: Any) -> BaseDistribution:
     if isinstance(values, BaseDistribution):
         return values
-    if isinstance(values, tuple) and len(values) == 2 and not isinstance(param.default, bool):
+    if isinstance(values, tuple) and len(values) == 2 and not isinstance(param.default, (bool, str)):
         low, high = values
         return FloatDistribution(float(low), float(high)) if param.is_decimal else IntDistribution(low, high)
     if isinstance(values, range) and values and values.step > 0:

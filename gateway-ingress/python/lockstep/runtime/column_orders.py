@@ -10,7 +10,7 @@ from lockstep.bot import Bot
 ENTRIES = ("enter_long", "enter_short")
 EXITS = ("exit_long", "exit_short")
 STOPS = ("stop_loss", "take_profit", "trailing_stop")
-NAMES = (*ENTRIES, *EXITS, "weight", *STOPS)
+NAMES = (*ENTRIES, *EXITS, "weight", *STOPS, "trailing_activation", "enter_tag", "exit_fraction")
 
 
 def trade(bot: Bot, symbol: str, columns: Columns, close_ns: int) -> None:
@@ -20,7 +20,7 @@ def trade(bot: Bot, symbol: str, columns: Columns, close_ns: int) -> None:
     if any(name in cells for name in ENTRIES):
         _follow_entries(bot, symbol, row, row.get("weight") if "weight" in cells else 1 / len(bot.symbols))
     elif not _exit(bot, symbol, row) and "weight" in row:
-        bot.target_weight(symbol, row["weight"], because={"weight": row["weight"]})
+        bot.target_weight(symbol, row["weight"], because={"weight": row["weight"]}, tag=row.get("enter_tag"))
         if row["weight"] and any(name in row for name in STOPS) and _side(bot, symbol) * row["weight"] <= 0:
             _protect(bot, symbol, row)
 
@@ -31,7 +31,7 @@ def _follow_entries(bot: Bot, symbol: str, row: dict[str, Any], weight: float | 
     if side and weight and _side(bot, symbol) != side:
         if long and weight < 0:
             raise ValueError(f"the column weight must be positive where enter_long is true, but is {weight}")
-        bot.target_weight(symbol, side * abs(weight), because={ENTRIES[short]: 1})
+        bot.target_weight(symbol, side * abs(weight), because={ENTRIES[short]: 1}, tag=row.get("enter_tag"))
         _protect(bot, symbol, row)
     else:
         _exit(bot, symbol, row)
@@ -40,15 +40,18 @@ def _follow_entries(bot: Bot, symbol: str, row: dict[str, Any], weight: float | 
 def _exit(bot: Bot, symbol: str, row: dict[str, Any]) -> bool:
     for name, side in zip(EXITS, (1, -1), strict=True):
         if row.get(name) and _side(bot, symbol) == side:
-            bot.close(symbol, because={name: 1})
+            bot.close(symbol, fraction=row.get("exit_fraction", 1), because={name: 1})
             return True
     return False
 
 
 def _protect(bot: Bot, symbol: str, row: dict[str, Any]) -> None:
-    for name in STOPS:
-        if name in row:
-            getattr(bot, name)(symbol, row[name])
+    if "stop_loss" in row:
+        bot.stop_loss(symbol, row["stop_loss"])
+    if "take_profit" in row:
+        bot.take_profit(symbol, row["take_profit"])
+    if "trailing_stop" in row:
+        bot.trailing_stop(symbol, row["trailing_stop"], activation=row.get("trailing_activation"))
 
 
 def _side(bot: Bot, symbol: str) -> int:

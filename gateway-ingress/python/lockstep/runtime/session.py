@@ -13,9 +13,9 @@ from lockstep.bot import Bot
 from lockstep.bridge import protocol
 from lockstep.bridge.intents import Intents
 from lockstep.bridge.market import Leg, Market
-from lockstep.bridge.portfolio import LEG_FIELDS, Portfolio, known_price, quote_of
+from lockstep.bridge.portfolio import LEG_FIELDS, TRADE_FIELDS, Portfolio, known_price, quote_of
 from lockstep.bridge.protocol import Channel, read_text, text, words
-from lockstep.errors import DefinitionError
+from lockstep.errors import DefinitionError, collect_warnings
 from lockstep.events import Bar, Cause, Fill, Order, Rejection, Side, Trade, time_of
 from lockstep.runtime.bar_runs import stage_bar_run
 from lockstep.runtime.checkpoint import Checkpoint
@@ -23,6 +23,7 @@ from lockstep.runtime.loading import locate
 from lockstep.runtime.spec import Spec
 from lockstep.runtime.watchdog import Watchdog
 from lockstep.timers import NEVER, Timers
+from lockstep.trade_rules import TradeRules
 
 if TYPE_CHECKING:
     from lockstep.runtime.signal_runner import SignalRunner
@@ -55,6 +56,8 @@ class Session:
         self._closed: list[list[Bar]] = [[] for _ in spec.timeframes]
         self._is_ahead = False
         self._steps = 0
+        self._has_old_rules = False
+        self.warnings = collect_warnings()
         self._all_bars: dict[tuple[int, int], NDArray[np.int64]] = {}
         self._signals: SignalRunner | None = None
         self._has_bars_callback = "on_bars" in spec.callbacks
@@ -78,6 +81,8 @@ class Session:
             protocol.CHECKPOINT: self._on_checkpoint,
             protocol.END: self._on_end,
             protocol.BAR_LENGTH: self._on_bar_length,
+            protocol.OPEN_TRADE: self._on_open_trade,
+            protocol.OLD_RULES: self._on_old_rules,
         }
 
     def run(self) -> None:
@@ -86,6 +91,8 @@ class Session:
             self._watchdog.is_busy = False
             frame = self._channel.receive()
             self._watchdog.is_busy = True
+            if self._is_constructed:
+                self.intents.invested.clear()
             self._apply(frame)
             if "on_timer" in self._spec.callbacks and self._timers.next_ns() != self._wake_ns:
                 self._wake_ns = self._timers.next_ns()
@@ -149,6 +156,7 @@ class Session:
             if not self._is_ahead:
                 return len(frame)
             response += _STEP
+            self.intents.invested.clear()
             self._steps += 1
         return run.end
 
@@ -156,6 +164,7 @@ class Session:
         if not self._is_ahead:  # the host sends the remaining steps again, one at a time
             return len(frame)
         self._response += _STEP
+        self.intents.invested.clear()
         self._steps += 1
         return at
 
@@ -187,6 +196,8 @@ class Session:
         if self._signals:
             with self._watchdog.loading():
                 self._signals.check(list(self.intents.trades))
+        warnings = [*self._spec.warnings, *self.warnings]
+        self._response += words(len(warnings)) + b"".join(map(text, warnings))
         return at
 
     def _on_restore(self, frame: list[int], at: int) -> int:
@@ -207,6 +218,15 @@ class Session:
         end = at + 1 + LEG_FIELDS
         self._portfolio.legs[frame[at]] = frame[at + 1 : end]
         return end
+
+    def _on_open_trade(self, frame: list[int], at: int) -> int:
+        end = at + 1 + TRADE_FIELDS
+        self._portfolio.trades[frame[at]] = frame[at + 1 : end]
+        return end
+
+    def _on_old_rules(self, frame: list[int], at: int) -> int:
+        self._has_old_rules = True
+        return at
 
     def _on_history(self, frame: list[int], at: int) -> int:
         period, leg, count = frame[at : at + 3]
@@ -265,6 +285,9 @@ class Session:
             self._signals.columns.update()
         if not is_resumed:
             self._enter(now_ns).on_start()
+        rules = self._bot.trade_rules
+        if isinstance(rules, TradeRules) or self._has_old_rules:
+            self.intents.set_rules(rules if isinstance(rules, TradeRules) else TradeRules())
         return at + 2
 
     def _on_quote(self, frame: list[int], at: int) -> int:

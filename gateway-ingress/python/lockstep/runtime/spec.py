@@ -12,10 +12,11 @@ from typing import Any
 from lockstep.bot import Bot
 from lockstep.bridge.market import Timeframe
 from lockstep.bridge.protocol import text, words
-from lockstep.errors import DefinitionError, warn
+from lockstep.errors import DefinitionError, collect_warnings, warn
 from lockstep.params import Param
 from lockstep.runtime.loading import locate
 from lockstep.timers import SECOND_NS, duration_ns
+from lockstep.trade_rules import TradeRules
 from lockstep.version import __version__
 
 MAX_BARS = 100_000
@@ -34,10 +35,16 @@ _EVENTS = (
 )
 _CALLBACKS = ("on_start", *(name for names in _EVENTS for name in names))
 _HAS_COLUMNS = 1 << 32
-# Bots from before signal columns may use these names for their own purposes.
-_REUSABLE = ("signals", "candles", "align")
-# Attributes of other frameworks, and the methods that replace them.
-_FOREIGN = {"stoploss": "stop_loss", "minimal_roi": "take_profit", "trailing_stop_positive": "trailing_stop"}
+# Bots for earlier versions may use these names for their own purposes.
+_REUSABLE = ("signals", "candles", "align", "trade_rules", "open_positions", "pause_entries")
+# Attributes of other frameworks, and what replaces them.
+_FOREIGN = {
+    "stoploss": "the method or column stop_loss",
+    "trailing_stop_positive": "the method or column trailing_stop",
+    **dict.fromkeys(("minimal_roi", "profit_targets"), "trade_rules = TradeRules(profit_targets=...)"),
+    **dict.fromkeys(("max_open_trades", "max_open_positions"), "trade_rules = TradeRules(max_open_positions=...)"),
+    "cooldown": "trade_rules = TradeRules(cooldown=...)",
+}
 
 
 class Spec:
@@ -46,6 +53,7 @@ class Spec:
     def __init__(self, cls: type[Bot], extras: Mapping[str, Any] | None = None) -> None:
         """`extras` are the further columns of a backtest's source frames."""
         self.cls = cls
+        self.warnings = collect_warnings()
         self.extras = extras or {}
         with self._checking("requires"):
             _check_version(cls.requires)
@@ -66,7 +74,9 @@ class Spec:
         known = [name for name in (*_CALLBACKS, *Bot.__annotations__) if name not in members]
         for name in sorted(members.keys() - used - set(dir(Bot)) - self.params.keys()):
             if name in _FOREIGN:
-                warn(f"{locate(self.cls, name)}: {name} has no effect: use the method or column {_FOREIGN[name]}")
+                warn(f"{locate(self.cls, name)}: {name} has no effect: use {_FOREIGN[name]}")
+            elif isinstance(members[name], TradeRules):
+                warn(f"{locate(self.cls, name)}: {name} has no effect: name it trade_rules")
             elif name[0] != "_" and (similar := difflib.get_close_matches(name, known, 1, 0.8)):
                 warn(f"{locate(self.cls, name)}: {name} has no effect: did you mean {similar[0]}?")
 
@@ -137,6 +147,7 @@ class Spec:
         parts.append(words(len(self.params)))
         for name, each in self.params.items():
             parts += [text(name), words(each.is_decimal, each.scaled_default, each.scaled_min, each.scaled_max)]
+            parts += [words(len(each.choices)), *map(text, each.choices)]
         events = sum(1 << bit for bit, names in enumerate(_EVENTS) if self.callbacks.intersection(names))
         parts.append(words(events | _HAS_COLUMNS * self.has_columns))
         return b"".join(parts)

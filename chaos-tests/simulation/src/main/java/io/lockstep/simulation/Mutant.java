@@ -245,6 +245,10 @@ enum Mutant {
             "a manual stop stays armed after its position has closed",
             Checker.OUTLIVED,
             engine("order.PositionExits", "onTrade", new Change.DoesNothing())),
+    COOLDOWN_IGNORED(
+            "a strategy's cooldown has no effect",
+            Checker.MANAGED,
+            engine("portfolio.TradeRules", "setCooldownNs", new Change.DoesNothing())),
     KILL_BLOCKS_CLOSE(
             "the kill switch rejects an operator's close",
             Checker.CLOSED,

@@ -26,7 +26,7 @@ public final class BotEvents {
     public BotEvents(BotSpec spec, StrategyPortfolio portfolio) {
         this.spec = spec;
         this.portfolio = portfolio;
-        view = new BotView(portfolio);
+        view = new BotView(portfolio, !spec.isFirstProtocol());
         bars = new BotBars(portfolio);
         out.put(Protocol.OPEN).put(portfolio.legs().length);
         for (final PortfolioLeg leg : portfolio.legs()) {
@@ -44,7 +44,7 @@ public final class BotEvents {
                     .put(instrument.minNotionalUnits())
                     .put(!instrument.kind().isSpot());
         }
-        if (portfolio.periods().length == 1) {
+        if (portfolio.periods().length == 1 && !spec.isFirstProtocol()) {
             out.put(Protocol.BAR_LENGTH).put(portfolio.periods()[0].lengthNs()); // --timeframe may have replaced it
         }
     }
@@ -94,6 +94,9 @@ public final class BotEvents {
     private void start(long nowNs, boolean isResumed) {
         isStarted = true;
         history();
+        if (!portfolio.rules().isEmpty() && !spec.isFirstProtocol()) {
+            out.put(Protocol.OLD_RULES);
+        }
         begin(Protocol.START, nowNs).put(isResumed);
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.python;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.Target;
+import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 
 /** Receives a bot's decisions. A leg is an index into the portfolio's legs. Python has validated and rounded the values. */
 public interface BotIntents {
@@ -17,6 +18,8 @@ public interface BotIntents {
 
     /** @param key counts the bot's limit orders from 1, and is part of its checkpoint */
     void limit(int leg, long key, Side side, long lots, long ticks);
+
+    void manage(int leg, TradeRequest request, long value, long key);
 
     void cancel(long key);
 

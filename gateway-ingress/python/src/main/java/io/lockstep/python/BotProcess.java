@@ -91,12 +91,12 @@ public final class BotProcess implements AutoCloseable {
         final long protocol = greeting.word();
         final String version = greeting.text();
         final String folder = greeting.text();
-        if (protocol != Protocol.VERSION) {
+        if (protocol < Protocol.FIRST_VERSION || protocol > Protocol.VERSION) {
             throw new BotException(importLocation() + ": version mismatch: the Python package in " + folder + " is "
                     + version + " (protocol " + protocol + "), but the engine is " + Release.VERSION + " (protocol "
                     + Protocol.VERSION + "): install the engine's wheel, or uninstall the package");
         }
-        return BotSpec.read(greeting);
+        return BotSpec.read(greeting, (int) protocol);
     }
 
     private String importLocation() {
@@ -195,10 +195,17 @@ public final class BotProcess implements AutoCloseable {
         }
     }
 
-    /** @throws BotException if one of the bot's signal columns depends on the future */
-    public void endBacktest() throws BotException {
+    /**
+     * Returns the bot's warnings.
+     *
+     * @throws BotException if one of its signal columns depends on the future
+     */
+    public List<String> endBacktest() throws BotException {
+        if (spec.isFirstProtocol()) {
+            return List.of();
+        }
         send(new RecordWriter().put(Protocol.END).take());
-        receive();
+        return new RecordReader(readFrame().records()).texts("the number of warnings", Integer.MAX_VALUE);
     }
 
     /** Lets an idle bot exit normally, so that its open files are flushed, and then closes it. */

@@ -4,10 +4,12 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.portfolio.Target;
+import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 
 /** The intents with which a bot responds to a request. */
 public final class BotResponse {
     private static final ExitKind[] EXITS = ExitKind.values();
+    private static final TradeRequest[] REQUESTS = TradeRequest.values();
     private static final int LAST_LEG = StrategyPortfolio.MAX_LEGS - 1;
 
     private final RecordReader records;
@@ -34,7 +36,7 @@ public final class BotResponse {
     public void deliver(BotIntents to) throws BotException {
         stepsBeforeView--;
         while (records.hasRemaining()) {
-            final int type = records.within("a record's type", Protocol.STEP, Protocol.STATE);
+            final int type = records.within("a record's type", Protocol.STEP, Protocol.MANAGE);
             switch (type) {
                 case Protocol.TARGET_LOTS -> to.target(leg(0), Target.Kind.LOTS, records.word());
                 case Protocol.TARGET_WEIGHT -> to.target(leg(0), Target.Kind.WEIGHT, records.word());
@@ -51,6 +53,12 @@ public final class BotResponse {
                 case Protocol.LOG -> to.log(leg(BotIntents.NO_LEG), records.text());
                 case Protocol.WAKE_AT -> to.wakeAt(records.word());
                 case Protocol.STATE -> to.checkpoint(records.bytes());
+                case Protocol.MANAGE ->
+                    to.manage(
+                            leg(0),
+                            REQUESTS[records.within("a request", 0, REQUESTS.length - 1)],
+                            records.word(),
+                            records.word());
                 default -> {
                     return;
                 }

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * @param symbolsLocation the file and line that declare the symbols
  * @param timeframes the longest first
  * @param callbacks the events that the bot receives
+ * @param protocol the version that its Python package uses
  * @param hasColumns whether a backtest must send all bars first
  */
 public record BotSpec(
@@ -30,6 +31,7 @@ public record BotSpec(
         List<Timeframe> timeframes,
         List<Param> params,
         Set<Callback> callbacks,
+        int protocol,
         boolean hasColumns) {
     public static final int MAX_CHECKPOINT_BYTES = 16 * 1024;
 
@@ -53,8 +55,8 @@ public record BotSpec(
     /** @param keep the number of closed bars that the bot can read */
     public record Timeframe(long lengthNs, int warmup, int keep) {}
 
-    /** A parameter. A decimal one is counted in 10^-8, and a boolean is a whole number from 0 to 1. */
-    public record Param(String name, boolean isDecimal, long initial, long min, long max) {
+    /** A parameter. A decimal one is counted in 10^-8, and a boolean is a whole number from 0 to 1. A text is its index among the choices. */
+    public record Param(String name, boolean isDecimal, long initial, long min, long max, List<String> choices) {
         public String engineName() {
             return isDecimal ? name + Unit.DECIMAL_SUFFIX : name;
         }
@@ -64,20 +66,23 @@ public record BotSpec(
             return Unit.of(engineName()).parse(name, asNumber(text), min, max);
         }
 
-        /** Replaces {@code true} and {@code false}, if this is a boolean. */
+        /** Replaces a choice, and {@code true} and {@code false} if this is a boolean. */
         public String asNumber(String text) {
+            if (choices.contains(text)) {
+                return String.valueOf(choices.indexOf(text));
+            } else if (!choices.isEmpty()) {
+                throw new IllegalArgumentException(
+                        name + " must be one of " + String.join(", ", choices) + ", but is \"" + text + '"');
+            }
             final boolean isBoolean = !isDecimal && min == 0 && max == 1;
             return isBoolean && text.matches("(?i)true|false") ? (Boolean.parseBoolean(text) ? "1" : "0") : text;
         }
     }
 
-    static BotSpec read(RecordReader records) throws BotException {
+    static BotSpec read(RecordReader records, int protocol) throws BotException {
         final String name = nameOf(records.text());
         final String symbolsLocation = records.text();
-        final List<String> symbols = new ArrayList<>();
-        for (int i = records.within("the number of symbols", 0, StrategyPortfolio.MAX_LEGS); i > 0; i--) {
-            symbols.add(records.text());
-        }
+        final List<String> symbols = records.texts("the number of symbols", StrategyPortfolio.MAX_LEGS);
         final List<Timeframe> timeframes = new ArrayList<>();
         for (int i = records.within("the number of time frames", 0, StrategyPortfolio.MAX_PERIODS); i > 0; i--) {
             timeframes.add(new Timeframe(
@@ -85,12 +90,26 @@ public record BotSpec(
         }
         final List<Param> params = new ArrayList<>();
         for (int i = records.within("the number of parameters", 0, MAX_PARAMS); i > 0; i--) {
-            params.add(new Param(records.text(), records.word() != 0, records.word(), records.word(), records.word()));
+            params.add(new Param(
+                    records.text(),
+                    records.word() != 0,
+                    records.word(),
+                    records.word(),
+                    records.word(),
+                    protocol == Protocol.FIRST_VERSION
+                            ? List.of()
+                            : records.texts("the number of choices", MAX_PARAMS)));
         }
         final long bits = records.word();
         final Set<Callback> callbacks = EnumSet.allOf(Callback.class);
         callbacks.removeIf(callback -> (bits & (1L << callback.ordinal())) == 0);
-        return new BotSpec(name, symbols, symbolsLocation, timeframes, params, callbacks, (bits & HAS_COLUMNS) != 0);
+        return new BotSpec(
+                name, symbols, symbolsLocation, timeframes, params, callbacks, protocol, (bits & HAS_COLUMNS) != 0);
+    }
+
+    /** Whether the package predates signal columns and trade management, and must not receive their records. */
+    boolean isFirstProtocol() {
+        return protocol == Protocol.FIRST_VERSION;
     }
 
     private static String nameOf(String className) {

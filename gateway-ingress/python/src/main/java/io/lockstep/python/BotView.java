@@ -3,21 +3,27 @@ package io.lockstep.python;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.OpenTrade;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import java.util.Arrays;
 
-/** Writes the records FUNDS and LEG: a portfolio's money, and the prices and positions that have changed since they were last sent. */
+/** Writes the records FUNDS, LEG and OPEN_TRADE: a portfolio's money, and the prices and positions that have changed since they were last sent. */
 final class BotView {
     private static final int FIELDS = 14;
+    private static final int TRADE_FIELDS = 3 + OpenTrade.TAG_WORDS;
 
     private final StrategyPortfolio portfolio;
     private final long[][] sent;
+    private final long[][] sentTrades;
+    private final boolean hasTrades;
     private final long[] current = new long[FIELDS];
 
-    BotView(StrategyPortfolio portfolio) {
+    BotView(StrategyPortfolio portfolio, boolean hasTrades) {
+        this.hasTrades = hasTrades;
         this.portfolio = portfolio;
         sent = new long[portfolio.legs().length][FIELDS];
+        sentTrades = new long[sent.length][TRADE_FIELDS];
     }
 
     void write(RecordWriter out) {
@@ -26,13 +32,31 @@ final class BotView {
                 .put(portfolio.funds().cashUnits());
         for (final PortfolioLeg leg : portfolio.legs()) {
             read(leg);
-            if (!Arrays.equals(current, sent[leg.index()])) {
-                System.arraycopy(current, 0, sent[leg.index()], 0, FIELDS);
-                out.put(Protocol.LEG).put(leg.index());
-                for (final long field : current) {
-                    out.put(field);
-                }
+            writeIfChanged(out, Protocol.LEG, leg, sent[leg.index()]);
+            if (hasTrades) {
+                readTrade(leg);
+                writeIfChanged(out, Protocol.OPEN_TRADE, leg, sentTrades[leg.index()]);
             }
+        }
+    }
+
+    private void writeIfChanged(RecordWriter out, int type, PortfolioLeg leg, long[] fields) {
+        if (!Arrays.equals(current, 0, fields.length, fields, 0, fields.length)) {
+            System.arraycopy(current, 0, fields, 0, fields.length);
+            out.put(type).put(leg.index());
+            for (final long field : fields) {
+                out.put(field);
+            }
+        }
+    }
+
+    private void readTrade(PortfolioLeg leg) {
+        int at = 0;
+        current[at++] = leg.isInvested() ? 1 : 0;
+        current[at++] = leg.trade().entryNs();
+        current[at++] = leg.trade().exitNs();
+        for (int word = 0; word < OpenTrade.TAG_WORDS; word++) {
+            current[at++] = leg.trade().tagWord(word);
         }
     }
 

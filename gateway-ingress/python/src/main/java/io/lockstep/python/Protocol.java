@@ -11,6 +11,9 @@ final class Protocol {
     /** Raised with every change of a record. */
     static final int VERSION = 2;
 
+    /** The oldest package that is still served. It knows no request after READ_AHEAD. */
+    static final int FIRST_VERSION = 1;
+
     static final int HEADER_BYTES = 8;
     static final int MAX_FRAME_BYTES = 64 << 20;
 
@@ -48,11 +51,15 @@ final class Protocol {
     static final int READ_AHEAD = 17;
     /** A whole request before OPEN: a period, a leg, and all its bars in a backtest. */
     static final int ALL_BARS = 18;
-    /** The backtest has ended. */
+    /** The backtest has ended. The response is a count and the texts of the bot's warnings. */
     static final int END = 19;
     /** Replaces the length of the bot's shortest time frame. */
     static final int BAR_LENGTH = 20;
 
+    /** Part of the view: a leg, whether it is invested, the times of entry and last exit, and the words of the tag. */
+    static final int OPEN_TRADE = 21;
+    /** Precedes START if the engine has trade rules from an earlier start, which the bot must replace. */
+    static final int OLD_RULES = 22;
     // Responses. Their fields are the arguments of BotIntents.
     static final int TARGET_LOTS = 1;
     static final int TARGET_WEIGHT = 2;
@@ -64,6 +71,7 @@ final class Protocol {
     static final int LOG = 8;
     static final int WAKE_AT = 9;
     static final int STATE = 10;
+    static final int MANAGE = 11;
 
     private Protocol() {}
 }

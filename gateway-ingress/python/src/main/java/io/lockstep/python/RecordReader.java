@@ -3,6 +3,8 @@ package io.lockstep.python;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Reads the words and texts of a response. The bot's code shares a process with their writer, so all are checked. */
 final class RecordReader {
@@ -40,5 +42,13 @@ final class RecordReader {
 
     String text() throws BotException {
         return new String(bytes(), StandardCharsets.UTF_8);
+    }
+
+    List<String> texts(String countName, int max) throws BotException {
+        final List<String> texts = new ArrayList<>();
+        for (int i = within(countName, 0, max); i > 0; i--) {
+            texts.add(text());
+        }
+        return texts;
     }
 }

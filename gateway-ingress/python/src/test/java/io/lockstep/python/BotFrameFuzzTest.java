@@ -26,7 +26,16 @@ final class BotFrameFuzzTest {
     private static byte[] spec() {
         final RecordWriter out = new RecordWriter().putText("MeanRSI_2").putText("a.py:3");
         out.put(1).putText("BTCUSDT").put(1).put(60).put(5).put(500);
-        return out.put(1).putText("fast").put(true).put(1).put(0).put(2).put(4).take();
+        return out.put(1)
+                .putText("fast")
+                .put(true)
+                .put(1)
+                .put(0)
+                .put(2)
+                .put(1)
+                .putText("ema")
+                .put(4)
+                .take();
     }
 
     private static BotIntents recorder(List<String> calls) {
@@ -55,7 +64,8 @@ final class BotFrameFuzzTest {
         assertThat(calls).containsExactly("because[-1, größe, 0.5]", "limit[1, 7, SELL, 20, 300]");
         response.deliver(recorder(calls));
         assertThat(calls).hasSize(3).endsWith("exit[0, TAKE_PROFIT, 99]");
-        assertThat(BotSpec.read(new RecordReader(spec())).name()).isEqualTo("mean-rsi-2");
+        assertThat(BotSpec.read(new RecordReader(spec()), Protocol.VERSION).name())
+                .isEqualTo("mean-rsi-2");
     }
 
     @MethodSource("inputs")
@@ -67,7 +77,8 @@ final class BotFrameFuzzTest {
             assertThat(e).hasMessageContaining("malformed");
         }
         try {
-            assertThat(BotSpec.read(new RecordReader(input)).name()).matches("[a-z][a-z0-9-]{0,31}");
+            assertThat(BotSpec.read(new RecordReader(input), Protocol.VERSION).name())
+                    .matches("[a-z][a-z0-9-]{0,31}");
         } catch (BotException e) {
             assertThat(e).hasMessageContaining("malformed");
         }

@@ -100,6 +100,14 @@ final class Arguments {
     String fees;
 
     @Option(
+            names = "--slippage",
+            paramLabel = "RATE",
+            description =
+                    "Fill market orders, exits and other takers this much worse than the quote: 0.05%% or 5bp (default: 0).")
+    @Nullable
+    String slippage;
+
+    @Option(
             names = "--latency",
             defaultValue = "3ms",
             paramLabel = "ORDER,RESPONSE",

@@ -28,6 +28,7 @@ final class Setup {
     private static final Fees DEFAULT_FEES = new Fees(1_000, 1_000, 200, 500);
     private static final String DEFAULT_CAPITAL = "10000";
     private static final long MAX_WARM_UP_DAYS = 36_500;
+    private static final long MAX_SLIPPAGE_PPM = 100_000;
 
     private Setup() {}
 
@@ -97,10 +98,23 @@ final class Setup {
 
     private static Fees fees(Arguments options) {
         if (options.fees == null) {
-            return DEFAULT_FEES;
+            return DEFAULT_FEES.withSlippage(slippagePpm(options.slippage));
         }
         final List<Long> ppm = OptionText.parts(options.fees);
-        return new Fees(ppm.get(0), ppm.get(1), ppm.get(0), ppm.get(1));
+        return new Fees(ppm.get(0), ppm.get(1), ppm.get(0), ppm.get(1)).withSlippage(slippagePpm(options.slippage));
+    }
+
+    private static long slippagePpm(@Nullable String text) {
+        if (text == null || text.equals("0")) {
+            return 0;
+        }
+        final long ppm =
+                text.matches("[0-9.]+ ?(%|bps?|ppm)") ? OptionText.parts(text).getFirst() : -1;
+        if (ppm < 0 || ppm > MAX_SLIPPAGE_PPM) {
+            throw new IllegalArgumentException(
+                    "--slippage must be a rate from 0 to 10%, such as 0.05% or 5bp, but is " + text);
+        }
+        return ppm;
     }
 
     private static CellConfig cell(

@@ -187,6 +187,10 @@ public enum Behaviour {
             8,
             "Operators can cancel all orders except exits, and query each position's owner and stop. The engine remembers the stops that cancel-all removes.",
             "Stops were removed without notice."),
+    TRADE_MANAGEMENT(
+            8,
+            "The engine records each trade's entry time and tag, and applies position limits, cooldowns, profit targets by age, trailing activation and partial exits.",
+            "Rules that a bot applied itself missed pending entries, and lapsed while it was offline."),
     STUCK_LEGS(
             8,
             "A portfolio's purchases wait at most 10 s for the order that reduces another leg.",

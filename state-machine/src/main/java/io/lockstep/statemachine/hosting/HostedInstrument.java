@@ -8,14 +8,19 @@ import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.OpenTrade;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.Target;
+import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.strategyapi.Bars;
 import io.lockstep.strategyapi.Calculation;
 import io.lockstep.strategyapi.Instrument;
 import io.lockstep.strategyapi.Timeframe;
 import io.lockstep.strategyapi.Variable;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Implements the API's {@link Instrument} on a leg of the engine's portfolio. */
 final class HostedInstrument implements Instrument {
@@ -177,6 +182,46 @@ final class HostedInstrument implements Instrument {
     }
 
     @Override
+    public void close(double fraction) {
+        require("close", "fraction", fraction, 0, 1);
+        TradeRequest.PARTIAL_EXIT.apply(leg, Math.round(fraction * Money.PPM), 0);
+    }
+
+    @Override
+    public @Nullable Instant entryTime() {
+        return TradeValues.time(trade("entryTime").entryNs());
+    }
+
+    @Override
+    public @Nullable Instant exitTime() {
+        return TradeValues.time(trade("exitTime").exitNs());
+    }
+
+    @Override
+    public String tag() {
+        return TradeValues.tag(trade("tag"));
+    }
+
+    private OpenTrade trade(String method) {
+        portfolio.requireCallback(method);
+        portfolio.engine().rules().requireAvailable();
+        return leg.trade();
+    }
+
+    @Override
+    public void tag(String text) {
+        portfolio.requireCallback("tag");
+        TradeValues.setTag(leg, text);
+        log("tag " + text);
+    }
+
+    @Override
+    public void pauseEntries(Duration duration) {
+        portfolio.requireCallback("pauseEntries");
+        TradeRequest.PAUSE_ENTRIES.apply(leg, TradeValues.nanos("pauseEntries", duration), 0);
+    }
+
+    @Override
     public void stopLoss(double price) {
         setExit("stopLoss", ExitKind.STOP_LOSS, price);
     }
@@ -195,6 +240,13 @@ final class HostedInstrument implements Instrument {
     public void trailingStop(double distance) {
         require("trailingStop", "distance", distance, distance == 0 ? 0 : MIN_TRAIL, MAX_TRAIL);
         leg.requestExit(ExitKind.TRAILING_STOP, Math.round(distance * Money.PPM));
+    }
+
+    @Override
+    public void trailingStop(double distance, double activationPrice) {
+        require("trailingStop", "activation price", activationPrice, 0, scale.maxPrice());
+        trailingStop(distance);
+        TradeRequest.TRAILING_ACTIVATION.apply(leg, scale.nearestTicks(activationPrice), 0);
     }
 
     @Override

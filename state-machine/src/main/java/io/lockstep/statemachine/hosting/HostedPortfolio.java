@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.hosting;
 
+import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.calculation.CalculationSlot;
@@ -7,6 +8,7 @@ import io.lockstep.statemachine.engine.calculation.Calculations;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.PortfolioListener;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.strategyapi.Calculation;
 import io.lockstep.strategyapi.Instrument;
@@ -16,6 +18,7 @@ import io.lockstep.strategyapi.Portfolio;
 import io.lockstep.strategyapi.State;
 import io.lockstep.strategyapi.Timeframe;
 import io.lockstep.strategyapi.Variable;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -270,6 +273,31 @@ final class HostedPortfolio implements Portfolio {
             count += leg.isInvested() ? 1 : 0;
         }
         return count;
+    }
+
+    @Override
+    public void maxOpenPositions(int count) {
+        requireCallback("maxOpenPositions");
+        if (count < 0) {
+            throw new IllegalArgumentException("maxOpenPositions(): the count must not be negative, but is " + count);
+        }
+        TradeRequest.MAX_POSITIONS.apply(all[0].leg(), count, 0);
+    }
+
+    @Override
+    public void cooldown(Duration duration) {
+        requireCallback("cooldown");
+        TradeRequest.COOLDOWN.apply(all[0].leg(), TradeValues.nanos("cooldown", duration), 0);
+    }
+
+    @Override
+    public void profitTarget(Duration age, double profit) {
+        requireCallback("profitTarget");
+        final long ppm = Math.round(profit * Money.PPM);
+        if (Double.isNaN(profit) || !TradeRequest.PROFIT_TARGET.accepts(ppm, 0)) {
+            throw new IllegalArgumentException("profitTarget(): the profit must be from -1 to 1000, but is " + profit);
+        }
+        TradeRequest.PROFIT_TARGET.apply(all[0].leg(), ppm, TradeValues.nanos("profitTarget", age));
     }
 
     @Override

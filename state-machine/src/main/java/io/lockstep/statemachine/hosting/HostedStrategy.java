@@ -72,6 +72,7 @@ public final class HostedStrategy implements Strategy {
         portfolio.beginEvent();
         if (phase[0] == WARMING_UP && isWarm()) {
             phase[0] = STARTED;
+            portfolio.engine().rules().clear();
             beforeCall.run();
             strategy.onStart();
         }

@@ -91,6 +91,7 @@ final class ExternalText {
                         + names.price(shard, m.priceTicks(i)) + on + " with key " + m.key(i);
             case CANCEL -> "cancel key " + m.key(i);
             case CANCEL_ALL -> "cancel all" + on;
+            default -> m.kind(i) + " " + value + (m.key(i) == 0 ? "" : " at " + m.key(i)) + on;
         };
     }
 

@@ -39,7 +39,7 @@ final class StrategyTables {
                 if (slot != null) {
                     final StrategyPortfolio portfolio = slot.portfolio();
                     if (portfolio != null) {
-                        PortfolioTables.write(rows, slot, portfolio.blocks());
+                        PortfolioTables.write(rows, slot, portfolio);
                     }
                     int remembered = 0;
                     do {

@@ -29,6 +29,7 @@ import io.lockstep.strategyapi.PortfolioStrategy;
 import io.lockstep.strategyapi.Timeframe;
 import io.lockstep.strategyapi.Variable;
 import io.lockstep.strategyapi.indicators.Ema;
+import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
 
@@ -40,6 +41,7 @@ public final class RandomPortfolios {
     static final int SHARDS = 3;
     static final int STRATEGIES = 2;
 
+    private static final Duration TARGET_AGE = Duration.ofSeconds(2);
     private static final long MILLISECOND_NS = 1_000_000;
 
     private final SplittableRandom random;
@@ -269,7 +271,7 @@ public final class RandomPortfolios {
             final Instrument instrument = bars.instrument();
             final int lots = 2 * next(instrument, 8) - (instrument.canShort() ? 6 : 0);
             final double side = instrument.position() < 0 ? -1 : 1;
-            switch (next(instrument, 14)) {
+            switch (next(instrument, 18)) {
                 case 0, 1 -> instrument.targetPosition(lots);
                 case 2 -> instrument.targetWeight(lots / 10_000.0);
                 case 3 -> instrument.close();
@@ -279,6 +281,10 @@ public final class RandomPortfolios {
                 case 8 -> instrument.buyLimit(4, bars.close() - 3);
                 case 9 -> instrument.sellLimit(4, bars.close() + 3);
                 case 10 -> instrument.cancelOrders();
+                case 11 -> instrument.trailingStop(0.02, bars.close() + side * next(instrument, 4));
+                case 12 -> instrument.close(0.5);
+                case 13 -> portfolio.maxOpenPositions(2 + next(instrument, 2));
+                case 14 -> portfolio.profitTarget(TARGET_AGE, next(instrument, 20) / 100.0);
                 default ->
                     instrument.above(
                             "weight",

@@ -1,5 +1,9 @@
 package io.lockstep.strategyapi;
 
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One instrument on one account, with the strategy's own position in it. Other strategies on the same account and instrument have
  * separate positions.
@@ -103,6 +107,38 @@ public interface Instrument extends Explainer {
     void close();
 
     /**
+     * Closes a part of the position at market, and cancels the limit orders. The exits stay. A remainder below the venue's minimum
+     * order is closed too.
+     *
+     * @param fraction from 0 to 1
+     */
+    void close(double fraction);
+
+    /** {@return the time of the open trade's first fill; null without a position} */
+    @Nullable
+    Instant entryTime();
+
+    /** {@return when the last trade ended; null if none has} */
+    @Nullable
+    Instant exitTime();
+
+    /** {@return the tag of the open trade, or else of the last one; empty if it has none} */
+    String tag();
+
+    /**
+     * Labels the trade that the current callback's orders open.
+     *
+     * @param text up to 64 bytes of UTF-8
+     */
+    void tag(String text);
+
+    /**
+     * Skips the orders that would open a position for some time. It replaces an earlier pause.
+     *
+     * @param duration from now
+     */
+    void pauseEntries(Duration duration);
+    /**
      * Sets or moves the stop-loss of the position, or of the entry that is being made. It closes the whole position at market when
      * the bid (for a long) or the ask (for a short) reaches the price. Exits follow the position's size, and end with it.
      *
@@ -123,6 +159,14 @@ public interface Instrument extends Explainer {
      * @param distance from the best price since it was first set, as a fraction of at most 0.5; 0 removes the trailing stop
      */
     void trailingStop(double distance);
+
+    /**
+     * Sets a trailing stop that works only once the price has reached a level. One that is already active stays active.
+     *
+     * @param distance as in {@link #trailingStop(double)}
+     * @param activationPrice 0 activates it at once
+     */
+    void trailingStop(double distance, double activationPrice);
 
     /** {@return the price of the stop-loss; NaN if there is none} */
     double stopPrice();

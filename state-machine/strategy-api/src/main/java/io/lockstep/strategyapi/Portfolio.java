@@ -1,5 +1,6 @@
 package io.lockstep.strategyapi;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -118,6 +119,28 @@ public interface Portfolio extends Explainer {
     /** {@return the number of instruments with a position or a pending entry, not counting those that are being closed} */
     int openPositions();
 
+    /**
+     * Skips entries while this many instruments have a position or an entry order. Like the other trade rules, it holds until the
+     * strategy is started again, so set it in {@link PortfolioStrategy#onStart}.
+     *
+     * @param count 0 skips all entries
+     */
+    void maxOpenPositions(int count);
+
+    /**
+     * Skips an instrument's entries for some time after each of its trades.
+     *
+     * @param duration from the fill that closed the position
+     */
+    void cooldown(Duration duration);
+
+    /**
+     * Gives every trade a take-profit from an age on, until a greater age applies. {@link Instrument#takeProfit} takes precedence.
+     *
+     * @param age one of up to 32
+     * @param profit on the average entry price, before fees: 0.02 is 2 %, and -1 closes at any loss
+     */
+    void profitTarget(Duration age, double profit);
     /**
      * Sorts the warm instruments by a score. Those with a score of NaN are left out, and ties keep their order.
      *

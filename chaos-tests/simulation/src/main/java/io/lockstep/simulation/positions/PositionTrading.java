@@ -36,6 +36,7 @@ public final class PositionTrading {
     private final ManualOrders orders;
     private final RandomCommands commands;
     private final StopWatch stops;
+    private final TradeWatch trades;
     private final DecisionWatch decisions;
     private final int ordersPerSecond;
     private final int commandsPerSecond;
@@ -49,6 +50,7 @@ public final class PositionTrading {
         orders = new ManualOrders(world, random.split());
         commands = new RandomCommands(world, traders, orders, random.split());
         stops = new StopWatch(observer);
+        trades = new TradeWatch(observer);
         decisions = new DecisionWatch(observer);
         ordersPerSecond = random.nextInt(3);
         commandsPerSecond = random.nextInt(4);
@@ -79,6 +81,7 @@ public final class PositionTrading {
 
     public void onApplied(LogEntry entry, EngineState state) {
         stops.onApplied(entry, state);
+        trades.onApplied(state);
         decisions.onApplied(entry, state);
     }
 

@@ -51,7 +51,9 @@ final class StopWatch {
 
     private void learn(EngineState state, SyntheticOrder order) {
         final OrderType type = order.terms().type();
-        if (order.isArmed() && (type == OrderType.STOP_MARKET || type == OrderType.TRAILING_STOP)) {
+        if (order.isArmed()
+                && !order.awaitsActivation()
+                && (type == OrderType.STOP_MARKET || type == OrderType.TRAILING_STOP)) {
             final Stop stop = new Stop(Owner.of(order), -order.side().sign());
             if (held(state, stop) > 0) {
                 stops.put(order.orderId(), stop);
@@ -123,8 +125,9 @@ final class StopWatch {
         long lots = 0;
         for (SyntheticOrder order : open) {
             final OrderType type = order.terms().type();
-            final boolean awaitsProfit =
-                    type == OrderType.LIMIT || (type == OrderType.TAKE_PROFIT_MARKET && !order.isTriggered());
+            final boolean awaitsProfit = type == OrderType.LIMIT
+                    || order.awaitsActivation()
+                    || (type == OrderType.TAKE_PROFIT_MARKET && !order.isTriggered());
             if (!awaitsProfit
                     && order.side().sign() == -stop.side
                     && Owner.of(order).equals(stop.owner)) {

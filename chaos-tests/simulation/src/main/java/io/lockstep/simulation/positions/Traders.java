@@ -18,6 +18,7 @@ final class Traders {
     static final int MOMENTUM = 0;
     static final int MARKET_MAKER = 1;
     static final List<Integer> PORTFOLIOS = List.of(2, 3);
+    static final int MANAGED = 3;
     static final int BOT = 4;
     static final int COUNT = 5;
 
@@ -65,7 +66,8 @@ final class Traders {
     }
 
     void definePortfolios() {
-        PORTFOLIOS.forEach(id -> definePortfolio(id, SimulatedStrategies.RANDOM_PORTFOLIO));
+        PORTFOLIOS.forEach(id -> definePortfolio(
+                id, id == MANAGED ? SimulatedStrategies.MANAGED_PORTFOLIO : SimulatedStrategies.RANDOM_PORTFOLIO));
         definePortfolio(BOT, "bot:");
     }
 

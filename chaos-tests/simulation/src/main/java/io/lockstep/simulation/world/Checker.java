@@ -43,6 +43,8 @@ public enum Checker {
     DECIDED,
     /** No stop stays armed after its position has closed. */
     OUTLIVED,
+    /** Trades obey their position limit, cooldown and profit targets by age. */
+    MANAGED,
     /** A close succeeds whenever the venue would accept it. */
     CLOSED,
     /** Nothing throws. */

@@ -9,6 +9,7 @@ import io.lockstep.strategyapi.Param;
 import io.lockstep.strategyapi.Portfolio;
 import io.lockstep.strategyapi.PortfolioStrategy;
 import io.lockstep.strategyapi.Variable;
+import java.time.Duration;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -16,22 +17,45 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedStrategies {
     public static final String RANDOM_PORTFOLIO = "random-portfolio";
 
+    /** The same with trade rules, tags, partial exits and activation prices. */
+    public static final String MANAGED_PORTFOLIO = "managed-portfolio";
+
+    public static final int MAX_POSITIONS = 1;
+    public static final Duration COOLDOWN = Duration.ofSeconds(1);
+    /** From this age on, any price reaches the profit target. */
+    public static final Duration MAX_AGE = Duration.ofSeconds(3);
+
     private SimulatedStrategies() {}
 
     static @Nullable Strategy create(String kind, StrategyContext context) {
-        return kind.equals(RANDOM_PORTFOLIO)
-                ? new HostedStrategy(context, RandomPortfolio::new)
+        return kind.equals(RANDOM_PORTFOLIO) || kind.equals(MANAGED_PORTFOLIO)
+                ? new HostedStrategy(
+                        context, portfolio -> new RandomPortfolio(portfolio, kind.equals(MANAGED_PORTFOLIO)))
                 : Strategies.create(kind, context);
     }
 
     /** Sets a stop with every target, and never removes one. With the seed 0 it is idle. */
     private static final class RandomPortfolio implements PortfolioStrategy {
+        private final Portfolio portfolio;
+        private final boolean isManaged;
         private final Param seed;
         private final Variable quotes;
 
-        RandomPortfolio(Portfolio portfolio) {
+        RandomPortfolio(Portfolio portfolio, boolean isManaged) {
+            this.portfolio = portfolio;
+            this.isManaged = isManaged;
             seed = portfolio.param("seed", 0, 0, Integer.MAX_VALUE);
             quotes = portfolio.variable("quotes", 0);
+        }
+
+        @Override
+        public void onStart() {
+            if (isManaged) {
+                portfolio.maxOpenPositions(MAX_POSITIONS);
+                portfolio.cooldown(COOLDOWN);
+                portfolio.profitTarget(Duration.ZERO, 0.005);
+                portfolio.profitTarget(MAX_AGE, -1);
+            }
         }
 
         @Override
@@ -44,6 +68,10 @@ public final class SimulatedStrategies {
             if (random.nextInt(100) == 0) {
                 throw new IllegalStateException("a simulated strategy fault");
             }
+            if (isManaged && random.nextInt(4) == 0) {
+                instrument.close(random.nextDouble());
+                return;
+            }
             final int side = instrument.canShort() && random.nextBoolean() ? -1 : 1;
             switch (random.nextInt(6)) {
                 case 0 -> instrument.close();
@@ -51,6 +79,11 @@ public final class SimulatedStrategies {
                 default -> instrument.targetPosition(side * random.nextDouble(0.001, 0.006));
             }
             instrument.stopLoss(instrument.price() * (1 - side * random.nextDouble(0.001, 0.01)));
+            if (isManaged) {
+                instrument.tag("side " + side);
+                instrument.trailingStop(0.002, instrument.price() * (1 + side * random.nextDouble(0.004)));
+                return;
+            }
             switch (random.nextInt(4)) {
                 case 0 -> instrument.takeProfit(instrument.price() * (1 + side * random.nextDouble(0.001, 0.01)));
                 case 1 -> instrument.trailingStop(random.nextDouble(0.001, 0.01));

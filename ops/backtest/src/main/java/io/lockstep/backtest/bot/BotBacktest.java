@@ -72,12 +72,23 @@ public final class BotBacktest implements ExternalStrategy {
             } else {
                 result = play(market, plan, span, new Decider.Direct(bot), trades, progress);
             }
-            bot.endBacktest();
+            final List<String> warnings = bot.endBacktest();
             bot.finish();
-            return result;
+            return result.with(
+                    result.parameters().stream().map(this::withChoice).toList(), warnings);
         } catch (BotFailure e) {
             throw e.reason();
         }
+    }
+
+    private Result.Setting withChoice(Result.Setting setting) {
+        return spec.params().stream()
+                .filter(param ->
+                        param.name().equals(setting.name()) && !param.choices().isEmpty())
+                .map(param -> param.choices().get(Integer.parseInt(setting.value())))
+                .map(choice -> new Result.Setting(setting.strategy(), setting.name(), choice))
+                .findFirst()
+                .orElse(setting);
     }
 
     private Plan withNumbers(Plan plan) {

@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.portfolio.Target;
+import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.statemachine.hosting.Relation;
 import io.lockstep.statemachine.hosting.SignalTrace;
@@ -60,6 +61,11 @@ final class IntentApplier implements BotIntents {
                 context.submit(traded.shard(), side, lots).limit(ticks).orderId();
         orderIds.put(key, orderId);
         keys.put(orderId, key);
+    }
+
+    @Override
+    public void manage(int leg, TradeRequest request, long value, long key) {
+        request.apply(portfolio.legs()[leg], value, key);
     }
 
     @Override

@@ -103,7 +103,7 @@ public final class PaperCell implements Cell {
     }
 
     /**
-     * Lists the fee that a spot purchase pays from its cash, so that the engine reserves it. Not for {@code spot-perp}, whose signal
+     * Lists the fee and slippage that a spot purchase pays from its cash, so that the engine reserves it. Not for {@code spot-perp}, whose signal
      * reads the listed fee and must equal the live one.
      */
     private static FeedInstrument withFee(Listing listing, Settings settings) {
@@ -114,10 +114,12 @@ public final class PaperCell implements Cell {
                         .anyMatch(each -> each.kind().equals("spot-perp"))) {
             return rules;
         }
-        return rules.withTerms(rules.terms().withTakerFee(Math.max(0, settings.fees.spotTakerPpm())));
+        return rules.withTerms(
+                rules.terms().withTakerFee(Math.max(0, settings.fees.spotTakerPpm()) + settings.fees.slippagePpm()));
     }
 
     private void define(Listing listing, Settings settings) {
+        venue.book(listing).setSlippage(settings.fees.slippagePpm());
         feed.define(withFee(listing, settings));
         final Book book = log.state().books().find(listing.instrumentId());
         if (book != null) {

@@ -48,6 +48,29 @@ public record Result(
     /** A strategy's parameter. */
     public record Setting(String strategy, String name, String value) {}
 
+    /** The same figures, with other texts. */
+    public Result with(List<Setting> settings, List<String> moreWarnings) {
+        return new Result(
+                asset,
+                fromNs,
+                toNs,
+                money,
+                equity,
+                exposure,
+                trades,
+                days,
+                dealing,
+                funnel,
+                ambiguousCandles,
+                liquidations,
+                markets,
+                buyAndHold,
+                settings,
+                notes,
+                Stream.concat(warnings.stream(), moreWarnings.stream()).toList(),
+                isHalted);
+    }
+
     /** For JSON and HTML: the first closed trades, and all open ones. */
     public List<Trade> listedTrades() {
         return Stream.concat(

@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.bot.DecisionPart;
+import io.lockstep.statemachine.engine.portfolio.TradeRules;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.util.Map;
@@ -144,6 +145,11 @@ final class BotFollower implements Observer.Listener {
         } else if (response != null) {
             collector.beginResponse();
             response.deliver(collector);
+        }
+        if (collector.managesTrades()
+                && attached != null
+                && !attached.bot().portfolio().rules().areAvailable()) {
+            throw new BotException(TradeRules.UNAVAILABLE);
         }
         if (collector.intentCount() > DecisionPart.MAX_INTENTS) {
             throw new BotException(definition.name() + " made " + collector.intentCount()

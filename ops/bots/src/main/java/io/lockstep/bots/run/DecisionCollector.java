@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.Target;
+import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,6 +23,7 @@ final class DecisionCollector implements BotIntents {
     private final List<Decision.Intent> intents = new ArrayList<>();
     private final List<Decision.Reason> reasons = new ArrayList<>();
     private boolean isNewResponse;
+    private boolean managesTrades;
     private byte @Nullable [] checkpoint;
     private long wakeNs = Long.MAX_VALUE;
 
@@ -41,6 +43,10 @@ final class DecisionCollector implements BotIntents {
 
     int intentCount() {
         return intents.size();
+    }
+
+    boolean managesTrades() {
+        return managesTrades;
     }
 
     long wakeNs() {
@@ -86,6 +92,12 @@ final class DecisionCollector implements BotIntents {
     public void limit(int leg, long key, Side side, long lots, long ticks) {
         intents.add(new Decision.Intent(
                 side == Side.BUY ? IntentKind.BUY_LIMIT : IntentKind.SELL_LIMIT, shardIds.get(leg), lots, ticks, key));
+    }
+
+    @Override
+    public void manage(int leg, TradeRequest request, long value, long key) {
+        managesTrades = true;
+        intents.add(new Decision.Intent(IntentKind.valueOf(request.name()), shardIds.get(leg), value, 0, key));
     }
 
     @Override

@@ -55,6 +55,11 @@ public final class BotDesk {
         if (slot == null || bot == null) {
             return RejectReason.UNKNOWN_STRATEGY;
         }
+        for (int i = 0; i < part.intentCount() && !bot.portfolio().rules().areAvailable(); i++) {
+            if (part.kind(i).managesTrades()) {
+                return RejectReason.MALFORMED; // as on a member with an older build
+            }
+        }
         final BotLease lease = bot.lease();
         if (lease.epoch() != 0 && part.epoch() == lease.epoch() && part.sequence() == lease.sequence() + 1) {
             final boolean wasOnline = lease.isOnline();

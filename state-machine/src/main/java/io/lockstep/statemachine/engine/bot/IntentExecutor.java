@@ -59,6 +59,7 @@ final class IntentExecutor {
                         && isWithin(decision.priceTicks(intent), 0, MAX_TICKS)
                         && decision.key(intent) > 0;
             case CANCEL, CANCEL_ALL -> true;
+            default -> decision.kind(intent).request().accepts(value, decision.key(intent));
         };
     }
 
@@ -93,6 +94,7 @@ final class IntentExecutor {
             } else if (!isStale
                     || kind == IntentKind.CANCEL_ALL
                     || kind.trades()
+                    || (kind.managesTrades() && !kind.request().followsSignal())
                     || !dropsSignalOn(decision.shardId(i))) {
                 execute(i, leg);
             }
@@ -149,6 +151,7 @@ final class IntentExecutor {
             case SELL_LIMIT -> placeLimit(intent, leg, Side.SELL);
             case CANCEL_ALL -> leg.requestCancelAll();
             case CANCEL -> throw new IllegalStateException("a cancel has no shard");
+            default -> decision.kind(intent).request().apply(leg, value, decision.key(intent));
         }
     }
 

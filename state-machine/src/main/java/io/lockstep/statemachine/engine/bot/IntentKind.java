@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.bot;
 
+import io.lockstep.statemachine.engine.portfolio.TradeRequest;
+
 /** A bot's request for one of its shards. The schema describes the values of each. */
 public enum IntentKind {
     TARGET_LOTS,
@@ -10,7 +12,26 @@ public enum IntentKind {
     BUY_LIMIT,
     SELL_LIMIT,
     CANCEL,
-    CANCEL_ALL;
+    CANCEL_ALL,
+    CLEAR_RULES,
+    MAX_POSITIONS,
+    COOLDOWN,
+    PROFIT_TARGET,
+    PAUSE_ENTRIES,
+    TRAILING_ACTIVATION,
+    PARTIAL_EXIT,
+    TAG;
+
+    private static final TradeRequest[] REQUESTS = TradeRequest.values();
+
+    boolean managesTrades() {
+        return compareTo(CLEAR_RULES) >= 0;
+    }
+
+    /** The namesake of a kind that {@link #managesTrades}. */
+    TradeRequest request() {
+        return REQUESTS[ordinal() - CLEAR_RULES.ordinal()];
+    }
 
     /** Whether it is a signal to trade, which expires. */
     boolean trades() {

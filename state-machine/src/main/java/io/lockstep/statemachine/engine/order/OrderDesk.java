@@ -242,6 +242,12 @@ public final class OrderDesk {
         triggers.add(order);
     }
 
+    /** Leaves a waiting trailing stop without a trigger until the price reaches a level. */
+    public void trailFrom(SyntheticOrder order, long trailingPpm, long activationTicks) {
+        trail(order, trailingPpm, 0);
+        order.extremeTicks = activationTicks + order.side().sign();
+    }
+
     /** Cancels every open order within a scope; those first that the end of another would bring to life. */
     public void cancelAll(RiskScope scope) {
         cancelAll(scope, false);

@@ -114,7 +114,11 @@ public final class ProposalDesk {
 
     /** The only orders that a portfolio strategy proposes itself. */
     private RejectReason openLimitOrder(Proposal proposal, PortfolioLeg leg) {
-        if (leg.holdsLimitOrders()) {
+        final boolean isRefused = leg.refusesEntry();
+        if (isRefused) {
+            leg.markChanged(); // the rebalancer cancels the held order, and explains why
+        }
+        if (isRefused || leg.holdsLimitOrders()) {
             return desk.open(ListKind.SINGLE, legs, 1, true);
         }
         final long lots = leg.allowedLots(proposal.terms());

@@ -272,6 +272,11 @@ public final class SyntheticOrder {
         return extremeTicks;
     }
 
+    /** Whether this is a trailing stop that gets its first trigger only once the price passes its extreme. */
+    public boolean awaitsActivation() {
+        return extremeTicks != 0 && terms.triggerTicks == 0;
+    }
+
     public int slicesLeft() {
         return slicesLeft;
     }

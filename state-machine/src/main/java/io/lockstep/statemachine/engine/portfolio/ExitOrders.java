@@ -87,7 +87,7 @@ final class ExitOrders {
         if (kind == ExitKind.TRAILING_STOP) {
             final boolean goesOn =
                     order != null && exits.level(kind) != 0 && order.side().sign() == -exits.side();
-            exits.setBestTicks(order != null && goesOn ? order.extremeTicks() : 0);
+            exits.setBestTicks(order != null && goesOn && !order.awaitsActivation() ? order.extremeTicks() : 0);
         }
     }
 
@@ -164,6 +164,9 @@ final class ExitOrders {
             }
         }
         exits.acceptChanges();
+        if (leg.trade().review()) {
+            update(leg);
+        }
     }
 
     /** The levels now belong to the next position, so the current one is closed as persistently as by its stop. */
@@ -209,7 +212,9 @@ final class ExitOrders {
 
     private void move(PortfolioLeg leg, ExitKind kind, SyntheticOrder order) {
         if (kind == ExitKind.TRAILING_STOP) {
-            if (order.terms().trailingPpm() != leg.exits().level(kind)) {
+            if (order.awaitsActivation()) {
+                beginTrailing(leg, order);
+            } else if (order.terms().trailingPpm() != leg.exits().level(kind)) {
                 desk.trail(order, leg.exits().level(kind), order.extremeTicks());
             }
         } else if (order.terms().triggerTicks() != triggerTicks(leg, kind)) {
@@ -244,11 +249,22 @@ final class ExitOrders {
         exits.setOrderId(kind, proposal.orderId());
         final SyntheticOrder order = open(leg, kind);
         if (trails && order != null) {
-            final long ticks = OrderSizes.touchTicks(leg.shard(), -exits.side());
-            final boolean isBest = exits.bestTicks() == 0 || exits.side() * (ticks - exits.bestTicks()) > 0;
-            desk.trail(order, exits.level(kind), isBest ? ticks : exits.bestTicks());
+            beginTrailing(leg, order);
         } else if (order != null) {
             triggerIfReached(leg, kind, order);
+        }
+    }
+
+    private void beginTrailing(PortfolioLeg leg, SyntheticOrder order) {
+        final Exits exits = leg.exits();
+        final long ppm = exits.level(ExitKind.TRAILING_STOP);
+        final long ticks = OrderSizes.touchTicks(leg.shard(), -exits.side());
+        final long activationTicks = exits.bestTicks() == 0 ? leg.trade().activationTicks() : 0;
+        if (activationTicks != 0 && (ticks == 0 || exits.side() * (ticks - activationTicks) < 0)) {
+            desk.trailFrom(order, ppm, activationTicks);
+        } else {
+            final boolean isBest = exits.bestTicks() == 0 || exits.side() * (ticks - exits.bestTicks()) > 0;
+            desk.trail(order, ppm, isBest ? ticks : exits.bestTicks());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class PortfolioHost {
     private final int strategyId;
     private final Slots<Shard> shards;
+    private final Levels levels;
     private final EngineClock clock;
     private final SyntheticOrders orders;
     private final PortfolioAgenda agenda;
@@ -26,6 +28,7 @@ public final class PortfolioHost {
     public PortfolioHost(
             int strategyId,
             Slots<Shard> shards,
+            Levels levels,
             EngineClock clock,
             SyntheticOrders orders,
             PortfolioAgenda agenda,
@@ -33,6 +36,7 @@ public final class PortfolioHost {
             Outputs out) {
         this.strategyId = strategyId;
         this.shards = shards;
+        this.levels = levels;
         this.clock = clock;
         this.orders = orders;
         this.agenda = agenda;
@@ -46,7 +50,7 @@ public final class PortfolioHost {
      * @param capital the strategy's allocation in 10^-8 of the settlement asset; 0 stands for all the cash of its accounts
      */
     public StrategyPortfolio open(Parameter capital, PortfolioListener listener) {
-        portfolio = new StrategyPortfolio(strategyId, shards, capital, clock, orders, agenda, listener);
+        portfolio = new StrategyPortfolio(strategyId, shards, capital, levels, clock, orders, agenda, listener);
         return portfolio;
     }
 

@@ -18,6 +18,7 @@ public final class PortfolioLeg {
     private final OwnPosition position;
     private final Target target;
     private final Exits exits;
+    private final OpenTrade trade;
 
     /** Whether the rebalancer must look at it; false between inputs. */
     boolean needsWork;
@@ -32,6 +33,7 @@ public final class PortfolioLeg {
         position = new OwnPosition(shard, blocks);
         target = new Target(shard, blocks);
         exits = new Exits(shard, blocks);
+        trade = new OpenTrade(this, portfolio.tradeBlocks());
     }
 
     /** @param value lots, or for a weight parts per billion of equity */
@@ -60,6 +62,9 @@ public final class PortfolioLeg {
     /** @param level see {@link Exits#level} */
     public void requestExit(ExitKind kind, long level) {
         exits.request(kind, level);
+        if (kind == ExitKind.TRAILING_STOP) {
+            trade.setActivationTicks(0);
+        }
         markChanged();
     }
 
@@ -79,6 +84,7 @@ public final class PortfolioLeg {
 
     void book(long priceTicks, long units, long feeUnits) {
         position.book(priceTicks, units, feeUnits);
+        trade.onPositionChanged();
         markChanged();
     }
 
@@ -108,8 +114,18 @@ public final class PortfolioLeg {
 
     /** Whether a stop is set for the position, or a triggered exit is still closing it. */
     public boolean reliesOnStop() {
-        final boolean isSet = exits.level(ExitKind.STOP_LOSS) != 0 || exits.level(ExitKind.TRAILING_STOP) != 0;
+        final boolean trails = exits.level(ExitKind.TRAILING_STOP) != 0 && !awaitsActivation();
+        final boolean isSet = exits.level(ExitKind.STOP_LOSS) != 0 || trails;
         return (isSet && exits.side() == Long.signum(lots())) || target.closeOut() == Target.CloseOut.EXIT_TRIGGERED;
+    }
+
+    /** Whether the trailing stop has an activation price that the market has not reached yet. */
+    boolean awaitsActivation() {
+        if (trade.activationTicks() == 0) {
+            return false;
+        }
+        final SyntheticOrder order = portfolio.orders().findOpen(exits.orderId(ExitKind.TRAILING_STOP));
+        return order == null ? exits.bestTicks() == 0 : order.awaitsActivation();
     }
 
     /** Whether the last attempt to place an exit, or to close the position, has failed, or an entry holds up the close. */
@@ -228,6 +244,11 @@ public final class PortfolioLeg {
                 || awaitsCancels();
     }
 
+    /** Whether the trade rules forbid a new position now. */
+    public boolean refusesEntry() {
+        return portfolio.rules().entryRefusal(this) != null;
+    }
+
     /** The quantity that a limit order may have: a spot sale must not offer coins that are not the strategy's own. */
     public long allowedLots(OrderTerms terms) {
         final long stepLots = shard.instrument().quantityStepLots();
@@ -263,5 +284,9 @@ public final class PortfolioLeg {
 
     public Exits exits() {
         return exits;
+    }
+
+    public OpenTrade trade() {
+        return trade;
     }
 }

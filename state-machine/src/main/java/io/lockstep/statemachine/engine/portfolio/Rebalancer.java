@@ -289,6 +289,7 @@ public final class Rebalancer {
         }
         final Shard shard = leg.shard();
         final long lots = OrderSizes.toStep(shard, target.value()) - leg.lots();
+        final String refusal = leg.portfolio().rules().entryRefusal(leg);
         if (!OrderSizes.isTradable(shard, lots)) {
             if (target.value() != 0 && leg.side() == 0) {
                 giveUp(leg, "target not traded: it is below the venue's minimum order");
@@ -297,6 +298,8 @@ public final class Rebalancer {
             leg.markChanged();
         } else if (!leg.isWarm()) {
             giveUp(leg, "target not traded: the instrument is still warming up");
+        } else if (refusal != null) {
+            giveUp(leg, refusal);
         } else if (target.isExpired(leg.portfolio().nowNs())) {
             giveUp(leg, "target dropped: it could not be reached within a minute");
         } else if (target.retryNs() == 0) {
@@ -369,7 +372,11 @@ public final class Rebalancer {
         }
         while (order != null) {
             final SyntheticOrder next = leg.nextLimitOrder(order);
-            if (order.isHeld()) {
+            final String refusal = order.isHeld() ? leg.portfolio().rules().entryRefusal(leg) : null;
+            if (refusal != null) {
+                strategies.note(leg.portfolio().strategyId(), leg.shard(), refusal);
+                desk.cancel(order);
+            } else if (order.isHeld()) {
                 desk.release(order, leg.allowedLots(order.terms()));
                 if (order.isEnded()) {
                     final Proposal rejected = proposer.describe(order);

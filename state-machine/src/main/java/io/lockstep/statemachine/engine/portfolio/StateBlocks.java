@@ -60,4 +60,13 @@ public final class StateBlocks {
     public long[] values(int index) {
         return blocks.get(index);
     }
+
+    public boolean isZero(int index) {
+        for (long value : values(index)) {
+            if (value != 0) {
+                return false;
+            }
+        }
+        return true;
+    }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -21,6 +22,8 @@ public final class StrategyPortfolio {
     private final PortfolioAgenda agenda;
     private final PortfolioListener listener;
     private final StateBlocks blocks = new StateBlocks();
+    private final StateBlocks tradeBlocks = new StateBlocks();
+    private final TradeRules rules;
     private final PortfolioLeg[] legs;
     private final PortfolioFunds funds;
 
@@ -35,6 +38,7 @@ public final class StrategyPortfolio {
             int strategyId,
             Slots<Shard> shards,
             Parameter capital,
+            Levels levels,
             EngineClock clock,
             SyntheticOrders orders,
             PortfolioAgenda agenda,
@@ -49,6 +53,7 @@ public final class StrategyPortfolio {
             requireCompatible(shards.get(i).instrument(), shards.get(0).instrument());
             legs[i] = new PortfolioLeg(this, i, shards.get(i), blocks);
         }
+        rules = new TradeRules(legs, levels, tradeBlocks);
         funds = new PortfolioFunds(this, capital);
         busy = new long[Math.ceilDiv(legs.length, Long.SIZE)];
         for (PortfolioLeg leg : legs) {
@@ -117,6 +122,7 @@ public final class StrategyPortfolio {
     public void install(@Nullable StrategyPortfolio previous) {
         if (previous != null) {
             blocks.inherit(previous.blocks);
+            tradeBlocks.inherit(previous.tradeBlocks);
             for (BarPeriod period : periods) {
                 inheritBars(period, previous);
             }
@@ -215,6 +221,10 @@ public final class StrategyPortfolio {
             leg.target().setRetryNs(0);
             leg.markChanged();
         }
+        if (orNever(leg.trade().dueNs()) <= dueNs) {
+            leg.trade().clearDue();
+            leg.markChanged();
+        }
         if (orNever(leg.exits().retryNs()) <= dueNs) {
             leg.exits().setRetryNs(0);
             leg.markChanged();
@@ -254,10 +264,9 @@ public final class StrategyPortfolio {
             nextNs = Math.min(nextNs, period.dueNs());
         }
         for (PortfolioLeg leg = nextBusy(null); leg != null; leg = nextBusy(leg)) {
-            nextNs = Math.min(
-                    nextNs,
-                    Math.min(
-                            orNever(leg.target().retryNs()), orNever(leg.exits().retryNs())));
+            nextNs = Math.min(nextNs, orNever(leg.target().retryNs()));
+            nextNs = Math.min(nextNs, orNever(leg.exits().retryNs()));
+            nextNs = Math.min(nextNs, orNever(leg.trade().dueNs()));
         }
         return nextNs;
     }
@@ -310,6 +319,7 @@ public final class StrategyPortfolio {
                 || target.isPending()
                 || target.isClosingOut()
                 || target.retryNs() != 0
+                || leg.trade().dueNs() != 0
                 || leg.exits().retryNs() != 0;
         setBusy(leg, isBusy);
     }
@@ -343,6 +353,15 @@ public final class StrategyPortfolio {
 
     public StateBlocks blocks() {
         return blocks;
+    }
+
+    /** The state of trade management. A snapshot leaves out the blocks that are all zero, as they are at earlier behaviour levels. */
+    public StateBlocks tradeBlocks() {
+        return tradeBlocks;
+    }
+
+    public TradeRules rules() {
+        return rules;
     }
 
     public int strategyId() {

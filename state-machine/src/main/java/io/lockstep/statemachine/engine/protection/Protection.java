@@ -68,6 +68,7 @@ public final class Protection {
         final OrderType type = order.terms().type();
         return (type == OrderType.STOP_MARKET || type == OrderType.STOP_LIMIT || type == OrderType.TRAILING_STOP)
                 && !order.isHeld()
+                && !order.awaitsActivation()
                 && order.goal() != SyntheticOrder.Goal.CANCEL
                 && order.side().sign() * lotsOf(order.shard(), ownerOf(order)) < 0;
     }

@@ -48,7 +48,7 @@ public final class StrategyRuntime implements OrderListener {
                 traces,
                 (id, shards) -> new StrategyContext(
                         id,
-                        new PortfolioHost(id, shards, clock, orders, agenda, traces, out),
+                        new PortfolioHost(id, shards, levels, clock, orders, agenda, traces, out),
                         levels,
                         clock,
                         timers,

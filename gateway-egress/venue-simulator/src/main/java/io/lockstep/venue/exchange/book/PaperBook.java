@@ -44,6 +44,7 @@ public final class PaperBook {
     private long quoteSequence;
     private long depthSequence;
     private boolean isSnapshot;
+    private long slippagePpm;
 
     PaperBook(Listing listing, Fills fills) {
         this.listing = listing;
@@ -190,14 +191,31 @@ public final class PaperBook {
                         limitTicks(terms),
                         order.fillableLots(),
                         sequence(),
-                        (priceTicks, lots) -> fills.onFill(order, priceTicks, lots, false));
+                        (priceTicks, lots) -> fills.onFill(order, slipped(terms, priceTicks), lots, false));
     }
 
     /** An order that the venue keeps no record of takes what it can. */
     public void take(OrderTerms terms, BookSide.Taker taker) {
-        displayed(terms.side().opposite()).take(basis(), limitTicks(terms), terms.quantityLots(), sequence(), taker);
+        displayed(terms.side().opposite())
+                .take(
+                        basis(),
+                        limitTicks(terms),
+                        terms.quantityLots(),
+                        sequence(),
+                        (priceTicks, lots) -> taker.take(slipped(terms, priceTicks), lots));
     }
 
+    public void setSlippage(long ppm) {
+        slippagePpm = ppm;
+    }
+
+    /** Rounded against the taker, but never beyond its limit. */
+    private long slipped(OrderTerms terms, long priceTicks) {
+        final long ticks = (long) Math.ceil((double) priceTicks * slippagePpm / 1e6);
+        return terms.side() == OrderSide.BUY
+                ? Math.min(priceTicks + ticks, limitTicks(terms))
+                : Math.max(priceTicks - ticks, limitTicks(terms));
+    }
     /** A market order's limit is the worst price there is. */
     static long limitTicks(OrderTerms terms) {
         if (!terms.type().isMarket()) {

@@ -6,9 +6,15 @@ import io.lockstep.venue.exchange.listing.Market;
  * Trading fees in parts per million of the notional, in the quote asset. A negative fee is a rebate.
  *
  * @param isSpotBuyFeeInBase whether a spot buy pays its fee in the asset bought instead
+ * @param slippagePpm how much worse than the displayed price a taker's fill is
  */
 public record Fees(
-        long spotMakerPpm, long spotTakerPpm, long usdmMakerPpm, long usdmTakerPpm, boolean isSpotBuyFeeInBase) {
+        long spotMakerPpm,
+        long spotTakerPpm,
+        long usdmMakerPpm,
+        long usdmTakerPpm,
+        boolean isSpotBuyFeeInBase,
+        long slippagePpm) {
     private static final long PPM = 1_000_000;
 
     public Fees {
@@ -18,9 +24,19 @@ public record Fees(
         requireRatio(usdmTakerPpm);
     }
 
+    /** Without slippage. */
+    public Fees(
+            long spotMakerPpm, long spotTakerPpm, long usdmMakerPpm, long usdmTakerPpm, boolean isSpotBuyFeeInBase) {
+        this(spotMakerPpm, spotTakerPpm, usdmMakerPpm, usdmTakerPpm, isSpotBuyFeeInBase, 0);
+    }
+
     /** With all fees in the quote asset. */
     public Fees(long spotMakerPpm, long spotTakerPpm, long usdmMakerPpm, long usdmTakerPpm) {
         this(spotMakerPpm, spotTakerPpm, usdmMakerPpm, usdmTakerPpm, false);
+    }
+
+    public Fees withSlippage(long ppm) {
+        return new Fees(spotMakerPpm, spotTakerPpm, usdmMakerPpm, usdmTakerPpm, isSpotBuyFeeInBase, ppm);
     }
 
     public boolean isInBase(Market market, OrderSide side) {

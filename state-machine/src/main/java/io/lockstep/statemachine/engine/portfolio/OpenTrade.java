@@ -1,0 +1,168 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.market.Instrument;
+
+/** A leg's trade, from its first fill until the position is flat. Its state stays zero below the behaviour level. */
+public final class OpenTrade {
+    /** A tag is UTF-8 in little-endian words, padded with zeros. */
+    public static final int TAG_WORDS = 8;
+
+    private static final int SIDE = 0;
+    private static final int ENTRY_NS = 1;
+    private static final int EXIT_NS = 2;
+    private static final int PAUSED_UNTIL_NS = 3;
+    private static final int ACTIVATION_TICKS = 4;
+    /** The take-profit that the rules have set. Any other level was set by the strategy or an operator, and is kept. */
+    private static final int TARGET_TICKS = 5;
+
+    private static final int DUE_NS = 6;
+    private static final int TAG = 7;
+    private static final int NEXT_TAG = TAG + TAG_WORDS;
+
+    private final PortfolioLeg leg;
+    private final long[] state;
+
+    OpenTrade(PortfolioLeg leg, StateBlocks blocks) {
+        this.leg = leg;
+        state = blocks.declare("the trade on shard " + leg.shard().shardId(), NEXT_TAG + TAG_WORDS);
+    }
+
+    /** 0 without a trade. */
+    public long entryNs() {
+        return state[ENTRY_NS];
+    }
+
+    /** When the last trade ended; 0 if none has. */
+    public long exitNs() {
+        return state[EXIT_NS];
+    }
+
+    /** Of the open trade, or else of the last one. */
+    public long tagWord(int index) {
+        return state[TAG + index];
+    }
+
+    /** Also clears the later words. */
+    void setNextTag(int index, long word) {
+        for (int i = index; i < TAG_WORDS; i++) {
+            state[NEXT_TAG + i] = i == index ? word : 0;
+        }
+    }
+
+    /** The price from which the trailing stop works; 0 is any. */
+    long activationTicks() {
+        return state[ACTIVATION_TICKS];
+    }
+
+    void setActivationTicks(long ticks) {
+        state[ACTIVATION_TICKS] = ticks;
+    }
+
+    void pauseEntries(long durationNs) {
+        state[PAUSED_UNTIL_NS] = nowNs() + durationNs;
+    }
+
+    boolean isPaused(long cooldownNs) {
+        return nowNs() < state[PAUSED_UNTIL_NS] || (exitNs() != 0 && nowNs() - exitNs() < cooldownNs);
+    }
+
+    /** Reduces what a pending reduction leaves, so that it never buys back. */
+    void requestPartialExit(long ppm) {
+        final Target target = leg.target();
+        final long pending = target.kind() == Target.Kind.WEIGHT
+                ? leg.portfolio().funds().lotsOfWeight(leg, target.value())
+                : target.value();
+        final long held = leg.lots();
+        final long lots = target.isPending() ? Math.clamp(pending, Math.min(0, held), Math.max(0, held)) : held;
+        if (lots != 0 && ppm != 0 && !target.isClosingOut()) {
+            final long rest = OrderSizes.toStep(leg.shard(), lots - Money.multiplyDivide(lots, ppm, Money.PPM));
+            // A remainder below the venue's minimum could have no stop.
+            leg.requestTarget(Target.Kind.LOTS, OrderSizes.isTradable(leg.shard(), -rest) ? rest : 0);
+        }
+    }
+
+    void onPositionChanged() {
+        final int side = leg.portfolio().rules().areAvailable() ? leg.side() : 0;
+        if (side == state[SIDE]) {
+            return;
+        }
+        if (state[SIDE] != 0) {
+            state[EXIT_NS] = nowNs();
+        }
+        state[SIDE] = side;
+        state[ENTRY_NS] = side == 0 ? 0 : nowNs();
+        if (side != 0) {
+            System.arraycopy(state, NEXT_TAG, state, TAG, TAG_WORDS);
+            setNextTag(0, 0);
+        }
+    }
+
+    /** When the next profit target applies; 0 if none will. */
+    long dueNs() {
+        return state[DUE_NS];
+    }
+
+    void clearDue() {
+        state[DUE_NS] = 0;
+    }
+
+    /** To be called after the exits have been updated. Returns whether it has changed the take-profit. */
+    boolean review() {
+        if (state[SIDE] == 0) {
+            onPositionChanged(); // a position from an earlier behaviour level
+        }
+        if (state[NEXT_TAG] != 0 && !leg.holdsLimitOrders() && leg.firstLimitOrder() == null) {
+            setNextTag(0, 0); // its entry was not made
+        }
+        clearDue();
+        final TradeRules rules = leg.portfolio().rules();
+        if (rules.isEmpty() && state[TARGET_TICKS] == 0) {
+            return false;
+        }
+        final long level = leg.exits().level(ExitKind.TAKE_PROFIT);
+        if (!ownsExits() || (level != 0 && level != state[TARGET_TICKS])) {
+            state[TARGET_TICKS] = level == state[TARGET_TICKS] ? level : 0;
+            return false;
+        }
+        final long ageNs = nowNs() - entryNs();
+        if (rules.nextAgeNs(ageNs) != TradeRules.NO_TARGET) {
+            state[DUE_NS] = entryNs() + rules.nextAgeNs(ageNs);
+            leg.portfolio().expect(dueNs());
+        }
+        state[TARGET_TICKS] = targetTicks(rules.returnPpm(ageNs));
+        if (level != state[TARGET_TICKS]) {
+            leg.exits().request(ExitKind.TAKE_PROFIT, state[TARGET_TICKS]);
+        }
+        return level != state[TARGET_TICKS];
+    }
+
+    /** False while the position is being closed out or reversed, because the exits then belong to the next one. */
+    private boolean ownsExits() {
+        final int side = leg.side();
+        return side != 0
+                && !leg.target().isClosingOut()
+                && Long.signum(leg.target().value()) != -side
+                && leg.exits().side() != -side;
+    }
+
+    /** Rounded to the price step like the order's trigger; 0 if there is no target, or no price can reach it. */
+    private long targetTicks(long returnPpm) {
+        if (returnPpm == TradeRules.NO_TARGET) {
+            return 0;
+        }
+        final Instrument instrument = leg.shard().instrument();
+        final long entryTicks = instrument.ticksOf(
+                Math.abs(leg.position().costUnits()), Math.abs(leg.position().units()));
+        final long ticks = Money.multiplyDivide(entryTicks, Money.PPM + state[SIDE] * returnPpm, Money.PPM);
+        final long step = instrument.priceStepTicks();
+        if (ticks == Money.OVERFLOW || ticks < 0) {
+            return 0;
+        }
+        return (state[SIDE] > 0 ? Math.max(1, Math.ceilDiv(ticks, step)) : ticks / step) * step;
+    }
+
+    private long nowNs() {
+        return leg.portfolio().nowNs();
+    }
+}

@@ -1,0 +1,133 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import org.jspecify.annotations.Nullable;
+
+/** The rules for all trades of a portfolio: a limit on open positions, a cooldown, and profit targets by age. */
+public final class TradeRules {
+    public static final String UNAVAILABLE = "trade management needs behaviour level "
+            + Behaviour.TRADE_MANAGEMENT.level() + ": run ./lockstep command upgrade";
+
+    static final long NO_TARGET = Long.MAX_VALUE;
+
+    private static final int MAX_TARGETS = 32;
+
+    /** Stored plus one, so that 0 is no limit. */
+    private static final int MAX_POSITIONS = 0;
+
+    private static final int COOLDOWN_NS = 1;
+    private static final int TARGETS = 2;
+    private static final int AGES_NS = 3;
+    private static final int RETURNS_PPM = AGES_NS + MAX_TARGETS;
+
+    private final PortfolioLeg[] legs;
+    private final Levels levels;
+    private final long[] state;
+
+    TradeRules(PortfolioLeg[] legs, Levels levels, StateBlocks blocks) {
+        this.legs = legs;
+        this.levels = levels;
+        state = blocks.declare("the trade rules", RETURNS_PPM + MAX_TARGETS);
+    }
+
+    public boolean areAvailable() {
+        return levels.has(Behaviour.TRADE_MANAGEMENT);
+    }
+
+    /** @throws IllegalStateException below the behaviour level */
+    public void requireAvailable() {
+        if (!areAvailable()) {
+            throw new IllegalStateException(UNAVAILABLE);
+        }
+    }
+
+    public boolean isEmpty() {
+        return state[MAX_POSITIONS] == 0 && state[COOLDOWN_NS] == 0 && state[TARGETS] == 0;
+    }
+
+    public void clear() {
+        if (!isEmpty()) {
+            for (int i = 0; i < state.length; i++) {
+                state[i] = 0;
+            }
+            markLegs();
+        }
+    }
+
+    void setMaxPositions(long count) {
+        state[MAX_POSITIONS] = count + 1;
+    }
+
+    void setCooldownNs(long durationNs) {
+        state[COOLDOWN_NS] = durationNs;
+    }
+
+    void setProfitTarget(long ageNs, long returnPpm) {
+        int at = 0;
+        while (at < state[TARGETS] && state[AGES_NS + at] != ageNs) {
+            at++;
+        }
+        if (at == MAX_TARGETS) {
+            throw new IllegalStateException("a strategy can have " + MAX_TARGETS + " profit targets: use fewer ages");
+        }
+        state[AGES_NS + at] = ageNs;
+        state[RETURNS_PPM + at] = returnPpm;
+        state[TARGETS] = Math.max(state[TARGETS], at + 1);
+        markLegs();
+    }
+
+    private void markLegs() {
+        for (PortfolioLeg leg : legs) {
+            leg.markChanged();
+        }
+    }
+
+    /** The return at which a trade of this age is closed, or {@link #NO_TARGET}. */
+    long returnPpm(long ageNs) {
+        int latest = -1;
+        for (int i = 0; i < state[TARGETS]; i++) {
+            if (state[AGES_NS + i] <= ageNs && (latest < 0 || state[AGES_NS + i] > state[AGES_NS + latest])) {
+                latest = i;
+            }
+        }
+        return latest < 0 ? NO_TARGET : state[RETURNS_PPM + latest];
+    }
+
+    /** The age at which the next target applies, or {@link #NO_TARGET}. */
+    long nextAgeNs(long ageNs) {
+        long nextNs = NO_TARGET;
+        for (int i = 0; i < state[TARGETS]; i++) {
+            nextNs = state[AGES_NS + i] > ageNs ? Math.min(nextNs, state[AGES_NS + i]) : nextNs;
+        }
+        return nextNs;
+    }
+
+    /** Why a leg must not open a position now; null if it may, or already has one. */
+    @Nullable
+    String entryRefusal(PortfolioLeg leg) {
+        if (leg.trade().isPaused(state[COOLDOWN_NS]) && leg.side() == 0) {
+            return "entry skipped: the instrument is in a cooldown";
+        } else if (state[MAX_POSITIONS] == 0 || isOccupied(leg)) {
+            return null;
+        }
+        int occupied = 0;
+        for (PortfolioLeg each : legs) {
+            occupied += isOccupied(each) ? 1 : 0;
+        }
+        return occupied < state[MAX_POSITIONS] - 1 ? null : "entry skipped: the limit on open positions is reached";
+    }
+
+    private static boolean isOccupied(PortfolioLeg leg) {
+        if (leg.side() != 0 || leg.target().orderId() != SyntheticOrder.NONE) {
+            return true;
+        }
+        for (SyntheticOrder order = leg.firstLimitOrder(); order != null; order = leg.nextLimitOrder(order)) {
+            if (!order.isHeld()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
