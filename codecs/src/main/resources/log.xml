@@ -641,6 +641,15 @@
         <field name="venueTimeNs" id="6" type="TimeNs"/>
     </sbe:message>
 
+    <sbe:message name="SpotFundsReport" id="68" sinceVersion="5" description="The fee and the locked funds that limit a spot shard's purchases. Counts only from the lease holder.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="shardId" id="2" type="ShardId"/>
+        <field name="epoch" id="3" type="Epoch"/>
+        <field name="takerFeePpm" id="4" type="int64" description="-1: unchanged."/>
+        <field name="lockedUnits" id="5" type="Units" description="Of the quote asset, in all orders of the account. -1: unchanged."/>
+        <field name="isSettled" id="6" type="uint8" description="1 if no order of the cell has changed since the venue was asked."/>
+    </sbe:message>
+
     <sbe:message name="MarginReport" id="65" sinceVersion="3" description="How the venue margins a derivative shard. Counts only from the lease holder.">
         <field name="origin" id="1" type="origin"/>
         <field name="shardId" id="2" type="ShardId"/>

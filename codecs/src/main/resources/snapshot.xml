@@ -453,6 +453,17 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="SpotFundsRow" id="86" sinceVersion="4" description="What gateways have reported about a spot shard's funds.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="takerFeePpm" id="2" type="int64" description="-1: not reported."/>
+        <field name="lockedUnits" id="3" type="Units" description="Of the quote asset, by orders from outside the cell."/>
+    </sbe:message>
+
+    <sbe:message name="RecoveryExitsRow" id="87" sinceVersion="4" description="How a halt for recovery affects exits.">
+        <field name="hasEarlyExits" id="1" type="uint8" description="1 if the cell adopted the exit rules of level 8 at level 7."/>
+        <field name="hasEarlierKill" id="2" type="uint8" description="1 if the halt replaced a kill."/>
+    </sbe:message>
+
     <sbe:message name="LostStopRow" id="80" sinceVersion="4" description="The cancelled stop of a position that is still open.">
         <field name="shardId" id="1" type="ShardId"/>
         <field name="strategyId" id="2" type="StrategyId"/>

@@ -101,6 +101,7 @@
     <set name="OrderFlags" encodingType="uint8" description="Conditions on an order.">
         <choice name="postOnly" description="Rejected by the venue if it would take.">0</choice>
         <choice name="reduceOnly" description="Makes the position smaller, never through zero.">1</choice>
+        <choice name="offsetExit" description="Only in the outbox: closes its owner's position, although the net position may grow.">2</choice>
     </set>
     <enum name="InstrumentKind" encodingType="uint8" description="What is exchanged.">
         <validValue name="SPOT">1</validValue>

@@ -152,6 +152,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                         account.id(),
                         watch,
                         key -> sessions.open(account, key, recording.of(account.id()), route, listener)));
+        gateway.reportFunds();
         final Election election = elections.of(account.id());
         return new Account(
                 election,

@@ -41,7 +41,11 @@ import org.slf4j.Logger;
  * <p>It is silent while the member replays old log entries. When the replay ends, it reports what is still in force.
  */
 public final class AlertLog implements OutputSink {
-    private static final long REVIEW_NS = 1_000_000_000L;
+    private static final long REVIEW_NS = 500_000_000L;
+
+    /** A period in which a stop cannot work, and its cause in the latest warning. */
+    private record Outage(long sinceNs, StopState reported) {}
+
     private static final String RUNBOOK = "See ops/runbooks/no-orders.md";
 
     private final OutputSink next;
@@ -57,7 +61,7 @@ public final class AlertLog implements OutputSink {
     /** The last reported amount of each wallet or position: the gateway repeats its comparison while a difference lasts. */
     private final Map<List<Integer>, Long> differences = new HashMap<>();
 
-    private Map<List<Integer>, StopState> unprotected = Map.of();
+    private Map<List<Integer>, Outage> unprotected = Map.of();
     private long nextReviewNs;
     /** Null during the replay. */
     private @Nullable EngineState state;
@@ -74,13 +78,16 @@ public final class AlertLog implements OutputSink {
             return;
         }
         nextReviewNs = current.clock().nowNs() + REVIEW_NS;
-        final Map<List<Integer>, StopState> before = unprotected;
+        final Map<List<Integer>, Outage> before = unprotected;
         unprotected = new HashMap<>();
         for (OwnedPosition position : new Protection(current).positions()) {
             if (position.state().isUnprotected()) {
                 final List<Integer> key = List.of(position.shardId(), position.strategyId());
-                unprotected.put(key, position.state());
-                if (before.get(key) != position.state()) {
+                final Outage known =
+                        before.getOrDefault(key, new Outage(current.clock().nowNs(), StopState.NONE));
+                final boolean isDue = current.clock().nowNs() - known.sinceNs >= StopState.ALERT_DELAY_NS;
+                unprotected.put(key, isDue ? new Outage(known.sinceNs, position.state()) : known);
+                if (isDue && known.reported != position.state()) {
                     log.warn(
                             "position UNPROTECTED: {}. See ops/runbooks/alerts.md#lockstepunprotectedposition",
                             OwnedPositions.text(new Names(current), position));

@@ -55,10 +55,14 @@ public final class LogLossGuard {
         if (!isArmed()) {
             return;
         }
-        isReportUnderstood = state.levels().isKnownToAll(Behaviour.SAFE_RECOVERY.level());
-        if (!isLeader || isReportUnderstood || leadingSinceNs == 0) {
+        if (!isLeader || leadingSinceNs == 0) {
             leadingSinceNs = isLeader ? timeNs : 0;
-        } else if (!hasTimedOut && timeNs - leadingSinceNs > OLDER_BUILD_TIMEOUT_NS) {
+        }
+        final boolean hasWaited = isLeader && timeNs - leadingSinceNs > OLDER_BUILD_TIMEOUT_NS;
+        // The halt keeps the stops only if all members have announced a build that does so.
+        final Behaviour needed = hasWaited ? Behaviour.SAFE_RECOVERY : Behaviour.PROTECTED_POSITIONS;
+        isReportUnderstood = state.levels().isKnownToAll(needed.level());
+        if (!isReportUnderstood && !hasTimedOut && hasWaited) {
             hasTimedOut = true;
             LOG.error(
                     "cannot halt the cell for the loss of its log's end: a member is down or runs an older build. Run ./lockstep command kill, and see ops/docs/operations/backup.md");

@@ -141,7 +141,8 @@ final class AlertLogTest {
         engine.stop(90);
         alerts.reviewStops();
         engine.loseGateway();
-        for (int i = 0; i < 2; i++) {
+        for (int i = 0; i < 5; i++) {
+            assertThat(lines()).as("after %d s", i).hasSize(i < 4 ? 0 : 1);
             engine.advance(TestEngine.SECOND_NS);
             engine.quote(99, 101);
             alerts.reviewStops();

@@ -82,4 +82,15 @@ final class LogLossGuardTest {
         guard.onTimer(host.state(), 3 + LogLossGuard.OLDER_BUILD_TIMEOUT_NS, true);
         assertThat(guard.isReportDue()).isTrue();
     }
+
+    @Test
+    void shouldWaitForBuildsThatKeepTheStops() throws IOException {
+        startFromBackup(7);
+        guard.onTimer(host.state(), 1, true);
+        assertThat(guard.isReportDue()).isFalse();
+
+        guard.onTimer(host.state(), 2 + LogLossGuard.OLDER_BUILD_TIMEOUT_NS, true);
+        assertThat(guard.isReportDue()).isTrue();
+        assertThat(guard.admitsGateways()).isFalse();
+    }
 }

@@ -17,6 +17,7 @@ import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
+import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.util.ArrayDeque;
@@ -127,6 +128,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
             books.poll(nowNs);
             holdingsCheck.poll(nowNs);
             openOrders.poll(nowNs);
+            bookings.funds().poll(nowNs, session.isHeldUp());
         }
         repeated += state == State.NO_LEASE ? 0 : cancels.poll(nowNs);
         return reports.poll() + repeated;
@@ -135,6 +137,13 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     /** Whether everything that was open is reconciled and orders are sent. */
     public boolean isTrading() {
         return state == State.TRADING;
+    }
+
+    /** Also reports fees and locked funds. A backtest does not, because its instruments carry their fees. */
+    public void reportFunds() {
+        if (session instanceof ProtocolSession venue) {
+            bookings.funds().start(venue.review());
+        }
     }
 
     public int inDoubt() {

@@ -21,6 +21,7 @@ final class Bookings {
     private final GatewayStatistics statistics;
     private final Collection<VenueShard> shards;
     private final DistinctFills fills = new DistinctFills();
+    private final SpotFundsReporter funds;
     private long count;
     private boolean hasTrades;
 
@@ -30,10 +31,16 @@ final class Bookings {
         this.gate = gate;
         this.statistics = statistics;
         this.shards = shards;
+        funds = new SpotFundsReporter(reports, shards);
+    }
+
+    SpotFundsReporter funds() {
+        return funds;
     }
 
     void onLease(long nowNs) {
         fills.onLease(nowNs);
+        funds.onLease();
     }
 
     void trade(AttemptId id, VenueTrade trade) {
@@ -69,12 +76,14 @@ final class Bookings {
     }
 
     void seen(Holdings holdings) {
+        funds.onHoldings(holdings);
         holdings.balances().forEach(gate::onBalance);
         shards.forEach(shard -> gate.onPosition(shard, holdings.lots(shard)));
     }
 
     void seen(VenueBalance balance) {
         gate.onBalance(balance);
+        funds.onBalance(balance);
     }
 
     void seen(VenuePosition position) {

@@ -12,6 +12,7 @@ import io.lockstep.codecs.log.MarginMode;
 import io.lockstep.codecs.log.MarginReportEncoder;
 import io.lockstep.codecs.log.PositionReportEncoder;
 import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.log.SpotFundsReportEncoder;
 import io.lockstep.codecs.log.TransferReportEncoder;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
@@ -50,6 +51,7 @@ final class ReportWriter {
     private final HoldingsSampledEncoder sampled = new HoldingsSampledEncoder();
     private boolean hasLease;
     private long epoch;
+    private long executions;
 
     ReportWriter(int accountId, LogWriter writer) {
         this.accountId = accountId;
@@ -150,6 +152,20 @@ final class ReportWriter {
         });
     }
 
+    void spotFunds(int shardId, long takerFeePpm, long lockedUnits, boolean isSettled) {
+        add(under -> writer.commit(writer.begin(new SpotFundsReportEncoder())
+                .shardId(shardId)
+                .epoch(under)
+                .takerFeePpm(takerFeePpm)
+                .lockedUnits(lockedUnits)
+                .isSettled((short) (isSettled ? 1 : 0))));
+    }
+
+    /** The number of execution reports written so far. */
+    long executions() {
+        return executions;
+    }
+
     /** Nothing is sent any more. */
     void gateClosed() {
         add(under -> writer.commit(writer.begin(gateClosed).accountId(accountId).epoch(under)));
@@ -199,6 +215,7 @@ final class ReportWriter {
 
     private void write(
             long under, AttemptId id, ExecutionKind kind, long venueOrderId, int venueCode, VenueTrade trade) {
+        executions++;
         writer.commit(writer.begin(encoder)
                 .shardId(id.shardId())
                 .attempt(id.attempt())

@@ -13,6 +13,7 @@ import io.lockstep.codecs.outbox.TimeInForce;
  * @param committedTimeNs the log's time of it: signed, so that the venue refuses it when it comes late
  * @param deadlineNs after this it must not be sent
  * @param causeTimeNs receive time of the market data that led to it; 0 is none
+ * @param offsetExit whether it closes its owner's position, although the account's net position may grow
  */
 public record PlaceRequest(
         AttemptId id,
@@ -26,7 +27,38 @@ public record PlaceRequest(
         long quantityLots,
         long committedTimeNs,
         long deadlineNs,
-        long causeTimeNs) {
+        long causeTimeNs,
+        boolean offsetExit) {
+    /** A request that is not an offset exit. */
+    public PlaceRequest(
+            AttemptId id,
+            long epoch,
+            Side side,
+            OrderType type,
+            TimeInForce timeInForce,
+            boolean postOnly,
+            boolean reduceOnly,
+            long priceTicks,
+            long quantityLots,
+            long committedTimeNs,
+            long deadlineNs,
+            long causeTimeNs) {
+        this(
+                id,
+                epoch,
+                side,
+                type,
+                timeInForce,
+                postOnly,
+                reduceOnly,
+                priceTicks,
+                quantityLots,
+                committedTimeNs,
+                deadlineNs,
+                causeTimeNs,
+                false);
+    }
+
     /** As the engine says it. */
     public static PlaceRequest of(PlaceOrderDecoder m) {
         return new PlaceRequest(
@@ -41,6 +73,7 @@ public record PlaceRequest(
                 m.quantityLots(),
                 m.committedTimeNs(),
                 m.deadlineNs(),
-                m.causeTimeNs());
+                m.causeTimeNs(),
+                m.flags().offsetExit());
     }
 }

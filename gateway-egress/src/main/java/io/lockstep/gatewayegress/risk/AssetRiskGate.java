@@ -138,6 +138,7 @@ public final class AssetRiskGate {
             return request.side() == Side.SELL;
         }
         return request.reduceOnly()
+                || request.offsetExit()
                 || (reduces(request, shard)
                         && request.quantityLots() <= Math.abs(positionLots.getOrDefault(shard.shardId(), 0L)));
     }
@@ -188,7 +189,7 @@ public final class AssetRiskGate {
 
     /** Some venues tell positions only when they are asked: the engine says of most orders that they can only reduce one. */
     private boolean reduces(PlaceRequest request, VenueShard shard) {
-        if (request.reduceOnly()) {
+        if (request.reduceOnly() || request.offsetExit()) {
             return true;
         }
         final long lots = positionLots.getOrDefault(shard.shardId(), 0L);

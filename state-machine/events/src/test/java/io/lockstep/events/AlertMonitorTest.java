@@ -425,9 +425,13 @@ final class AlertMonitorTest {
         log.stop(5_900_000, 1_000);
         assertThat(notifications(Topic.UNPROTECTED_POSITION)).isEmpty();
         feed(FeedState.STALE);
-        pass(1);
+        pass(2);
+        assertThat(notifications(Topic.UNPROTECTED_POSITION))
+                .as("during a failover")
+                .isEmpty();
+        pass(2);
 
         assertThat(lines(notifications(Topic.UNPROTECTED_POSITION)))
-                .containsExactly("3 FIRING CRITICAL A position on SYMBOL0.spot#0 is unprotected");
+                .containsExactly("6 FIRING CRITICAL A position on SYMBOL0.spot#0 is unprotected");
     }
 }

@@ -9,13 +9,13 @@ import io.lockstep.statemachine.engine.order.OrderLegs;
 import io.lockstep.statemachine.engine.order.ScopeCancels;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.Flattening;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
-import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.strategy.Parameter;
@@ -42,6 +42,7 @@ final class CommandHandler implements CommandInputs {
     private final Outputs out;
     private final EngineClock clock;
     private final ScopeCancels cancels;
+    private final Flattening flattening;
 
     CommandHandler(
             EngineClock clock,
@@ -54,6 +55,7 @@ final class CommandHandler implements CommandInputs {
             Proposals proposals,
             StrategyRuntime strategies,
             OrderDesk desk,
+            Flattening flattening,
             ChangeDesk changes,
             RecoveryState recovery,
             Levels levels,
@@ -67,6 +69,7 @@ final class CommandHandler implements CommandInputs {
         this.proposals = proposals;
         this.strategies = strategies;
         this.desk = desk;
+        this.flattening = flattening;
         this.changes = changes;
         this.recovery = recovery;
         this.levels = levels;
@@ -78,6 +81,10 @@ final class CommandHandler implements CommandInputs {
     @Override
     public RejectReason onStrategyCommand(int strategyId, StrategyAction action) {
         final RejectReason reason = strategies.command(strategyId, action);
+        final StrategySlot slot = strategies.find(strategyId);
+        if (reason == RejectReason.WRONG_STATE && slot != null && slot.exitsWithoutCode(action)) {
+            return flattening.exit(slot, action == StrategyAction.FORCE_EXIT);
+        }
         if (reason == RejectReason.NONE && !strategies.mayPropose(strategyId)) {
             desk.cancelAllOf(strategyId);
         }
@@ -223,8 +230,7 @@ final class CommandHandler implements CommandInputs {
         if (!levels.isKnownToAll(Behaviour.RECORDED_HALT_CAUSES.level())) {
             return RejectReason.MALFORMED;
         }
-        final StateCause cause = scopes.total().cause();
-        if (cause == StateCause.LOG_LOSS || cause == StateCause.SEND_JOURNAL_LOSS) {
+        if (scopes.total().isRecovering()) {
             out.recoveryInfo(sessionId, recovery);
         }
         out.riskStatus(sessionId, scopes, shards, changes.pending(), assets);

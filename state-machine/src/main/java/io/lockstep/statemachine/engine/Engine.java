@@ -98,7 +98,7 @@ public final class Engine implements Inputs {
         outbox = new Outbox(clock, out, levels);
         final Portfolio portfolio = new Portfolio(shards, strategies, valuation, valuation.sums());
         final Margins margins = new Margins(valuation, valuation.sums());
-        risk = new RiskEngine(clock, scopes, portfolio, margins, levels, orders);
+        risk = new RiskEngine(clock, scopes, portfolio, margins, levels, recoveryState);
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
         rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk);
@@ -111,14 +111,14 @@ public final class Engine implements Inputs {
         final Executions executions =
                 new Executions(limits, assets, orders, desk, bookkeeper, supervision, out, strategies, levels);
         leases = new Leases(clock, timers, accounts, shards, orders, outbox, scopes.budget(), levels, out, executions);
-        final Flattening flattening = new Flattening(limits, shards, orders, proposalDesk, portfolio, risk);
+        final Flattening flattening = new Flattening(limits, shards, orders, strategies, proposalDesk, portfolio, risk);
         lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, flattening, levels);
         changes = new ChangeDesk(limits, levels, sessions, scopes, supervision, lossReview, corrections, out);
 
         market = new MarketHandler(limits, clock, books, outbox, desk, strategies, levels, out);
-        recovery = new Recovery(recoveryState, clock, accounts, scopes, orders, supervision, out);
-        gateways =
-                new GatewayHandler(levels, accounts, shards, leases, executions, reconciliation, supervision, recovery);
+        recovery = new Recovery(recoveryState, clock, accounts, scopes, orders, supervision, levels, out);
+        gateways = new GatewayHandler(
+                levels, accounts, shards, leases, executions, reconciliation, supervision, recovery, risk.spotFunds());
         final LimitValidator validator = new LimitValidator(levels, shards, scopes, portfolio, valuation, margins);
         configuration = new ConfigurationHandler(
                 limits,
@@ -144,6 +144,7 @@ public final class Engine implements Inputs {
                 proposals,
                 strategies,
                 desk,
+                flattening,
                 changes,
                 recoveryState,
                 levels,

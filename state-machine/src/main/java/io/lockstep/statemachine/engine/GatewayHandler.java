@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.MarginMode;
+import io.lockstep.statemachine.engine.risk.SpotFunds;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.Supervision;
 
@@ -25,6 +26,7 @@ final class GatewayHandler implements GatewayInputs {
     private final Reconciliation reconciliation;
     private final Supervision supervision;
     private final Recovery recovery;
+    private final SpotFunds funds;
 
     GatewayHandler(
             Levels levels,
@@ -34,7 +36,9 @@ final class GatewayHandler implements GatewayInputs {
             Executions executions,
             Reconciliation reconciliation,
             Supervision supervision,
-            Recovery recovery) {
+            Recovery recovery,
+            SpotFunds funds) {
+        this.funds = funds;
         this.levels = levels;
         this.accounts = accounts;
         this.shards = shards;
@@ -177,6 +181,30 @@ final class GatewayHandler implements GatewayInputs {
                 Behaviour.ENFORCED_LIMITS)) { // the gateway repeats its report, so it arrives after an upgrade too
             shard.setMargin(mode, leverage);
             shard.setReportedBrackets(brackets);
+        }
+        return RejectReason.NONE;
+    }
+
+    @Override
+    public RejectReason onSpotFunds(
+            long sessionId, int shardId, long epoch, long takerFeePpm, long lockedUnits, boolean isSettled) {
+        final Shard shard = shards.find(shardId);
+        if (shard == null) {
+            return RejectReason.UNKNOWN_SHARD;
+        }
+        if (!leases.isHolder(shard.account(), sessionId, epoch)) {
+            return RejectReason.NOT_LEASE_HOLDER;
+        }
+        if (!shard.instrument().kind().isSpot()
+                || takerFeePpm >= Money.PPM
+                || Math.min(takerFeePpm, lockedUnits) < Shard.NOT_REPORTED) {
+            return RejectReason.INVALID_VALUE;
+        }
+        if (takerFeePpm != Shard.NOT_REPORTED && levels.has(Behaviour.SHARED_WALLETS)) {
+            shard.setReportedFeePpm(takerFeePpm);
+        }
+        if (lockedUnits != Shard.NOT_REPORTED && levels.has(Behaviour.SHARED_WALLETS)) {
+            funds.onLocked(shard, lockedUnits, isSettled);
         }
         return RejectReason.NONE;
     }

@@ -49,4 +49,8 @@ public interface GatewayInputs {
     /** How the venue margins a derivative shard. */
     RejectReason onMargin(
             long sessionId, int shardId, long epoch, MarginMode mode, int leverage, MarginBrackets brackets);
+
+    /** A spot shard's fee, and the locked part of its quote asset. Either may be {@link Shard#NOT_REPORTED}. */
+    RejectReason onSpotFunds(
+            long sessionId, int shardId, long epoch, long takerFeePpm, long lockedUnits, boolean isSettled);
 }

@@ -20,13 +20,31 @@ public final class Levels {
     private final int[] known = new int[MEMBERS];
     private int current = FIRST;
     private boolean isRestoring;
+    private boolean hasEarlyExits;
 
     public int current() {
         return current;
     }
 
     public boolean has(Behaviour behaviour) {
-        return current >= behaviour.level();
+        return current >= behaviour.level() || (hasEarlyExits && behaviour == Behaviour.PROTECTED_POSITIONS);
+    }
+
+    /**
+     * A cell that starts on a new build after a crash halts before an operator can raise its level, and that halt would cancel its stops.
+     * So it adopts {@link Behaviour#PROTECTED_POSITIONS} one level early, if every member supports it.
+     */
+    void adoptExitsEarly() {
+        final int level = Behaviour.PROTECTED_POSITIONS.level();
+        hasEarlyExits |= current == level - 1 && isKnownToAll(level);
+    }
+
+    public boolean hasEarlyExits() {
+        return hasEarlyExits;
+    }
+
+    public void restoreEarlyExits(boolean areAdopted) {
+        hasEarlyExits = areAdopted;
     }
 
     /** A new log begins here; a level that this build does not know would be refused by the member before. */

@@ -30,6 +30,7 @@ final class Recovery {
     private final RiskScopes scopes;
     private final SyntheticOrders orders;
     private final Supervision supervision;
+    private final Levels levels;
     private final Outputs out;
 
     Recovery(
@@ -39,7 +40,9 @@ final class Recovery {
             RiskScopes scopes,
             SyntheticOrders orders,
             Supervision supervision,
+            Levels levels,
             Outputs out) {
+        this.levels = levels;
         this.state = state;
         this.clock = clock;
         this.accounts = accounts;
@@ -74,7 +77,7 @@ final class Recovery {
         return orderId > 0 && orderId <= MAX_REPORTED_ORDER_ID ? orderId : 0;
     }
 
-    /** Orders from before a recovery are exempt: its halt has cancelled them, so they make no further attempt. */
+    /** Orders from before a recovery are exempt: they make no further attempt under their old id. */
     private boolean isLastAttemptLost(SendHistory history) {
         final SyntheticOrder order = orders.find(history.lastSentOrderId());
         return order != null
@@ -83,6 +86,7 @@ final class Recovery {
     }
 
     private void begin(StateCause cause, long highestUsedId) {
+        levels.adoptExitsEarly();
         orders.skipTo(Math.max(clock.nowNs() / NS_PER_ORDER_ID, highestUsedId + 1));
         for (int id = 0; id < accounts.end(); id++) {
             if (accounts.find(id) != null) {

@@ -61,4 +61,10 @@ public final class RecoveryState {
         found.isCompared = isCompared;
         findings.put(accountId, found);
     }
+
+    /** Whether the account's holdings have not been compared with the venue since the last recovery began. */
+    public boolean awaitsComparison(int accountId) {
+        final Findings found = findings(accountId);
+        return found != null && !found.isCompared;
+    }
 }

@@ -23,6 +23,9 @@ public final class Shard {
     /** The id that stands for no shard. */
     public static final int NONE = 65_535;
 
+    /** In place of a fee or an amount that a gateway has not reported. */
+    public static final long NOT_REPORTED = -1;
+
     private static final int MAX_LEVERAGE = 1_000;
 
     private final int shardId;
@@ -40,6 +43,7 @@ public final class Shard {
     private final SeenIds tradeIds = new SeenIds();
     private final ShardOwners owners = new ShardOwners();
     private final LostStops lostStops = new LostStops();
+    private long reportedFeePpm = NOT_REPORTED;
     private int inDoubt;
     private int reduceOnlyOrders;
 
@@ -148,6 +152,20 @@ public final class Shard {
 
     public void setReportedBrackets(MarginBrackets brackets) {
         reportedBrackets.copyFrom(brackets);
+        dependents.invalidate();
+    }
+
+    /** The account's own taker fee once a gateway has reported it; until then the instrument's. */
+    public long takerFeePpm() {
+        return reportedFeePpm == NOT_REPORTED ? instrument().takerFeePpm() : reportedFeePpm;
+    }
+
+    public long reportedFeePpm() {
+        return reportedFeePpm;
+    }
+
+    public void setReportedFeePpm(long feePpm) {
+        reportedFeePpm = feePpm;
         dependents.invalidate();
     }
 

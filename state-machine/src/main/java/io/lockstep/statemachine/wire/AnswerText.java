@@ -184,7 +184,8 @@ final class AnswerText {
                         + " " + m.side() + " " + terms(m.shardId(), m.quantityLots(), m.priceTicks()) + " "
                         + m.orderType()
                         + " " + m.timeInForce() + (m.flags().postOnly() ? " POST_ONLY" : "")
-                        + (m.flags().reduceOnly() ? " REDUCE_ONLY" : "") + " epoch " + m.epoch());
+                        + (m.flags().reduceOnly() ? " REDUCE_ONLY" : "")
+                        + (m.flags().offsetExit() ? " OFFSET_EXIT" : "") + " epoch " + m.epoch());
     }
 
     private String terms(int shardId, long quantityLots, long priceTicks) {

@@ -10,6 +10,7 @@ import io.lockstep.codecs.log.LeaseRequestDecoder;
 import io.lockstep.codecs.log.MarginReportDecoder;
 import io.lockstep.codecs.log.OutboxResumeDecoder;
 import io.lockstep.codecs.log.PositionReportDecoder;
+import io.lockstep.codecs.log.SpotFundsReportDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.statemachine.engine.GatewayInputs;
 import io.lockstep.statemachine.engine.RejectReason;
@@ -31,6 +32,7 @@ final class GatewayDispatcher {
     private final BalanceReportDecoder balance = new BalanceReportDecoder();
     private final GateClosedDecoder gateClosed = new GateClosedDecoder();
     private final PositionReportDecoder position = new PositionReportDecoder();
+    private final SpotFundsReportDecoder spotFunds = new SpotFundsReportDecoder();
     private final MarginReportView marginReport = new MarginReportView();
     private final ExecutionReportView executionReport = new ExecutionReportView();
 
@@ -86,6 +88,10 @@ final class GatewayDispatcher {
                 blockLength < PositionReportDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
                         : onPosition(sessionId, position.wrap(buffer, body, blockLength, version));
+            case SpotFundsReportDecoder.TEMPLATE_ID ->
+                blockLength < SpotFundsReportDecoder.BLOCK_LENGTH
+                        ? RejectReason.MALFORMED
+                        : onSpotFunds(sessionId, spotFunds.wrap(buffer, body, blockLength, version));
             case GateClosedDecoder.TEMPLATE_ID ->
                 blockLength < GateClosedDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
@@ -152,5 +158,15 @@ final class GatewayDispatcher {
     private RejectReason onPosition(long sessionId, PositionReportDecoder message) {
         return inputs.onPosition(
                 sessionId, message.shardId(), message.epoch(), message.positionLots(), message.isSettled() != 0);
+    }
+
+    private RejectReason onSpotFunds(long sessionId, SpotFundsReportDecoder message) {
+        return inputs.onSpotFunds(
+                sessionId,
+                message.shardId(),
+                message.epoch(),
+                message.takerFeePpm(),
+                message.lockedUnits(),
+                message.isSettled() != 0);
     }
 }

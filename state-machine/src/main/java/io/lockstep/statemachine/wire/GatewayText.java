@@ -3,6 +3,7 @@ package io.lockstep.statemachine.wire;
 import static io.lockstep.statemachine.wire.LogLine.other;
 import static io.lockstep.statemachine.wire.LogLine.units;
 
+import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FundingReportDecoder;
@@ -14,7 +15,9 @@ import io.lockstep.codecs.log.MarginReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OutboxResumeDecoder;
 import io.lockstep.codecs.log.PositionReportDecoder;
+import io.lockstep.codecs.log.SpotFundsReportDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
+import io.lockstep.statemachine.engine.market.Instrument;
 import org.agrona.DirectBuffer;
 
 /** What order gateways say, for people. */
@@ -62,6 +65,8 @@ final class GatewayText implements InputText.Family {
             }
             case ExecutionReportDecoder.TEMPLATE_ID ->
                 report(new ExecutionReportDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case SpotFundsReportDecoder.TEMPLATE_ID ->
+                spotFunds(new SpotFundsReportDecoder().wrapAndApplyHeader(buffer, offset, header));
             case MarginReportDecoder.TEMPLATE_ID ->
                 margin(new MarginReportDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> lease(buffer, offset, header);
@@ -116,5 +121,17 @@ final class GatewayText implements InputText.Family {
                 LogLine.NO_ORDER,
                 names.shard(m.shardId()) + " has " + m.marginMode() + " margin, leverage " + m.leverage() + " and "
                         + m.brackets().count() + " brackets at the venue");
+    }
+
+    private LogLine spotFunds(SpotFundsReportDecoder m) {
+        return new LogLine(
+                "SpotFundsReport",
+                m.shardId(),
+                LogLine.NO_ORDER,
+                names.shard(m.shardId()) + " at the venue:"
+                        + (m.takerFeePpm() < 0 ? "" : " taker fee " + m.takerFeePpm() + " ppm")
+                        + (m.lockedUnits() < 0
+                                ? ""
+                                : " " + Decimals.text(m.lockedUnits(), Instrument.UNIT_EXPONENT) + " locked"));
     }
 }

@@ -58,6 +58,7 @@ import io.lockstep.codecs.log.RiskStatusQueryDecoder;
 import io.lockstep.codecs.log.ShardDefinedDecoder;
 import io.lockstep.codecs.log.ShardMarginSetDecoder;
 import io.lockstep.codecs.log.ShardStatusQueryDecoder;
+import io.lockstep.codecs.log.SpotFundsReportDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
 import io.lockstep.codecs.log.StrategyDefinedDecoder;
 import io.lockstep.codecs.log.StrategyParameterSetDecoder;
@@ -157,6 +158,7 @@ final class InputTable {
         add(PositionReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(GateClosedDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(HoldingsSampledDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(SpotFundsReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(MarginReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
     }
 
@@ -168,7 +170,7 @@ final class InputTable {
         reserve(CONFIGURATION, OPERATOR, 84, 85, 86, 87, 88, 89);
         reserve(COMMANDS, OPERATOR, 59);
         reserve(MARKET, FEED, 37, 38, 39, 70, 71, 73, 74, 75, 76, 77, 78, 79);
-        reserve(GATEWAYS, GATEWAY, 60, 61, 63, 64, 66, 67, 68, 69);
+        reserve(GATEWAYS, GATEWAY, 60, 61, 63, 64, 66, 67, 69);
     }
 
     private static void reserve(InputFamily family, Role sender, int... templateIds) {
@@ -200,6 +202,7 @@ final class InputTable {
                     PortfolioQueryDecoder.TEMPLATE_ID,
                     PortfolioDefinedDecoder.TEMPLATE_ID,
                     HistorySuppliedDecoder.TEMPLATE_ID -> Behaviour.PORTFOLIOS.level();
+            case SpotFundsReportDecoder.TEMPLATE_ID -> Behaviour.SHARED_WALLETS.level();
             case CancelEntriesDecoder.TEMPLATE_ID, PositionsQueryDecoder.TEMPLATE_ID ->
                 Behaviour.VISIBLE_PROTECTION.level();
             default -> templateId >= FIRST_ID_OF_LEVEL_6 ? 6 : templateId >= FIRST_ID_OF_LEVEL_2 ? 2 : Levels.FIRST;

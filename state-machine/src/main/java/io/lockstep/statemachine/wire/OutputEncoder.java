@@ -296,7 +296,12 @@ public final class OutputEncoder extends ExternalEncoder implements Outputs {
                 .committedTimeNs(entry.committedNs())
                 .deadlineNs(entry.deadlineNs())
                 .causeTimeNs(entry.causeTimeNs());
-        placeOrder.flags().clear().postOnly(order.terms().isPostOnly()).reduceOnly(entry.isReduceOnly());
+        placeOrder
+                .flags()
+                .clear()
+                .postOnly(order.terms().isPostOnly())
+                .reduceOnly(entry.isReduceOnly())
+                .offsetExit(entry.isOffsetExit());
         say(account.holderSessionId(), placeOrder.encodedLength());
     }
 

@@ -2,6 +2,8 @@ package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.snapshot.OrderIdsRowDecoder;
 import io.lockstep.codecs.snapshot.OrderIdsRowEncoder;
+import io.lockstep.codecs.snapshot.RecoveryExitsRowDecoder;
+import io.lockstep.codecs.snapshot.RecoveryExitsRowEncoder;
 import io.lockstep.codecs.snapshot.RecoveryRowDecoder;
 import io.lockstep.codecs.snapshot.RecoveryRowEncoder;
 import io.lockstep.codecs.snapshot.SendJournalRowDecoder;
@@ -20,6 +22,12 @@ final class RecoveryTables {
             rows.done(rows.begin(new OrderIdsRowEncoder())
                     .highestOpenedOrderId(orders.highestOpenedId())
                     .firstSafeOrderId(orders.firstSafeId()));
+        }
+        final boolean hasEarlierKill = state.scopes().total().hasEarlierKill();
+        if (hasEarlierKill || state.levels().hasEarlyExits()) {
+            rows.done(rows.begin(new RecoveryExitsRowEncoder())
+                    .hasEarlyExits((short) (state.levels().hasEarlyExits() ? 1 : 0))
+                    .hasEarlierKill((short) (hasEarlierKill ? 1 : 0)));
         }
         final RecoveryState recovery = state.recovery();
         for (int id = 0; id < recovery.gatewaysEnd(); id++) {
@@ -51,6 +59,12 @@ final class RecoveryTables {
 
     static int read(RecoveryRowDecoder row, EngineState state) {
         state.recovery().setFindings(row.accountId(), row.fills(), row.unknownOpenOrders(), row.isCompared() != 0);
+        return row.encodedLength();
+    }
+
+    static int read(RecoveryExitsRowDecoder row, EngineState state) {
+        state.levels().restoreEarlyExits(row.hasEarlyExits() != 0);
+        state.scopes().total().setEarlierKill(row.hasEarlierKill() != 0);
         return row.encodedLength();
     }
 }

@@ -31,6 +31,7 @@ import io.lockstep.codecs.snapshot.PortfolioRowDecoder;
 import io.lockstep.codecs.snapshot.PortfolioStateRowDecoder;
 import io.lockstep.codecs.snapshot.RateRowDecoder;
 import io.lockstep.codecs.snapshot.RecentOrderRowDecoder;
+import io.lockstep.codecs.snapshot.RecoveryExitsRowDecoder;
 import io.lockstep.codecs.snapshot.RecoveryRowDecoder;
 import io.lockstep.codecs.snapshot.RefusalsRowDecoder;
 import io.lockstep.codecs.snapshot.ScopeRowDecoder;
@@ -41,6 +42,7 @@ import io.lockstep.codecs.snapshot.ShardRowDecoder;
 import io.lockstep.codecs.snapshot.SnapshotBeginDecoder;
 import io.lockstep.codecs.snapshot.SnapshotEndDecoder;
 import io.lockstep.codecs.snapshot.SourceRowDecoder;
+import io.lockstep.codecs.snapshot.SpotFundsRowDecoder;
 import io.lockstep.codecs.snapshot.StateCauseRowDecoder;
 import io.lockstep.codecs.snapshot.StrategyRowDecoder;
 import io.lockstep.codecs.snapshot.TimerRowDecoder;
@@ -223,6 +225,10 @@ public final class SnapshotReader {
             case BudgetRowDecoder.TEMPLATE_ID ->
                 BudgetTable.read(
                         wrap(new BudgetRowDecoder(), buffer, at), state.scopes().budget());
+            case SpotFundsRowDecoder.TEMPLATE_ID ->
+                SpotFundsTable.read(wrap(new SpotFundsRowDecoder(), buffer, at), state.shards());
+            case RecoveryExitsRowDecoder.TEMPLATE_ID ->
+                RecoveryTables.read(wrap(new RecoveryExitsRowDecoder(), buffer, at), state);
             case LostStopRowDecoder.TEMPLATE_ID ->
                 LostStopTable.read(wrap(new LostStopRowDecoder(), buffer, at), state.shards());
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));

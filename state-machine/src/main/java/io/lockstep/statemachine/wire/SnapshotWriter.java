@@ -68,6 +68,7 @@ public final class SnapshotWriter {
         RecoveryTables.write(writer.rows, state);
         DeploymentTables.write(writer.rows, state.deployments());
         BudgetTable.write(writer.rows, state.scopes().budget());
+        SpotFundsTable.write(writer.rows, state.shards());
         LostStopTable.write(writer.rows, state.shards());
         writer.rows.end();
     }

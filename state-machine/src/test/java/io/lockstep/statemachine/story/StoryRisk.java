@@ -8,6 +8,7 @@ import io.lockstep.codecs.log.MarginReportEncoder;
 import io.lockstep.codecs.log.OpenAttemptsQueryEncoder;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.Scope;
+import io.lockstep.codecs.log.SpotFundsReportEncoder;
 import io.lockstep.codecs.log.TradingState;
 import java.util.Locale;
 
@@ -54,6 +55,7 @@ final class StoryRisk {
                                 .fromId(Integer.parseInt(w[2]))
                                 .toId(Integer.parseInt(w[3]))
                                 .amountUnits(Decimals.parse(w[4], -8)));
+            case "venue-funds" -> venueFunds(w);
             case "venue-margin" -> venueMargin(w);
             case "open-attempts" ->
                 log.send(
@@ -133,5 +135,18 @@ final class StoryRisk {
                         world.as(StoryWorld.OPERATOR),
                         log.begin(log.reportingAssetSet).asset(w[1]));
         }
+    }
+
+    /** {@code venue-funds 0 1000 250 [unsettled]}: the fee in ppm, and the locked amount. */
+    private void venueFunds(String[] w) {
+        final int shardId = Integer.parseInt(w[1]);
+        log.send(
+                world.as(StoryWorld.GATEWAY),
+                log.begin(new SpotFundsReportEncoder())
+                        .shardId(shardId)
+                        .epoch(world.epoch(shardId))
+                        .takerFeePpm(Long.parseLong(w[2]))
+                        .lockedUnits(Decimals.parse(w[3], -8))
+                        .isSettled((short) (w.length > 4 ? 0 : 1)));
     }
 }

@@ -16,6 +16,7 @@ import io.lockstep.codecs.log.MarginReportDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.OutboxResumeDecoder;
 import io.lockstep.codecs.log.PositionReportDecoder;
+import io.lockstep.codecs.log.SpotFundsReportDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.simulation.model.Input;
 import io.lockstep.statemachine.engine.market.FeedState;
@@ -140,6 +141,7 @@ final class ReportDecoder {
                 final OutboxResumeDecoder m = decoder.of(resume, buffer);
                 yield new Input.Resume(m.accountId(), m.epoch(), m.acknowledgedSequence());
             }
+            case SpotFundsReportDecoder.TEMPLATE_ID -> spotFunds(decoder.of(new SpotFundsReportDecoder(), buffer));
             case MarginReportDecoder.TEMPLATE_ID -> margin(decoder.of(new MarginReportDecoder(), buffer));
             default -> booking(templateId, buffer);
         };
@@ -200,5 +202,9 @@ final class ReportDecoder {
             tiers.add(new Input.Tier(tier.floor(), tier.maintenancePpm(), tier.deductionUnits()));
         }
         return new Input.MarginReport(margin, m.epoch(), m.floorsInLots() != 0, tiers);
+    }
+
+    private static Input spotFunds(SpotFundsReportDecoder m) {
+        return new Input.SpotFunds(m.shardId(), m.epoch(), m.takerFeePpm(), m.lockedUnits(), m.isSettled() != 0);
     }
 }

@@ -26,6 +26,7 @@ import io.lockstep.codecs.log.OrderFiltersSetEncoder;
 import io.lockstep.codecs.log.OutboxResumeEncoder;
 import io.lockstep.codecs.log.PositionReportEncoder;
 import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.log.SpotFundsReportEncoder;
 import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.codecs.log.TransferReportEncoder;
 import io.lockstep.codecs.log.Venue;
@@ -156,6 +157,7 @@ final class ReportEncoder {
                         .accountId(m.account())
                         .epoch(m.epoch())
                         .acknowledgedSequence(m.acknowledged());
+            case Input.SpotFunds m -> spotFunds(m);
             case Input.MarginReport m -> margin(m);
             case Input.Funding m ->
                 encoder.begin(new FundingReportEncoder())
@@ -172,14 +174,7 @@ final class ReportEncoder {
                         .amountUnits(m.amount())
                         .venueTimeNs(m.venueNs())
                         .asset(m.asset());
-            case Input.Balance m ->
-                encoder.begin(new BalanceReportEncoder())
-                        .accountId(m.account())
-                        .epoch(m.epoch())
-                        .walletUnits(m.amount())
-                        .isSettled((short) (m.settled() ? 1 : 0))
-                        .venueTimeNs(0)
-                        .asset(m.asset());
+            case Input.Balance m -> balance(m);
             case Input.PositionTold m ->
                 encoder.begin(new PositionReportEncoder())
                         .shardId(m.shard())
@@ -223,5 +218,24 @@ final class ReportEncoder {
             brackets.next().floor(tier.floor()).maintenancePpm(tier.ratePpm()).deductionUnits(tier.deduction());
         }
         return message;
+    }
+
+    private SpotFundsReportEncoder spotFunds(Input.SpotFunds m) {
+        return encoder.begin(new SpotFundsReportEncoder())
+                .shardId(m.shard())
+                .epoch(m.epoch())
+                .takerFeePpm(m.feePpm())
+                .lockedUnits(m.locked())
+                .isSettled((short) (m.settled() ? 1 : 0));
+    }
+
+    private BalanceReportEncoder balance(Input.Balance m) {
+        return encoder.begin(new BalanceReportEncoder())
+                .accountId(m.account())
+                .epoch(m.epoch())
+                .walletUnits(m.amount())
+                .isSettled((short) (m.settled() ? 1 : 0))
+                .venueTimeNs(0)
+                .asset(m.asset());
     }
 }

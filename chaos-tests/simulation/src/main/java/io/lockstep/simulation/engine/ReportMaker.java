@@ -202,6 +202,14 @@ final class ReportMaker {
         final List<Input.Tier> tiers = SmallWorld.tiers(chance, 0).stream()
                 .map(tier -> floorsInLots ? new Input.Tier(tier.floor() / 50_000_000, tier.ratePpm(), 0) : tier)
                 .toList();
+        if (chance.oneIn(3)) {
+            return new Input.SpotFunds(
+                    shardId,
+                    chance.odd(epoch, epoch),
+                    chance.below(4) * 1_000L - 1,
+                    (1L << chance.below(56)) - 2,
+                    !chance.oneIn(3));
+        }
         return new Input.MarginReport(
                 SmallWorld.margin(shardId, chance), chance.odd(epoch, epoch), floorsInLots, tiers);
     }

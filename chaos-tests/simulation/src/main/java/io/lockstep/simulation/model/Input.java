@@ -204,6 +204,9 @@ public sealed interface Input {
 
     record MarginReport(SetMargin margin, long epoch, boolean floorsInLots, List<Tier> tiers) implements OfGateway {}
 
+    /** -1 leaves the fee or the locked amount unchanged. */
+    record SpotFunds(int shard, long epoch, long feePpm, long locked, boolean settled) implements OfGateway {}
+
     record Funding(int shard, long transaction, long amount, long venueNs) implements OfGateway {}
 
     record Transfer(int account, long transaction, String asset, long amount, long venueNs) implements OfGateway {}

@@ -249,6 +249,7 @@ public final class Model {
             }
             case Input.Report report -> reports.report(session, report);
             case Input.MarginReport report -> ModelMarginInputs.report(world, session, report);
+            case Input.SpotFunds report -> ModelWallets.report(world, session, report);
             case Input.Funding funding -> reports.funding(funding);
             case Input.Transfer transfer -> reports.transfer(transfer);
             case Input.Balance balance -> reconciliation.balance(session, balance);

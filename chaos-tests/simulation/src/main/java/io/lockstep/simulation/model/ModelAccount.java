@@ -1,7 +1,9 @@
 package io.lockstep.simulation.model;
 
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,9 @@ public final class ModelAccount {
     public long requests;
 
     final Set<Long> transactions = new LinkedHashSet<>();
+
+    /** By asset: what orders from outside the cell have locked. */
+    final Map<String, Long> locked = new HashMap<>();
 
     ModelAccount(int id) {
         this.id = id;

@@ -85,10 +85,18 @@ final class ModelChanges {
     RejectReason enter(ModelScope scope, TradingState state) {
         scope.state = state;
         scope.isKilled = state == TradingState.HALTED;
+        scope.unconfirmedAccounts.clear();
         if (scope.isKilled) {
             orders.exits().halt(scope);
         }
         return RejectReason.NONE;
+    }
+
+    /** A kill stays in force. */
+    void haltForRecovery() {
+        world.total.state = TradingState.HALTED;
+        world.total.unconfirmedAccounts.addAll(world.accounts.keySet());
+        orders.exits().halt(world.total);
     }
 
     /** The engine itself stops a shard. */

@@ -73,6 +73,9 @@ final class ModelExitRules {
 
     private long confirmed(Wish wish) {
         final ModelShard shard = wish.shard();
+        if (world.total.unconfirmedAccounts.contains(shard.account.id) && !isClose(wish.strategy(), wish.leg())) {
+            return 0;
+        }
         final LedgerKey key = shard.instrument.isSpot()
                 ? ModelReconciliation.wallet(shard.account.id, shard.instrument.quantityAsset())
                 : ModelReconciliation.contracts(shard);
@@ -98,6 +101,21 @@ final class ModelExitRules {
         long max = Math.min(shard.scope.limit(RiskLimit.MAX_ORDER_LOTS), shard.instrument.rules.maxQuantityLots());
         if (shard.instrument.filters.marketMax() > 0) {
             max = Math.min(max, shard.instrument.filters.marketMax());
+        }
+        final long maxValue = shard.instrument.rules.maxNotionalUnits();
+        if (maxValue > 0
+                && exit.valuedAt() > 0
+                && (shard.instrument.filters.marketHasMaxNotional()
+                        || !ModelOrder.isAtMarket(exit.leg().type()))) {
+            final BigInteger stepValue = shard.instrument.notional(exit.valuedAt(), whole(step));
+            if (stepValue.signum() > 0 && Amounts.fits(stepValue)) {
+                max = whole(maxValue - maxValue / 10)
+                        .divide(stepValue)
+                        .max(BigInteger.ONE)
+                        .multiply(whole(step))
+                        .min(whole(max))
+                        .longValueExact();
+            }
         }
         if (max >= step && lots > max && lots % step == 0) {
             lots = step * Math.ceilDiv(lots / step, Math.ceilDiv(lots, max - max % step));

@@ -2,6 +2,7 @@ package io.lockstep.simulation.model;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.Algorithm;
+import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
@@ -89,21 +90,53 @@ final class ModelExits {
         final boolean stays = order.aim != ModelOrder.Aim.END
                 && (order.held ? order.leg.reduceOnly() : isExit(order))
                 && (!isKill || order.leg.type() != OrderType.MARKET || ModelBrackets.isExit(order));
-        final boolean isLost = order.id <= world.lostOrderIds;
-        if (stays && isLost && !order.held && ModelOrder.waitsForPrice(order.leg.type())) {
-            final ModelOrder stop =
-                    new ModelOrder(world.newOrderId(), order.shard, order.strategy, order.leg.withReduceOnly());
-            stop.price = order.price;
-            stop.quantity = order.leaves();
-            stop.trigger = order.trigger;
-            stop.best = order.best;
-            world.open.put(stop.id, stop);
-            worker.begin(stop, false);
-        }
-        if (!stays || isLost) {
+        if (!stays) {
             worker.end(order, RejectReason.NONE);
+        } else if (order.id <= world.lostOrderIds && !order.isLive()) {
+            renumber(order);
         } else if (isKill) {
             withdraw(order);
+        }
+    }
+
+    /** An order from before a loss of records makes no further attempt. Returns whether this is one. */
+    boolean retires(ModelOrder order) {
+        final boolean isLost = order.id <= world.lostOrderIds && order.aim != ModelOrder.Aim.END;
+        if (isLost && isExit(order)) {
+            renumber(order);
+        } else if (isLost) {
+            worker.end(order, RejectReason.NONE);
+        }
+        return isLost;
+    }
+
+    private void renumber(ModelOrder old) {
+        final ModelOrder next = new ModelOrder(world.newOrderId(), old.shard, old.strategy, old.leg.withReduceOnly());
+        next.price = old.price;
+        next.quantity = old.leaves();
+        next.trigger = old.trigger;
+        next.best = old.best;
+        next.displaces = old.displaces;
+        next.list = old.list;
+        next.partner = old.partner;
+        next.parent = old.parent;
+        if (old.partner != null && old.partner.partner == old) {
+            old.partner.partner = next;
+        }
+        if (old.parent != null && old.parent.child == old) {
+            old.parent.child = next;
+        }
+        old.list = ListKind.SINGLE;
+        old.partner = null;
+        old.parent = null;
+        world.open.put(next.id, next);
+        worker.begin(next, true);
+        next.held = old.held;
+        worker.end(old, RejectReason.NONE);
+        if (!next.held && next.triggered) {
+            worker.checkAndStart(next);
+        } else if (!next.held && old.triggered) {
+            worker.trigger(next);
         }
     }
 

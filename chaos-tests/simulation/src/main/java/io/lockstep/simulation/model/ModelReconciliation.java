@@ -188,6 +188,9 @@ final class ModelReconciliation {
         if (!account.isHeldBy(session, report.epoch())) {
             return RejectReason.NOT_LEASE_HOLDER;
         }
+        if (report.settled()) {
+            world.total.unconfirmedAccounts.remove(account.id);
+        }
         if (report.amount() == Long.MIN_VALUE || report.asset().isEmpty()) {
             return RejectReason.INVALID_VALUE;
         }
@@ -204,6 +207,9 @@ final class ModelReconciliation {
         }
         if (!shard.account.isHeldBy(session, report.epoch())) {
             return RejectReason.NOT_LEASE_HOLDER;
+        }
+        if (report.settled()) {
+            world.total.unconfirmedAccounts.remove(shard.account.id);
         }
         final BigInteger units = shard.instrument.units(whole(report.lots()));
         if (!Amounts.fits(units)) {

@@ -1,7 +1,6 @@
 package io.lockstep.simulation.model;
 
 import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.session.Role;
 import java.util.HashMap;
 import java.util.Map;
@@ -63,6 +62,6 @@ final class ModelRecovery {
                 .max()
                 .orElseThrow();
         world.lostOrderIds = world.orderIds;
-        changes.enter(world.total, TradingState.HALTED);
+        changes.haltForRecovery();
     }
 }

@@ -6,8 +6,10 @@ import io.lockstep.statemachine.engine.risk.TradingState;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A scope: its trading state, its limits, and what it has counted of what is limited in a window. */
 public final class ModelScope {
@@ -20,6 +22,9 @@ public final class ModelScope {
 
     /** Whether its halt also holds back exits. */
     boolean isKilled;
+
+    /** In a halt for recovery, the accounts whose holdings the venue has not reported yet. */
+    final Set<Integer> unconfirmedAccounts = new HashSet<>();
 
     final Map<RiskLimit, Long> limits = new EnumMap<>(RiskLimit.class);
     private final Map<RiskLimit, List<Long>> counted = new EnumMap<>(RiskLimit.class);

@@ -27,6 +27,10 @@ public final class ModelShard {
 
     Input.@Nullable MarginReport reported;
 
+    /** The taker fee that a gateway reported. */
+    @Nullable
+    Long feePpm;
+
     final Set<Long> trades = new LinkedHashSet<>();
     final Deque<Opened> recent = new ArrayDeque<>();
 

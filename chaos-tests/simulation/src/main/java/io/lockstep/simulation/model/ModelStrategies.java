@@ -1,7 +1,12 @@
 package io.lockstep.simulation.model;
 
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.ListKind;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.TimeInForce;
+import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
@@ -95,13 +100,51 @@ public final class ModelStrategies {
         }
         final StrategyState next = next(strategy.state, command.action());
         if (next == null) {
-            return RejectReason.WRONG_STATE;
+            final boolean isForced = command.action() == StrategyAction.FORCE_EXIT;
+            return isForced || command.action() == StrategyAction.GRACEFUL_EXIT
+                    ? close(strategy.shard, isForced)
+                    : RejectReason.WRONG_STATE;
         }
         strategy.enter(next);
         if (!strategy.isActive()) {
             cancelAll(strategy);
         }
         return RejectReason.NONE;
+    }
+
+    /** The exit of a strategy that does not run is an operator's order. */
+    private RejectReason close(ModelShard shard, boolean isForced) {
+        if (world.strategies.values().stream().anyMatch(other -> other.shard == shard && other.isActive())) {
+            return RejectReason.WRONG_STATE;
+        }
+        final long held = world.positionLots(shard).longValueExact();
+        final long lots = Math.abs(held - held % ModelExitRules.step(shard));
+        if (lots == 0
+                || world.open.values().stream()
+                        .anyMatch(order ->
+                                order.shard == shard && order.isAtMarket() && order.triggered && !order.held)) {
+            return RejectReason.NONE;
+        }
+        return orders.submit(new Input.Submit(
+                ListKind.SINGLE,
+                List.of(new Input.Leg(
+                        shard.id,
+                        held > 0 ? Side.SELL : Side.BUY,
+                        OrderType.MARKET,
+                        isForced ? TimeInForce.IOC : TimeInForce.GTC,
+                        TriggerBy.QUOTE,
+                        Algorithm.NONE,
+                        false,
+                        true,
+                        0,
+                        0,
+                        0,
+                        lots,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0))));
     }
 
     private static @Nullable StrategyState next(StrategyState from, StrategyAction action) {

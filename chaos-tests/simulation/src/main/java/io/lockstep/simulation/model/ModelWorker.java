@@ -65,6 +65,9 @@ final class ModelWorker {
     }
 
     void checkAndStart(ModelOrder order) {
+        if (exits.retires(order)) {
+            return;
+        }
         order.waits = false;
         world.unschedule(order.slice);
         order.slice = null;
@@ -287,6 +290,9 @@ final class ModelWorker {
             return;
         }
         order.retriesLeft -= isRetry ? 1 : 0;
+        if (exits.retires(order)) {
+            return;
+        }
         final RejectReason reason = risk.checkAttempt(order, order.nextPart());
         if (reason == RejectReason.NONE) {
             place(order, order.nextPart());

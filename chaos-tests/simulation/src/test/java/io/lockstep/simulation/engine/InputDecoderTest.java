@@ -57,6 +57,7 @@ final class InputDecoderTest {
                         Input.Resume.class,
                         Input.Report.class,
                         Input.MarginReport.class,
+                        Input.SpotFunds.class,
                         Input.Funding.class,
                         Input.Transfer.class,
                         Input.Sample.class,

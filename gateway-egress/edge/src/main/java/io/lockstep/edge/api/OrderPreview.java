@@ -125,7 +125,7 @@ final class OrderPreview {
                 new Portfolio(state),
                 new Margins(state),
                 state.levels(),
-                state.orders());
+                state.recovery());
     }
 
     /** Empty where the number is only a yes or no. */

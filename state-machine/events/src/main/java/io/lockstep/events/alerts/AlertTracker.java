@@ -1,5 +1,6 @@
 package io.lockstep.events.alerts;
 
+import io.lockstep.statemachine.engine.protection.StopState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -71,6 +72,9 @@ final class AlertTracker {
     }
 
     private boolean hasLasted(Alert alert, Instant since, Instant now) {
+        if (alert.topic() == Topic.UNPROTECTED_POSITION) {
+            return !now.isBefore(since.plusNanos(StopState.ALERT_DELAY_NS));
+        }
         return !alert.topic().isDebounced() || !now.isBefore(since.plus(delay));
     }
 

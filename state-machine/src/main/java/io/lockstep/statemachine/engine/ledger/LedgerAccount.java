@@ -14,6 +14,9 @@ public final class LedgerAccount {
     private final int assetId;
     private final Comparison comparison = new Comparison();
     long balanceUnits;
+    /** Of a wallet: see {@link ShardAccounts#lockedUnits}. */
+    long lockedUnits;
+
     private long wraps;
     private boolean opened;
 

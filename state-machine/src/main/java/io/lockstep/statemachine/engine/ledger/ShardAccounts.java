@@ -86,4 +86,13 @@ public final class ShardAccounts {
     public long heldDifferenceUnits() {
         return heldQuantity.comparison().differenceUnits();
     }
+
+    /** The part of the settlement asset that orders from outside the cell have locked at the venue. */
+    public long lockedUnits() {
+        return wallet.lockedUnits;
+    }
+
+    public void setLockedUnits(long units) {
+        wallet.lockedUnits = units;
+    }
 }

@@ -75,7 +75,7 @@ final class OrderChecks {
         if (!mayBeDue && TriggerList.isReached(terms, TriggerList.price(shard.book(), terms.triggerBy, terms.side))) {
             return RejectReason.TRIGGER_PRICE;
         }
-        return checkShape(shard, terms, terms.priceTicks, terms.quantityLots);
+        return checkShape(shard, proposal.strategyId(), terms, terms.priceTicks, terms.quantityLots);
     }
 
     private boolean protectsInHalt(Proposal stop) {
@@ -86,12 +86,12 @@ final class OrderChecks {
     }
 
     /** What can be said of an order that is not sent yet. */
-    RejectReason checkShape(Shard shard, OrderTerms terms, long priceTicks, long quantityLots) {
+    RejectReason checkShape(Shard shard, int strategyId, OrderTerms terms, long priceTicks, long quantityLots) {
         final boolean isPriced = !terms.type.isAtMarket();
         if (isPriced && (priceTicks <= 0 || priceTicks % shard.instrument().priceStepTicks() != 0)) {
             return RejectReason.PRICE_STEP;
         }
-        return risk.checkQuantity(shard, terms, quantityLots);
+        return risk.checkQuantity(shard, terms, risk.exitRules().checkedLots(shard, strategyId, terms, quantityLots));
     }
 
     /** Whether an order that waits for a price may wait for this one. */

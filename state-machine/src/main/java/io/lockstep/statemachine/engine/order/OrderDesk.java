@@ -155,7 +155,7 @@ public final class OrderDesk {
             return RejectReason.WRONG_STATE;
         }
         final RejectReason reason = order.reservedLots == 0
-                ? checks.checkShape(order.shard(), order.terms, priceTicks, newLeaves)
+                ? checks.checkShape(order.shard(), order.strategyId, order.terms, priceTicks, newLeaves)
                 : risk.checkReplace(order, priceTicks, newLeaves);
         if (reason == RejectReason.NONE) {
             worker.replace(order, priceTicks, quantityLots);

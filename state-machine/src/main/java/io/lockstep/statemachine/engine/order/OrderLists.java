@@ -111,7 +111,7 @@ final class OrderLists {
             return;
         }
         if (order.listKind == ListKind.BRACKET && order.childId != SyntheticOrder.NONE) {
-            protect(order);
+            LegacyBrackets.protect(order, orders, worker);
         }
         final SyntheticOrder partner = open(order.partnerId);
         if (partner == null) {
@@ -168,23 +168,6 @@ final class OrderLists {
         worker.cancel(child, RejectReason.LIST_ENDED);
         if (sibling != null) {
             worker.cancel(sibling, RejectReason.LIST_ENDED);
-        }
-    }
-
-    /** A bracket's entry was filled: its exits come to life, or grow. */
-    private void protect(SyntheticOrder entry) {
-        final SyntheticOrder takeProfit = open(entry.childId);
-        final SyntheticOrder stopLoss = takeProfit == null ? null : open(takeProfit.partnerId);
-        if (takeProfit == null || stopLoss == null) {
-            return; // one of them has closed what there was, or was cancelled: then the other is on its own
-        }
-        final boolean isFirst = takeProfit.held;
-        final long exited = takeProfit.filledLots + stopLoss.filledLots;
-        worker.resize(stopLoss, entry.filledLots - exited + stopLoss.filledLots);
-        worker.resize(takeProfit, entry.filledLots - exited + takeProfit.filledLots);
-        if (isFirst) {
-            worker.release(stopLoss);
-            worker.release(takeProfit);
         }
     }
 

@@ -109,6 +109,10 @@ final class OrderWorker {
 
     /** What was checked when it was accepted is checked again, because it waited. */
     void checkAndStart(SyntheticOrder order) {
+        if (lists.exits.retires(order)) {
+            return;
+        }
+
         timers.cancel(order.sliceTimerId);
         order.sliceTimerId = Timers.NONE;
         if (lists.mustWaitForRoom(order)) {
@@ -128,7 +132,7 @@ final class OrderWorker {
     /** It may not be sent now. */
     private void refuse(SyntheticOrder order, RejectReason reason) {
         if (lists.mayPass(order, reason)) {
-            reserve(order, 0);
+            order.reserve(0);
             final boolean displaces = lists.displaces(order);
             tryLater(order, displaces ? RejectReason.REDUCE_ONLY : reason, displaces ? DISPLACING_NS : TRY_AGAIN_NS);
         } else {
@@ -137,7 +141,7 @@ final class OrderWorker {
     }
 
     private void tryLater(SyntheticOrder order, RejectReason reason, long pauseNs) {
-        reserve(order, 0);
+        order.reserve(0);
         if (lists.keepsDueStops()) {
             timers.cancel(order.sliceTimerId); // of its next slice
         }
@@ -151,7 +155,7 @@ final class OrderWorker {
 
     private void firstAttempt(SyntheticOrder order) {
         if (order.terms.algorithm == Algorithm.TWAP) {
-            reserve(order, order.leavesLots());
+            order.reserve(order.leavesLots());
             slice(order);
         } else {
             sendAttempt(order, risk.withSmallRemainder(order, order.nextPart()));
@@ -204,7 +208,7 @@ final class OrderWorker {
         if (order.attempt.state.isFinal()) {
             end(order, order.expired ? OrderState.EXPIRED : OrderState.CANCELLED, reason);
         } else {
-            reserve(order, order.openLots());
+            order.reserve(order.openLots());
             requestCancel(order);
         }
     }
@@ -214,14 +218,14 @@ final class OrderWorker {
         if (order.attempt.state.isFinal()) {
             order.terms.priceTicks = priceTicks;
             order.terms.quantityLots = quantityLots;
-            reserve(order, order.reservedLots == 0 ? 0 : order.leavesLots());
+            order.reserve(order.reservedLots == 0 ? 0 : order.leavesLots());
             changed(order);
             return;
         }
         order.goal = SyntheticOrder.Goal.REPLACE;
         order.newPriceTicks = priceTicks;
         order.newQuantityLots = quantityLots;
-        reserve(order, order.openLots());
+        order.reserve(order.openLots());
         requestCancel(order);
     }
 
@@ -249,7 +253,7 @@ final class OrderWorker {
         if (!attempt.state.isFinal()) {
             LiveAttempts.shrink(order);
             order.state = LiveAttempts.orderState(order);
-            reserve(order, order.openLots());
+            order.reserve(order.openLots());
             requestCancel(order);
             changed(order);
         } else if (order.goal == SyntheticOrder.Goal.REPLACE) {
@@ -281,7 +285,7 @@ final class OrderWorker {
             end(order, OrderState.EXPIRED, order.slicesLeft > 0 ? RejectReason.CAPACITY : RejectReason.NONE);
         } else {
             order.state = OrderState.WAITING;
-            reserve(order, order.leavesLots());
+            order.reserve(order.leavesLots());
             changed(order);
         }
     }
@@ -324,6 +328,10 @@ final class OrderWorker {
     }
 
     private void nextAttempt(SyntheticOrder order) {
+        if (lists.exits.retires(order)) {
+            return;
+        }
+
         final long lots = risk.withSmallRemainder(order, order.nextPart());
         final RejectReason reason = checkAttempt(order, lots);
         if (reason != RejectReason.NONE) {
@@ -354,7 +362,7 @@ final class OrderWorker {
         unsent.beforeAttempt(order);
         order.attempt.begin(order.attempt.number + 1, order.terms.priceTicks, exitLots > 0 ? exitLots : lots);
         order.state = OrderState.PENDING;
-        reserve(order, order.leavesLots());
+        order.reserve(order.leavesLots());
         scopes.count(Rate.ORDERS, shard, order.strategyId, clock.nowNs());
         LiveAttempts.quote(order, 1);
         order.attempt.placeEntry = outbox.place(order, shard.limit(RiskLimit.PLACE_WITHIN_NS));
@@ -370,17 +378,12 @@ final class OrderWorker {
         order.held = false;
         order.state = state;
         order.reason = reason;
-        reserve(order, 0);
+        order.reserve(0);
         order.shard().countReduceOnly(order.terms.reduceOnly ? -1 : 0);
         scopes.changeOpenOrders(order.shard(), order.strategyId, -1);
         orders.moveToEnded(order);
         changed(order);
         lists.onEnd(order);
-    }
-
-    static void reserve(SyntheticOrder order, long lots) {
-        order.shard().exposure().change(order.terms.side, lots - order.reservedLots);
-        order.reservedLots = lots;
     }
 
     void changed(SyntheticOrder order) {

@@ -130,7 +130,7 @@ final class PositionExits {
         final boolean isClose = order.terms.type == OrderType.MARKET && !Brackets.isExit(order);
         if (order.goal == SyntheticOrder.Goal.CANCEL || !(awaitsEntry || isExit(order)) || (suspends && isClose)) {
             worker.cancel(order, RejectReason.NONE);
-        } else if (order.orderId < orders.firstSafeId()) {
+        } else if (order.orderId < orders.firstSafeId() && order.attempt.state.isFinal()) {
             reissue(order);
         } else if (suspends) {
             withdraw(order);
@@ -144,17 +144,56 @@ final class PositionExits {
         }
     }
 
-    /** Lost records may have used the order's next client order id, so a stop continues under a new id. Portfolios place theirs again. */
-    private void reissue(SyntheticOrder old) {
-        if (old.terms.type.isTriggered() && !old.held && !old.shard().owners().isExit(old) && orders.hasRoom(1)) {
-            final SyntheticOrder stop = orders.add(orders.newOrderId());
-            stop.begin(old.shard(), old.strategyId, old.terms);
-            stop.terms.quantityLots = old.leavesLots();
-            stop.terms.reduceOnly = true;
-            stop.extremeTicks = old.extremeTicks;
-            worker.begin(stop, false);
+    /** To be called before an attempt. Returns whether the order has ended, because it is from before a loss of records. */
+    boolean retires(SyntheticOrder order) {
+        if (order.orderId >= orders.firstSafeId()
+                || order.goal == SyntheticOrder.Goal.CANCEL
+                || !levels.has(Behaviour.PROTECTED_POSITIONS)) {
+            return false;
         }
+        if (isExit(order)) {
+            reissue(order);
+        } else {
+            worker.cancel(order, RejectReason.NONE);
+        }
+        return true;
+    }
+
+    /** Lost records may have used the order's next client order id, so an exit continues under a new id. Portfolios place theirs again. */
+    private void reissue(SyntheticOrder old) {
+        if (old.shard().owners().find(old.strategyId) != null || !orders.hasRoom(1)) {
+            worker.cancel(old, RejectReason.NONE);
+            return;
+        }
+        final boolean isDue = old.triggered && !old.held;
+        final SyntheticOrder exit = orders.add(orders.newOrderId());
+        exit.begin(old.shard(), old.strategyId, old.terms);
+        exit.terms.quantityLots = old.leavesLots();
+        exit.terms.reduceOnly = true;
+        exit.extremeTicks = old.extremeTicks;
+        moveLinks(old, exit);
+        worker.begin(exit, old.held || isDue);
         worker.cancel(old, RejectReason.NONE);
+        if (isDue && exit.terms.type.isTriggered()) {
+            exit.held = false;
+            worker.trigger(exit);
+        } else if (isDue) {
+            worker.release(exit);
+        }
+    }
+
+    private void moveLinks(SyntheticOrder old, SyntheticOrder exit) {
+        final long none = SyntheticOrder.NONE;
+        final SyntheticOrder partner = orders.find(old.partnerId);
+        final SyntheticOrder entry = orders.find(old.parentId);
+        if (partner != null && partner.partnerId == old.orderId) {
+            partner.partnerId = exit.orderId;
+        }
+        if (entry != null && entry.childId == old.orderId) {
+            entry.childId = exit.orderId;
+        }
+        exit.link(old.listKind, old.partnerId, old.parentId, old.childId);
+        old.link(ListKind.SINGLE, none, none, none);
     }
 
     /** Ends the exits of a position that a trade has closed or reversed. A portfolio ends its own, together with their levels. */

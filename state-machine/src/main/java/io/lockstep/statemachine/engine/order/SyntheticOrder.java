@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine.order;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.risk.Exposure;
 import io.lockstep.statemachine.engine.time.Timers;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,9 @@ public final class SyntheticOrder {
     long newPriceTicks;
     long newQuantityLots;
     long reservedLots;
+    /** The value of the reserved lots of a spot purchase with a limit price. */
+    private long reservedUnits;
+
     final Attempt attempt = new Attempt();
 
     /** How it hangs together with others. */
@@ -94,6 +98,20 @@ public final class SyntheticOrder {
         slicesLeft = newTerms.slices;
         expiryTimerId = Timers.NONE;
         sliceTimerId = Timers.NONE;
+    }
+
+    /** Sets its reservation in the shard's exposure, at its current price. */
+    void reserve(long lots) {
+        final Exposure exposure = shard().exposure();
+        exposure.change(terms.side, lots - reservedLots);
+        if (terms.side == Side.BUY && terms.type.isAtMarket()) {
+            exposure.changeMarketPurchases(lots - reservedLots);
+        } else if (terms.side == Side.BUY && shard().instrument().kind().isSpot()) {
+            final long units = lots == 0 ? 0 : shard().instrument().notionalUnits(terms.priceTicks, lots);
+            exposure.replaceBid(reservedUnits, units);
+            reservedUnits = units;
+        }
+        reservedLots = lots;
     }
 
     void link(ListKind kind, long newPartnerId, long newParentId, long newChildId) {

@@ -126,8 +126,7 @@ public final class SyntheticOrders {
     public void restored(SyntheticOrder order, Shard shard, int strategyId, long reservedLots) {
         order.shard = shard;
         order.strategyId = strategyId;
-        order.reservedLots = reservedLots;
-        shard.exposure().change(order.terms.side, reservedLots);
+        order.reserve(reservedLots);
         shard.changeInDoubt(order.attempt.state == OrderState.IN_DOUBT ? 1 : 0);
         if (order.isEnded()) {
             moveToEnded(order);

@@ -60,7 +60,7 @@ final class UnsentOrders {
         } else if (order.state != OrderState.WAITING || order.reservedLots != order.leavesLots()) {
             order.state = OrderState.WAITING;
             order.reason = cause(order);
-            OrderWorker.reserve(order, order.leavesLots());
+            order.reserve(order.leavesLots());
             worker.changed(order);
         }
     }
@@ -69,6 +69,9 @@ final class UnsentOrders {
     void retry(SyntheticOrder order) {
         if (!mayRetry(order)) {
             worker.end(order, OrderState.NOT_SENT, cause(order));
+            return;
+        }
+        if (worker.lists().exits.retires(order)) {
             return;
         }
         final RejectReason reason = worker.checkRetry(order);

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +89,8 @@ public final class Outbox {
                             && !(levels.has(Behaviour.PROTECTED_POSITIONS)
                                     && order.shard().owners().isOffset(order)))
                     || (levels.has(Behaviour.CLOSING_ORDERS) && order.onlyCloses());
+            entry.offsetExit =
+                    !entry.reduceOnly && levels.has(Behaviour.PROTECTED_POSITIONS) && ExitRules.closesDerivative(order);
             out.placeOrder(account, entry, previousSequence);
         } else {
             out.resolveOrder(account, entry, previousSequence);

@@ -21,6 +21,8 @@ public final class OutboxEntry {
     /** As it was told last. */
     boolean reduceOnly;
 
+    boolean offsetExit;
+
     @Nullable
     OutboxEntry previous;
 
@@ -76,6 +78,11 @@ public final class OutboxEntry {
     /** Whether the venue is to see to it that the position only becomes smaller. */
     public boolean isReduceOnly() {
         return reduceOnly;
+    }
+
+    /** Whether it closes its owner's position, but cannot be reduce-only because another owner holds the opposite one. */
+    public boolean isOffsetExit() {
+        return offsetExit;
     }
 
     /** The account's next unsettled entry; null after the last. */

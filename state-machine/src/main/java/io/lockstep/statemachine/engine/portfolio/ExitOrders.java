@@ -43,7 +43,8 @@ final class ExitOrders {
                     beginCloseOut(leg, order);
                 }
             } else if (orderId != SyntheticOrder.NONE) {
-                final boolean wasCancelled = order == null || !order.isTriggered();
+                // A recovery cancels an exit only to give it a new id.
+                final boolean wasCancelled = (order == null || !order.isTriggered()) && orderId >= orders.firstSafeId();
                 if (wasCancelled && !isSuspended(leg) && !exits.isChanged(kind)) {
                     exits.setLevel(kind, 0);
                 }
@@ -130,9 +131,8 @@ final class ExitOrders {
         }
     }
 
-    /** A position above the maximum order is closed by its exit and further market orders. */
-    private static long exitLots(PortfolioLeg leg) {
-        return Math.abs(OrderSizes.firstPart(leg.shard(), leg.lots(), true));
+    private long exitLots(PortfolioLeg leg) {
+        return risk.exitRules().apply() ? Math.abs(leg.lots()) : LegacySizing.exitLots(leg);
     }
 
     /** Brings the orders in line with the levels and the position. */

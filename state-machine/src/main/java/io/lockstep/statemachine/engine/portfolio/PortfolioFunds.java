@@ -12,8 +12,6 @@ import io.lockstep.statemachine.engine.strategy.Parameter;
 
 /** A portfolio's equity and cash, in 10^-8 of its settlement asset; {@link Money#OVERFLOW} while a balance is not known. */
 public final class PortfolioFunds {
-    /** Left unspent by a spot purchase, besides the fee, in case the price moves before the order arrives. */
-    private static final long HEADROOM_PPM = 1_000;
 
     private static final long PPB = 1_000_000_000L;
 
@@ -81,24 +79,20 @@ public final class PortfolioFunds {
         return cash;
     }
 
-    /**
-     * The largest market purchase on a spot shard that the wallet and the allocation can pay for.
-     *
-     * @param reservesCosts whether open purchases also reserve their fees and headroom, as they do from behaviour level 8
-     */
-    long affordableLots(Shard shard, boolean reservesCosts) {
-        long free = Long.MAX_VALUE / 4;
-        if (shard.accounts().isWalletKnown()) {
-            free = reservesCosts
-                    ? Money.sum(
-                            shard.accounts().walletUnits(),
-                            -SpotFunds.reservedUnits(portfolio.orders(), shard, Side.BUY, HEADROOM_PPM))
-                    : freeInWallet(shard);
-        }
+    /** The largest market purchase on a spot shard that the wallet and the allocation can pay for. */
+    long affordableLots(Shard shard, SpotFunds funds) {
+        return affordableLots(
+                shard,
+                Money.sum(shard.accounts().walletUnits(), -funds.reservedUnits(shard, Side.BUY, true)),
+                capital.get() > 0 ? costsOfOpenPurchases() : 0);
+    }
+
+    long affordableLots(Shard shard, long freeWalletUnits, long openCostsUnits) {
+        long free = shard.accounts().isWalletKnown() ? freeWalletUnits : Long.MAX_VALUE / 4;
         if (capital.get() > 0) {
-            free = Math.min(free, cashUnits() - (reservesCosts ? costsOfOpenPurchases() : 0));
+            free = Math.min(free, cashUnits() - openCostsUnits);
         }
-        final long costPpm = Money.PPM + shard.instrument().takerFeePpm() + HEADROOM_PPM;
+        final long costPpm = Money.PPM + shard.takerFeePpm() + SpotFunds.HEADROOM_PPM;
         return OrderSizes.lotsWorth(
                 shard,
                 Money.multiplyDivide(Math.max(0, free), Money.PPM, costPpm),
@@ -110,7 +104,7 @@ public final class PortfolioFunds {
         final SyntheticOrders orders = portfolio.orders();
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             final long units = order.strategyId() == portfolio.strategyId() ? reservedUnits(order) : 0;
-            sum += units == 0 ? 0 : Math.max(units, SpotFunds.reservedUnits(order, HEADROOM_PPM)) - units;
+            sum += units == 0 ? 0 : Math.max(units, SpotFunds.reservedUnits(order)) - units;
         }
         return sum;
     }
@@ -124,19 +118,7 @@ public final class PortfolioFunds {
                 : Money.OVERFLOW;
     }
 
-    private long freeInWallet(Shard shard) {
-        long free = shard.accounts().walletUnits();
-        final SyntheticOrders orders = portfolio.orders();
-        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
-            final boolean isSameWallet = order.shard().account() == shard.account()
-                    && order.shard().instrument().settleAssetId()
-                            == shard.instrument().settleAssetId();
-            free -= isSameWallet ? reservedUnits(order) : 0;
-        }
-        return free;
-    }
-
-    private static long reservedUnits(SyntheticOrder order) {
+    static long reservedUnits(SyntheticOrder order) {
         if (order.side() != Side.BUY || !isSpot(order.shard())) {
             return 0;
         }

@@ -318,9 +318,14 @@ public final class Rebalancer {
         final boolean isLimited = leg.target().kind() == Target.Kind.WEIGHTED_LOTS
                 && shard.instrument().kind().isSpot()
                 && shard.book().askTicks() > 0;
-        return isLimited
-                ? Math.min(lots, leg.portfolio().funds().affordableLots(shard, has(leg, Behaviour.SHARED_WALLETS)))
-                : lots;
+        if (!isLimited) {
+            return lots;
+        }
+        return Math.min(
+                lots,
+                has(leg, Behaviour.SHARED_WALLETS)
+                        ? leg.portfolio().funds().affordableLots(shard, risk.spotFunds())
+                        : LegacySizing.affordableLots(leg));
     }
 
     private void send(PortfolioLeg leg, long lots, boolean isLast, boolean isReduction) {

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Instrument;
@@ -22,6 +23,7 @@ import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.time.Timers;
 import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,8 @@ public final class Protection {
     private final boolean exitsSurviveHalts;
     /** The stop that triggers first, by shard and owner. */
     private final Long2ObjectHashMap<SyntheticOrder> stops = new Long2ObjectHashMap<>();
+
+    private final Long2LongHashMap coveredLots = new Long2LongHashMap(0);
 
     public Protection(EngineState state) {
         this(
@@ -51,6 +55,8 @@ public final class Protection {
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             if (isStop(order)) {
                 final long key = Hashing.compoundKey(order.shard().shardId(), ownerOf(order));
+                coveredLots.put(
+                        key, Math.min(Long.MAX_VALUE - order.leavesLots(), coveredLots.get(key)) + order.leavesLots());
                 final SyntheticOrder other = stops.get(key);
                 if (other == null
                         || order.side().sign()
@@ -132,11 +138,17 @@ public final class Protection {
         final StopState state;
         if (stop != null) {
             ticks = stop.terms().triggerTicks();
-            state = unlessBlocked(stateOf(stop), shard, stop.strategyId(), lots, ticks);
+            state = unlessBlocked(stateOf(stop, lots), shard, stop.strategyId(), lots, ticks);
         } else if (leg != null && leg.reliesOnStop()) {
             ticks = leg.exits().level(ExitKind.STOP_LOSS);
             state = unlessBlocked(
-                    leg.isExitFailing() ? StopState.REFUSED : StopState.TRIGGERED, shard, ownerId, lots, ticks);
+                    shard.inDoubt() > 0
+                            ? StopState.BLOCKED
+                            : leg.isExitFailing() ? StopState.REFUSED : StopState.TRIGGERED,
+                    shard,
+                    ownerId,
+                    lots,
+                    ticks);
         } else {
             ticks = Math.abs(shard.lostStops().signedTicks(ownerId));
             state = ticks == 0 ? StopState.NONE : StopState.CANCELLED;
@@ -144,9 +156,19 @@ public final class Protection {
         found.add(new OwnedPosition(shard.shardId(), ownerId, lots, ticks, state, hasStalePrices(shard, nowNs)));
     }
 
-    private static StopState stateOf(SyntheticOrder stop) {
+    private StopState stateOf(SyntheticOrder stop, long lots) {
+        final Shard shard = stop.shard();
         if (!stop.isTriggered()) {
-            return StopState.ARMED;
+            if (coveredLots.get(Hashing.compoundKey(shard.shardId(), ownerOf(stop))) >= Math.abs(lots)) {
+                return StopState.ARMED;
+            }
+            return shard.lostStops().signedTicks(ownerOf(stop)) == 0 ? StopState.PARTIAL : StopState.CANCELLED;
+        }
+        final boolean awaitsOthers = stop.state() == OrderState.WAITING
+                && stop.terms().algorithm() == Algorithm.NONE
+                && (stop.sliceTimerId() == Timers.NONE || stop.reason() == RejectReason.REDUCE_ONLY);
+        if (awaitsOthers || stop.state() == OrderState.IN_DOUBT) {
+            return StopState.BLOCKED;
         }
         final boolean isRetried =
                 stop.sliceTimerId() != Timers.NONE || stop.attempt().number() > 1;
@@ -172,7 +194,7 @@ public final class Protection {
         } else if (isBelowMinimum(
                 instrument,
                 Math.abs(lots),
-                state == StopState.ARMED && stopTicks > 0
+                (state == StopState.ARMED || state == StopState.PARTIAL) && stopTicks > 0
                         ? stopTicks
                         : shard.book().bidTicks())) {
             return StopState.BELOW_MINIMUM;

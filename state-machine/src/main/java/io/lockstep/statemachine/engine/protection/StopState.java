@@ -10,7 +10,12 @@ public enum StopState {
     BELOW_MINIMUM("at its stop price the position is below the venue's minimum order"),
     REFUSED("the venue or a check rejects the stop's order"),
     KILLED("the kill switch blocks the stop"),
-    CANCELLED("the stop was cancelled, and has not been set again");
+    CANCELLED("the stop was cancelled, and has not been set again"),
+    PARTIAL("the stops cover only a part of the position"),
+    BLOCKED("the triggered stop waits until the venue confirms an order or the position");
+
+    /** An alert waits this long, so that a failover or a single retry raises none. */
+    public static final long ALERT_DELAY_NS = 3_000_000_000L;
 
     private final String meaning;
 
@@ -24,6 +29,6 @@ public enum StopState {
 
     /** Whether a stop was declared and cannot work. */
     public boolean isUnprotected() {
-        return this != NONE && this != ARMED && this != TRIGGERED;
+        return this != NONE && this != ARMED && this != TRIGGERED && this != PARTIAL;
     }
 }

@@ -3,19 +3,27 @@ package io.lockstep.statemachine.engine.risk;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.RecoveryState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.TimeInForce;
 
 /** Decides which orders the risk checks treat as exits, and how much of one is sent at once. */
 public final class ExitRules {
+    /** A part stays this far below the maximum notional, because the venue values it at an average price. */
+    private static final long NOTIONAL_HEADROOM_DIVISOR = 10;
+
     private final RiskScopes scopes;
     private final Levels levels;
+    private final RecoveryState recovery;
 
-    ExitRules(RiskScopes scopes, Levels levels) {
+    ExitRules(RiskScopes scopes, Levels levels, RecoveryState recovery) {
+        this.recovery = recovery;
         this.scopes = scopes;
         this.levels = levels;
     }
@@ -31,6 +39,22 @@ public final class ExitRules {
                 && terms.type() == OrderType.MARKET
                 && terms.timeInForce() == TimeInForce.IOC
                 && terms.isReduceOnly();
+    }
+
+    /** Whether an order's attempt is an exit from its owner's part of a derivative position that several owners share. */
+    public static boolean closesDerivative(SyntheticOrder order) {
+        final Shard shard = order.shard();
+        return isUrgent(order.terms())
+                && shard.owners().end() > 0
+                && !shard.instrument().kind().isSpot()
+                && fits(shard, order.strategyId(), order.side(), order.attempt().quantityLots(), order.reservedLots());
+    }
+
+    private static boolean fits(Shard shard, int strategyId, Side side, long lots, long reservedLots) {
+        final long othersLots = shard.exposure().workingLots(side) - reservedLots;
+        return lots > 0
+                && lots <= shard.owners().closableLots(shard, strategyId, side)
+                && lots <= shard.owners().closableLots(shard, side) - othersLots;
     }
 
     /** The quantity step of a market order. */
@@ -65,11 +89,7 @@ public final class ExitRules {
     }
 
     private boolean closes(CheckedOrder order) {
-        final Shard shard = order.shard();
-        return apply()
-                && order.lots > 0
-                && order.lots <= shard.owners().closableLots(shard, order.strategyId, order.side())
-                && order.lots <= shard.owners().closableLots(shard, order.side()) - order.othersLots();
+        return apply() && fits(order.shard(), order.strategyId, order.side(), order.lots, order.reservedLots);
     }
 
     boolean passesHalt(CheckedOrder order) {
@@ -79,23 +99,53 @@ public final class ExitRules {
         return order.isExit || (order.isLinked && closes(order) && order.lots <= confirmedLots(order));
     }
 
-    /** Parts are about equal, so that the last one is not below the minimum. */
     private long partLots(CheckedOrder order) {
-        final Shard shard = order.shard();
+        final long step = stepLots(order.shard());
+        return partLots(
+                order.shard(), Math.min(order.lots, confirmedLots(order) / step * step), maxStepsByValue(order));
+    }
+
+    private static long maxStepsByValue(CheckedOrder order) {
+        final Instrument instrument = order.shard().instrument();
+        final long maxUnits = instrument.maxNotionalUnits();
+        if (maxUnits == 0
+                || order.valuedTicks() <= 0
+                || (order.terms().type().isAtMarket() && !instrument.filters().marketHasMaxNotional())) {
+            return Long.MAX_VALUE;
+        }
+        final long stepUnits = instrument.notionalUnits(order.valuedTicks(), stepLots(order.shard()));
+        return stepUnits <= 0
+                ? Long.MAX_VALUE
+                : Math.max(1, (maxUnits - maxUnits / NOTIONAL_HEADROOM_DIVISOR) / stepUnits);
+    }
+
+    /** The quantity by which a waiting order is checked. A portfolio's exit covers its whole position, and is sent in parts. */
+    public long checkedLots(Shard shard, int strategyId, OrderTerms terms, long lots) {
+        return apply() && terms.type().isTriggered() && shard.owners().find(strategyId) != null
+                ? partLots(shard, lots, Long.MAX_VALUE)
+                : lots;
+    }
+
+    /** Parts are about equal, so that the last one is not below the minimum. */
+    private static long partLots(Shard shard, long lots, long maxStepsByValue) {
         final long step = stepLots(shard);
-        final long lots = Math.min(order.lots, confirmedLots(order) / step * step);
         final long marketMax = shard.instrument().filters().marketMaxLots();
         final long max = Math.min(shard.instrument().maxQuantityLots(), shard.limit(RiskLimit.MAX_ORDER_LOTS));
-        final long maxSteps = (marketMax > 0 ? Math.min(max, marketMax) : max) / step;
+        final long maxSteps = Math.min(maxStepsByValue, (marketMax > 0 ? Math.min(max, marketMax) : max) / step);
         final long steps = lots / step;
         return maxSteps <= 0 || steps <= maxSteps || lots % step != 0
                 ? lots
                 : Math.ceilDiv(steps, Math.ceilDiv(steps, maxSteps)) * step;
     }
 
-    /** The quantity available to this order, if trading is halted and the venue holds less than the ledger. */
+    /** The quantity available to this order, if trading is halted and the venue holds less than the ledger, or may. */
     private long confirmedLots(CheckedOrder order) {
         final Shard shard = order.shard();
+        if (scopes.total().isRecovering()
+                && recovery.awaitsComparison(shard.account().accountId())
+                && !isOperatorClose(order.strategyId, order.terms())) {
+            return 0;
+        }
         final long differenceUnits = shard.accounts().heldDifferenceUnits();
         if (Long.signum(differenceUnits) != order.side().sign()
                 || scopes.narrowest(shard, order.strategyId) != TradingState.HALTED) {

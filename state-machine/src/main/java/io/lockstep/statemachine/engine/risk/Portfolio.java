@@ -91,6 +91,10 @@ public final class Portfolio {
         return new BudgetUse(valuation, budget, summation);
     }
 
+    SpotFunds newSpotFunds() {
+        return new SpotFunds(valuation, summation);
+    }
+
     private long total(Measure measure, RiskScope scope, @Nullable Shard on, Side side, long moreLots) {
         if (scope.kind() == Scope.SHARD) {
             final Shard shard = shards.get(scope.id());

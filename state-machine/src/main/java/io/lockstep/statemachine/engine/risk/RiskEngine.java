@@ -5,6 +5,7 @@ import static io.lockstep.statemachine.engine.Money.PPM;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.RecoveryState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
@@ -14,7 +15,6 @@ import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /**
@@ -30,6 +30,7 @@ public final class RiskEngine {
     private final VenueFilters venueFilters;
     private final BudgetChecks budgetChecks;
     private final ExitRules exitRules;
+    private final SpotFunds spotFunds;
     private final CheckedOrder order = new CheckedOrder();
 
     public RiskEngine(
@@ -38,20 +39,25 @@ public final class RiskEngine {
             Portfolio portfolio,
             Margins margins,
             Levels levels,
-            SyntheticOrders orders) {
+            RecoveryState recovery) {
         this.clock = clock;
         this.scopes = scopes;
         this.levels = levels;
         checks = new Checks();
-        exitRules = new ExitRules(scopes, levels);
+        exitRules = new ExitRules(scopes, levels, recovery);
+        spotFunds = portfolio.newSpotFunds();
         venueFilters = new VenueFilters(levels, checks);
         budgetChecks = new BudgetChecks(clock, scopes.budget(), portfolio.useOf(scopes.budget()), checks);
-        scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, orders, checks);
+        scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, spotFunds, checks);
     }
 
     /** From now on every check is shown. */
     public void attach(RiskTrace trace) {
         checks.attach(trace);
+    }
+
+    public SpotFunds spotFunds() {
+        return spotFunds;
     }
 
     public ExitRules exitRules() {

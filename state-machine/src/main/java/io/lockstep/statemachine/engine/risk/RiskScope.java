@@ -16,6 +16,7 @@ public final class RiskScope {
     private final RateWindow[] windows = new RateWindow[RATES.length];
     private TradingState state = TradingState.ACTIVE;
     private @Nullable StateCause cause;
+    private boolean hasEarlierKill;
     private int openOrders;
 
     private long day = NO_DAY;
@@ -134,12 +135,22 @@ public final class RiskScope {
         peakUnits = newPeakUnits;
     }
 
-    /** Whether it is halted by a kill or after a loss of records. Every other halt lets exits work. */
+    /** Whether a kill is in force. Every other halt lets exits work. */
     public boolean suspendsExits() {
-        return state == TradingState.HALTED
-                && (cause == null
-                        || cause == StateCause.COMMAND
-                        || cause == StateCause.LOG_LOSS
-                        || cause == StateCause.SEND_JOURNAL_LOSS);
+        return state == TradingState.HALTED && (cause == null || cause == StateCause.COMMAND || hasEarlierKill);
+    }
+
+    /** Whether it is halted after a loss of records. */
+    public boolean isRecovering() {
+        return cause == StateCause.LOG_LOSS || cause == StateCause.SEND_JOURNAL_LOSS;
+    }
+
+    /** Whether a halt for recovery has replaced a kill, which stays in force. */
+    public boolean hasEarlierKill() {
+        return hasEarlierKill;
+    }
+
+    public void setEarlierKill(boolean isKilled) {
+        hasEarlierKill = isKilled;
     }
 }

@@ -5,10 +5,8 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /**
@@ -21,7 +19,7 @@ final class ScopeChecks {
     private final Portfolio portfolio;
     private final MarginChecks marginChecks;
     private final Levels levels;
-    private final SyntheticOrders orders;
+    private final SpotFunds funds;
     private final Checks checks;
 
     ScopeChecks(
@@ -30,9 +28,9 @@ final class ScopeChecks {
             Portfolio portfolio,
             Margins margins,
             Levels levels,
-            SyntheticOrders orders,
+            SpotFunds funds,
             Checks checks) {
-        this.orders = orders;
+        this.funds = funds;
         this.clock = clock;
         this.scopes = scopes;
         this.portfolio = portfolio;
@@ -134,16 +132,15 @@ final class ScopeChecks {
 
     private RejectReason balance(CheckedOrder order) {
         final Shard shard = order.shard();
-        final Instrument instrument = shard.instrument();
         final boolean isBuy = order.side() == Side.BUY;
         if (!(isBuy ? shard.accounts().isWalletKnown() : shard.accounts().isHeldKnown() || withheldUnits(order) > 0)) {
             return RejectReason.NONE;
         }
         final long pays = levels.has(Behaviour.SHARED_WALLETS)
                 ? Money.sum(
-                        SpotFunds.reservedUnits(orders, shard, order.side(), 0),
-                        SpotFunds.neededUnits(instrument, order.side(), order.valuedTicks(), order.additionalLots(), 0))
-                : neededByShard(order);
+                        funds.reservedUnits(shard, order.side(), false),
+                        SpotFunds.neededUnits(shard, order.side(), order.valuedTicks(), order.additionalLots(), 0))
+                : LegacyFunds.neededUnits(order);
         final long has =
                 isBuy ? shard.accounts().walletUnits() : shard.accounts().heldUnits() - withheldUnits(order);
         return checks.show(Check.BALANCE, pays, has, pays != Money.OVERFLOW && pays <= has)
@@ -162,14 +159,5 @@ final class ScopeChecks {
                 ? Math.max(0, shard.position().lots() - shard.owners().sharedLots(shard))
                         * shard.instrument().unitsPerLot()
                 : 0;
-    }
-
-    /** Before {@link Behaviour#SHARED_WALLETS}: without fees and other shards. */
-    private static long neededByShard(CheckedOrder order) {
-        final Instrument instrument = order.shard().instrument();
-        final long lots = order.shard().exposure().workingLots(order.side()) + order.additionalLots();
-        return order.side() == Side.BUY
-                ? instrument.notionalUnits(order.valuedTicks(), lots)
-                : Money.multiply(lots, instrument.unitsPerLot());
     }
 }

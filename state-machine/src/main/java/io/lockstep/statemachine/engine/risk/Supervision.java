@@ -30,6 +30,8 @@ public final class Supervision {
 
     /** To halt again cancels again what has come to life since. */
     public void set(RiskScope scope, TradingState state, StateCause cause) {
+        scope.setEarlierKill(
+                scope.suspendsExits() && cause != StateCause.COMMAND && levels.has(Behaviour.PROTECTED_POSITIONS));
         scope.setState(state);
         final boolean isRecorded = state != TradingState.ACTIVE && levels.has(Behaviour.RECORDED_HALT_CAUSES);
         scope.setCause(isRecorded ? cause : null);

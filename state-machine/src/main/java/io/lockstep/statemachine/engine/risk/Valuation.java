@@ -161,4 +161,10 @@ public final class Valuation {
         final long ticks = ticks(shard.book(), atAnyAge);
         return ticks == 0 ? Money.OVERFLOW : shard.position().unrealisedUnits(shard.instrument(), ticks);
     }
+
+    /** For a term of a sum, which then depends on the book. */
+    long askTicks(Book book) {
+        sums.onPriceRead(book, STALE_AFTER_NS);
+        return book.askTicks();
+    }
 }

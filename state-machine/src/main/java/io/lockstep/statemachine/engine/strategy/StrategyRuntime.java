@@ -114,7 +114,7 @@ public final class StrategyRuntime implements OrderListener {
                 from == StrategyState.RUNNING || from == StrategyState.PAUSED || from == StrategyState.EXITING;
         };
         if (!isPossible) {
-            return slot.exitWhileStopped(action) ? RejectReason.NONE : RejectReason.WRONG_STATE;
+            return RejectReason.WRONG_STATE;
         }
 
         switch (action) {

@@ -136,14 +136,17 @@ public final class StrategySlot {
         return state == StrategyState.RUNNING || state == StrategyState.EXITING;
     }
 
-    /** Closes the positions of a stopped or faulted portfolio without running its code. Returns whether the action does that. */
-    boolean exitWhileStopped(StrategyAction action) {
-        final StrategyPortfolio held = portfolio();
+    /** Whether an action asks a stopped or faulted strategy to exit. The engine then closes its positions. */
+    public boolean exitsWithoutCode(StrategyAction action) {
         final boolean isExit = action == StrategyAction.FORCE_EXIT || action == StrategyAction.GRACEFUL_EXIT;
-        if (held == null || !isExit || isActive() || !context().has(Behaviour.PROTECTED_POSITIONS)) {
-            return false;
-        }
-        held.closeAll();
-        return true;
+        return isExit && !isActive() && context().has(Behaviour.PROTECTED_POSITIONS);
+    }
+
+    /** Whether it is an active tick strategy on one of another's shards. */
+    public boolean isTradingPositionOf(StrategySlot other) {
+        final Shard second = context.otherShard();
+        return portfolio == null
+                && isActive()
+                && (other.trades(context.shard()) || (second != null && other.trades(second)));
     }
 }
