@@ -1,10 +1,15 @@
 package io.lockstep.chaostests.upgrade;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValue;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellObserver;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.PausableProcess;
 import io.lockstep.cell.TradingCell;
+import io.lockstep.process.deployment.ConfigFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -139,7 +144,43 @@ public final class ReleasedBuild {
                 "LOCKSTEP_JAVA_OPTIONS=" + heap + " -XX:TieredStopAtLevel=1",
                 home.resolve("lockstep").toString(),
                 word));
-        command.addAll(arguments);
+        command.addAll(arguments(mainClass, arguments));
         return new ChildProcess(name, logs, command);
+    }
+
+    /**
+     * Translates a command line of {@code up}, because a release may reject this build's deployment file, and the first had none.
+     *
+     * @param ofUp {@code --config FILE --id N}, and any further options
+     * @return the settings that differ from the defaults, as far as the release has them
+     */
+    public List<String> arguments(String mainClass, List<String> ofUp) {
+        final String section = COMMANDS.get(mainClass);
+        if (section == null) {
+            return ofUp;
+        }
+        final Path file = Path.of(ofUp.get(1));
+        final boolean isFeed = section.equals("feed");
+        final Config defaults = ConfigFiles.load(section, null, List.of());
+        final Path releasedFile = home.resolve("ops/config/" + section + ".conf");
+        final Config known =
+                ConfigFactory.parseFile(releasedFile.toFile()).resolve().getConfig(section);
+        final List<String> arguments = new ArrayList<>(ofUp.subList(4, ofUp.size()));
+        if (isFeed && !arguments.contains("--cell")) {
+            arguments.add("--cell=" + file.resolveSibling("cell.conf"));
+        }
+        final String id = (isFeed ? "source-id=" : "id=") + ofUp.get(3);
+        final Config settings =
+                ConfigFiles.load(section, file, List.of(id, "principals=" + file.resolveSibling("principals")));
+        for (final Map.Entry<String, ConfigValue> setting : settings.entrySet()) {
+            final String path = setting.getKey();
+            // The derived egress-host is this machine's, but the process may run in a container.
+            final ConfigValue value = path.equals("egress-host") ? settings.getValue("http-host") : setting.getValue();
+            if (known.hasPath(path) && !value.equals(defaults.getValue(path))) {
+                final String json = value.render(ConfigRenderOptions.concise());
+                arguments.add("--set=" + path + "=" + (value.unwrapped() instanceof String text ? text : json));
+            }
+        }
+        return arguments;
     }
 }

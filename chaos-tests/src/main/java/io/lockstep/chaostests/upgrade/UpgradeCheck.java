@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** A {@link RollingUpgrade} of a cell on this machine. */
+/** A {@link CellUpgrade} of a cell on this machine. */
 final class UpgradeCheck {
     private static final int SOME_ORDERS = 60;
 
@@ -32,7 +32,7 @@ final class UpgradeCheck {
                 new UpgradingPlace(ThisMachine.withFreePorts(logs), logs, released),
                 null);
         try (TradingCell trading = new TradingCell(cell, events, true, null, released.operator(cell))) {
-            new RollingUpgrade(trading, process -> ((UpgradedProcess) process).change(), SOME_ORDERS, events).run();
+            new CellUpgrade(trading, process -> ((UpgradedProcess) process).change(), SOME_ORDERS, events).run();
             return trading.finish();
         }
     }

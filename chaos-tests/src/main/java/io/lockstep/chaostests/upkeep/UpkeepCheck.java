@@ -2,6 +2,7 @@ package io.lockstep.chaostests.upkeep;
 
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellReport;
+import io.lockstep.cell.DeploymentWriter;
 import io.lockstep.cell.Place;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
@@ -97,7 +98,7 @@ final class UpkeepCheck {
         final List<String> settings = new ArrayList<>(YEARS_IN_MINUTES);
         settings.add("retain.cold-dir=" + coldCopies());
         if (hasBackup()) {
-            settings.add("backup=" + CellBackup.address(here));
+            settings.add("backup=" + here.address("backup", DeploymentWriter.BACKUP));
         }
         return settings;
     }
@@ -122,10 +123,10 @@ final class UpkeepCheck {
         final RiskWatch risk = new RiskWatch();
         final Place here = ThisMachine.withFreePorts(Files.createDirectories(Cell.logs(directory)));
         final Cell cell = cell(here);
+        final CellBackup backup = hasBackup() ? CellBackup.addTo(cell, here) : null;
         final List<DiskUse> uses = new ArrayList<>();
         final long startNs = System.nanoTime();
-        try (TradingCell trading = new TradingCell(cell, events, true, risk, (observer, aeronDirectory) -> {});
-                CellBackup backup = hasBackup() ? new CellBackup(cell, here, memberSettings(here)) : null) {
+        try (TradingCell trading = new TradingCell(cell, events, true, risk, (observer, aeronDirectory) -> {})) {
             hasTraded = true;
             if (backup != null) {
                 backup.process().start();

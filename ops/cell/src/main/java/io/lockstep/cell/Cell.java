@@ -1,18 +1,18 @@
 package io.lockstep.cell;
 
-import io.lockstep.codecs.Principals;
+import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.gatewayegress.GatewayStatus;
-import io.lockstep.gatewayingress.command.PrincipalsMain;
+import io.lockstep.process.HostPort;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.log.ClusterAddress;
-import io.lockstep.process.status.StatusJson;
+import io.lockstep.process.status.StatusClient;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,17 +47,16 @@ public final class Cell implements AutoCloseable {
 
     private final Path directory;
     private final Place place;
-    private final CellAddresses addresses;
-    private final CellArguments arguments;
+    private final DeploymentWriter writer;
+    private final Deployment deployment;
+    private final ProcessGroup group;
     private final @Nullable OwnStrategies own;
     private final List<CellProcess> members = new ArrayList<>();
     private final CellProcess venue;
     private final List<CellProcess> feeds = new ArrayList<>();
     private final @Nullable CellProcess zooKeeper;
     private final List<CellProcess> gateways = new ArrayList<>();
-    private final Thread hook = new Thread(this::stop, "stop");
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(Duration.ofMillis(500)).build();
+    private final StatusClient client = new StatusClient(Duration.ofSeconds(1));
 
     /**
      * What a cell is fed with.
@@ -69,7 +70,7 @@ public final class Cell implements AutoCloseable {
     /** Makes a member that is not a process of its own. */
     @FunctionalInterface
     public interface MemberFactory {
-        CellProcess member(int id, List<String> settings);
+        CellProcess member(int id, NodeConfig config);
     }
 
     /**
@@ -126,65 +127,77 @@ public final class Cell implements AutoCloseable {
     public Cell(Path directory, Plan plan, Place place, @Nullable MemberFactory factory) throws IOException {
         this.directory = directory.toAbsolutePath().normalize();
         this.place = place;
-        addresses = new CellAddresses(place);
         Files.createDirectories(logs());
-        if (!Files.exists(principals())) {
-            Principals.create(principals(), PrincipalsMain.STANDARD);
-        }
         own = plan.own();
         final CellInstruments market =
                 CellInstruments.of(plan.market().source(), CellFiles.load(plan.strategy(), this.directory));
-        arguments = CellArguments.of(this.directory, addresses, plan, market);
         final CellInstruments instruments = own == null ? market : own.in(market);
         Files.writeString(cellFile(), instruments.cellConf());
-        for (int id = 0; id < MEMBERS; id++) {
-            final List<String> settings = arguments.memberSettings(id);
-            members.add(factory == null ? memberProcess(place, id, settings) : factory.member(id, settings));
+        writer = new DeploymentWriter(this.directory, place, MEMBERS);
+        writer.deployment("strategies=" + Path.of(strategyJars()).toAbsolutePath())
+                .trade(plan, instruments);
+        deployment = writer.write();
+        group = new ProcessGroup(place);
+        for (DeployedProcess member : deployment.all(ProcessKind.MEMBER)) {
+            members.add(factory == null ? group.add(deployment, member) : addMember(factory, member.id()));
         }
-        venue = process("venue", "venue.VenueMain", arguments.venue(instruments.symbols()));
-        for (CellInstruments part : plan.feeds() == 1 ? List.of(instruments) : instruments.byVenue()) {
-            feeds.add(feedProcess(feeds.size() + 1, part));
+        venue = addLast(deployment, ProcessKind.VENUE);
+        for (DeployedProcess feed : deployment.all(ProcessKind.FEED)) {
+            feeds.add(plan.feeds() == 1 ? group.add(deployment, feed) : addFeedOfOneVenue(feed, instruments));
         }
-        zooKeeper = plan.gateways() > 1 ? ZooKeeperProcess.of(this.directory, addresses) : null;
-        for (int id = 1; id <= plan.gateways(); id++) {
-            gateways.add(gatewayProcess(id));
-        }
+        zooKeeper =
+                plan.gateways() > 1 ? group.add(ProcessKind.VENUE, ZooKeeperProcess.of(this.directory, place)) : null;
+        deployment.all(ProcessKind.GATEWAY).forEach(gateway -> gateways.add(group.add(deployment, gateway)));
     }
 
-    private CellProcess process(String name, String mainClass, List<String> commandLine) {
-        return place.process(name, "io.lockstep." + mainClass, "-Xmx256m", commandLine);
+    private CellProcess addMember(MemberFactory factory, int id) {
+        return group.add(
+                ProcessKind.MEMBER, factory.member(id, NodeConfig.load(deployment.file(), List.of("id=" + id))));
     }
 
-    private CellProcess feedProcess(int id, CellInstruments listensTo) throws IOException {
-        final String name = "feed-" + id;
-        final Path file = Files.createDirectories(directory.resolve(name)).resolve("cell.conf");
-        Files.writeString(file, listensTo.cellConf());
-        return process(name, "gatewayingress.feed.FeedMain", arguments.feed(id, file));
+    private CellProcess addFeedOfOneVenue(DeployedProcess feed, CellInstruments all) throws IOException {
+        final Path file = Files.createDirectories(deployment.dataDirOf(feed)).resolve("cell.conf");
+        Files.writeString(file, all.byVenue().get(feed.id() - 1).cellConf());
+        return group.add(deployment, feed, "--cell", file.toString());
     }
 
-    private static CellProcess memberProcess(Place place, int id, List<String> settings) {
-        final List<String> commandLine = new ArrayList<>();
-        settings.forEach(setting -> commandLine.addAll(List.of("--set", setting)));
-        return place.process("node-" + id, "io.lockstep.clusternode.NodeMain", "-Xmx512m", commandLine);
+    private CellProcess addLast(Deployment current, ProcessKind kind) {
+        return group.add(current, current.all(kind).getLast());
     }
 
-    /** Another order gateway for the same accounts, not started: its own number, journal and port. */
-    public CellProcess gatewayProcess(int id) {
-        return process("gateway-" + id, "gatewayegress.GatewayMain", arguments.gateway(id));
+    /** Adds another order gateway for the same accounts, without starting it. */
+    public CellProcess gatewayProcess(int id) throws IOException {
+        return addLast(writer.gateway(id).write(), ProcessKind.GATEWAY);
     }
 
-    /** Another feed of all that the first one tells, not started: where this is the only one. */
-    public CellProcess twinFeed() {
-        return process("feed-2", "gatewayingress.feed.FeedMain", arguments.feed(2, cellFile()));
+    /** Adds a second feed of all instruments to a cell with one feed, without starting it. */
+    public CellProcess twinFeed() throws IOException {
+        return addLast(writer.feed(2).write(), ProcessKind.FEED);
     }
 
+    /** Adds a continuous backup, without starting it. The plan must have the members' setting {@code backup}. */
+    public CellProcess backupProcess() throws IOException {
+        writer.deployment("backup=" + place.address("backup", DeploymentWriter.BACKUP));
+        return addLast(writer.write(), ProcessKind.BACKUP);
+    }
+
+    /** As it was first written. Its file is the {@code --config} for any command. */
+    public Deployment deployment() {
+        return deployment;
+    }
+
+    /** As a client in this JVM sees the members. */
     public ClusterAddress address() {
-        return addresses.cluster();
+        return new ClusterAddress(deployment.addresses(ProcessKind.MEMBER), place.clientHost());
     }
 
-    /** Where processes answer over HTTP, by command: of what there are several, the first. */
+    /** The status server of the first process of each command. */
     public Map<String, URI> statusPages() {
-        return addresses.statusPages();
+        return deployment.processes().stream()
+                .collect(Collectors.toMap(
+                        process -> process.kind().command(),
+                        process -> URI.create("http://" + process.status() + "/"),
+                        (first, _) -> first));
     }
 
     /** All strategies that its members can run: without a jar of its own, they use the default folder of node.conf. */
@@ -230,7 +243,7 @@ public final class Cell implements AutoCloseable {
     }
 
     public URI venueUrl() {
-        return addresses.venue();
+        return URI.create("http://" + deployment.addresses(ProcessKind.VENUE).getFirst());
     }
 
     /** In the order of their numbers, which begin at 1. */
@@ -269,8 +282,7 @@ public final class Cell implements AutoCloseable {
 
     /** Empty if the gateway does not respond. */
     private List<GatewayStatus.Account> accounts(int gatewayId) {
-        final String body = gateways.get(gatewayId - 1).isAlive() ? get(addresses.gatewayStatus(gatewayId)) : "";
-        return StatusJson.read(body, GatewayStatus.class)
+        return status(gateways, ProcessKind.GATEWAY, gatewayId - 1, GatewayStatus.class)
                 .map(GatewayStatus::accounts)
                 .orElse(List.of());
     }
@@ -299,12 +311,16 @@ public final class Cell implements AutoCloseable {
 
     /** Starts members and venue, and feeds and the first gateway when those answer. */
     public void start() throws IOException {
-        Runtime.getRuntime().addShutdownHook(hook);
         for (CellProcess member : members) {
             member.start();
         }
         venue.start();
-        await("the venue", venue, () -> !get(venueUrl().resolve("/api/v3/ping")).isEmpty());
+        final HostPort venueAddress =
+                deployment.all(ProcessKind.VENUE).getFirst().address();
+        await(
+                "the venue",
+                venue,
+                () -> client.page(venueAddress, "/api/v3/ping").isPresent());
         for (CellProcess feed : feeds) {
             feed.start();
         }
@@ -348,8 +364,7 @@ public final class Cell implements AutoCloseable {
         final List<MemberStatus> all = new ArrayList<>();
         for (int id = 0; id < MEMBERS; id++) {
             final boolean isAlive = members.get(id).isAlive();
-            final String body = isAlive ? get(URI.create("http://" + address().status(id) + "/status")) : "";
-            final var status = StatusJson.read(body, io.lockstep.process.status.MemberStatus.class)
+            final var status = status(members, ProcessKind.MEMBER, id, io.lockstep.process.status.MemberStatus.class)
                     .orElse(null);
             all.add(
                     status == null
@@ -360,39 +375,20 @@ public final class Cell implements AutoCloseable {
         return all;
     }
 
-    private String get(URI uri) {
-        try {
-            final HttpResponse<String> response = http.send(
-                    HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(1)).build(),
-                    HttpResponse.BodyHandlers.ofString());
-            return response.statusCode() == 200 ? response.body() : "";
-        } catch (IOException e) {
-            return "";
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "";
-        }
+    private <T extends Record> Optional<T> status(
+            List<CellProcess> processes, ProcessKind kind, int index, Class<T> type) {
+        return processes.get(index).isAlive()
+                ? client.status(deployment.all(kind).get(index).status(), type)
+                : Optional.empty();
     }
 
-    /** Stops everything: the gateways first, so that they give their leases back. */
     public void stop() {
-        gateways.parallelStream().forEach(CellProcess::stop);
-        if (zooKeeper != null) {
-            zooKeeper.kill();
-        }
-        feeds.parallelStream().forEach(CellProcess::stop);
-        members.parallelStream().forEach(CellProcess::stop);
-        venue.stop();
+        group.stop();
     }
 
     @Override
     public void close() {
-        stop();
-        http.close();
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            // the hook runs already
-        }
+        group.close();
+        client.close();
     }
 }

@@ -37,10 +37,6 @@ public record OwnStrategies(Path jar, StrategyJars kinds, Map<String, String> pa
         return kinds.jars().getFirst().kinds().stream().anyMatch(StrategyKind::isPortfolio);
     }
 
-    String memberSetting() {
-        return "strategies=" + jar;
-    }
-
     /** If the cell file already names a strategy of the jar, its strategies stay. Otherwise those of the jar replace them. */
     CellInstruments in(CellInstruments market) {
         final CellConfig cell = market.cell();

@@ -19,6 +19,11 @@ public interface Place {
     /** The cell's ports are counted from here. */
     int basePort();
 
+    /** The {@code host:port} of a process. */
+    default String address(String process, int portOffset) {
+        return host(process) + ":" + (basePort() + portOffset);
+    }
+
     /** Describes a process; nothing runs yet. */
     CellProcess process(String name, String mainClass, String heap, List<String> arguments);
 }

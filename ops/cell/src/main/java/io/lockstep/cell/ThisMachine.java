@@ -21,7 +21,7 @@ public record ThisMachine(Path logs, int basePort) implements Place {
 
     /** @param logs where its processes write what they say */
     public static ThisMachine withFreePorts(Path logs) throws IOException {
-        return new ThisMachine(logs, FreePorts.find(CellPorts.USED));
+        return new ThisMachine(logs, FreePorts.findForCells(1));
     }
 
     @Override

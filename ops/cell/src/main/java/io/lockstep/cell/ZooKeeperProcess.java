@@ -15,7 +15,7 @@ final class ZooKeeperProcess {
     private ZooKeeperProcess() {}
 
     /** Writes the server's settings into the cell's directory; nothing runs yet. */
-    static CellProcess of(Path directory, CellAddresses addresses) throws IOException {
+    static CellProcess of(Path directory, Place place) throws IOException {
         final Path data = Files.createDirectories(directory.resolve(NAME));
         final Path settings = data.resolve("zoo.cfg");
         Files.write(
@@ -23,15 +23,10 @@ final class ZooKeeperProcess {
                 List.of(
                         "tickTime=" + TICK_MILLIS,
                         "dataDir=" + data,
-                        "clientPortAddress=" + addresses.place().host(NAME),
-                        "clientPort=" + addresses.port(CellPorts.ZOOKEEPER),
+                        "clientPortAddress=" + place.host(NAME),
+                        "clientPort=" + (place.basePort() + DeploymentWriter.ZOOKEEPER),
                         "admin.enableServer=false"));
-        return addresses
-                .place()
-                .process(
-                        NAME,
-                        "org.apache.zookeeper.server.ZooKeeperServerMain",
-                        "-Xmx64m",
-                        List.of(settings.toString()));
+        return place.process(
+                NAME, "org.apache.zookeeper.server.ZooKeeperServerMain", "-Xmx64m", List.of(settings.toString()));
     }
 }

@@ -3,7 +3,6 @@ package io.lockstep.cell;
 import io.lockstep.clusternode.Member;
 import io.lockstep.clusternode.NodeConfig;
 import java.io.IOException;
-import java.util.List;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +14,8 @@ final class InProcessMember implements CellProcess {
     private final NodeConfig config;
     private @Nullable Member member;
 
-    InProcessMember(List<String> settings) {
-        config = NodeConfig.load(null, settings);
+    InProcessMember(NodeConfig config) {
+        this.config = config;
     }
 
     @Override

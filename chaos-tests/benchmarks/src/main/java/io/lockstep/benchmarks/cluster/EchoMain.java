@@ -3,7 +3,7 @@ package io.lockstep.benchmarks.cluster;
 import io.lockstep.clusternode.Node;
 import io.lockstep.clusternode.NodeConfig;
 import java.io.IOException;
-import java.util.Arrays;
+import java.nio.file.Path;
 import java.util.List;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 
@@ -11,12 +11,11 @@ import org.agrona.concurrent.ShutdownSignalBarrier;
 final class EchoMain {
     private EchoMain() {}
 
-    /** Arguments as those of {@code ./lockstep node}: {@code --set PATH=VALUE}, each. */
+    /** Arguments as those of {@code ./lockstep node}: {@code --config FILE --id N}. */
     public static void main(String[] args) throws IOException {
-        final List<String> settings =
-                Arrays.stream(args).filter(arg -> !arg.equals("--set")).toList();
+        final NodeConfig config = NodeConfig.load(Path.of(args[1]), List.of("id=" + args[3]));
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier();
-                Node node = new Node(NodeConfig.load(null, settings), new EchoService(), barrier::signalAll)) {
+                Node node = new Node(config, new EchoService(), barrier::signalAll)) {
             System.out.println("echoing, in " + node.clusterDirectory());
             barrier.await();
         }

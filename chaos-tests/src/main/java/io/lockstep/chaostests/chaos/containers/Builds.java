@@ -21,6 +21,10 @@ final class Builds {
         this.released = released;
     }
 
+    ReleasedBuild released() {
+        return released;
+    }
+
     /** What containers must see. */
     List<Path> folders() throws IOException {
         return List.of(Files.createDirectories(directory), released.home());

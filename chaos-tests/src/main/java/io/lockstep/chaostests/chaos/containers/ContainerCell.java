@@ -4,8 +4,8 @@ import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.TradingCell;
+import io.lockstep.chaostests.upgrade.CellUpgrade;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
-import io.lockstep.chaostests.upgrade.RollingUpgrade;
 import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -182,7 +182,7 @@ public final class ContainerCell implements AutoCloseable {
     public void upgrade() throws IOException {
         leaveSession();
         try {
-            new RollingUpgrade(trading, place::changeBuild, ORDERS_AFTERWARDS, events).run();
+            new CellUpgrade(trading, place::changeBuild, ORDERS_AFTERWARDS, events).run();
         } finally {
             takeSession();
         }

@@ -8,6 +8,7 @@ import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.CoreClassPath;
+import io.lockstep.cell.DeploymentWriter;
 import io.lockstep.cell.Place;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import java.io.IOException;
@@ -96,7 +97,7 @@ public final class ContainerPlace implements Place, AutoCloseable {
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dlockstep.log=INFO"));
         command.addAll(classPath(name, mainClass));
         command.add(mainClass);
-        command.addAll(arguments);
+        command.addAll(builds == null ? arguments : builds.released().arguments(mainClass, arguments));
         final GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image))
                 .withImagePullPolicy(wanted -> false)
                 .withNetwork(network.network())
@@ -142,7 +143,7 @@ public final class ContainerPlace implements Place, AutoCloseable {
         try {
             binds.add(bind(Files.createDirectories(directory.resolve(name)), AccessMode.rw));
             binds.add(bind(Cell.logs(directory), AccessMode.rw));
-            for (String shared : List.of("principals", "cell.conf", "keys")) {
+            for (String shared : List.of("principals", "cell.conf", "keys", DeploymentWriter.FILE)) {
                 binds.add(bind(directory.resolve(shared), AccessMode.ro));
             }
             if (name.startsWith("node-")) {

@@ -13,12 +13,8 @@ public final class ReplaceCommand {
 
     /** @throws IOException with what it said, where it refuses */
     public static void run(Cell cell, int member, List<String> more) throws IOException {
-        final List<String> options = new ArrayList<>(List.of(
-                "--id=" + member,
-                "--data-dir=" + cell.directory().resolve("node-" + member),
-                "--set=members=[\"" + String.join("\",\"", cell.address().members()) + "\"]",
-                "--set=principals=" + cell.principals(),
-                "--wait=60"));
+        final List<String> options = new ArrayList<>(
+                List.of("--id=" + member, "--config=" + cell.deployment().file(), "--wait=60"));
         options.addAll(more);
         Shell.runAs("lockstep replace", ChildProcess.command("-Xmx256m", ReplaceMain.class.getName(), options));
     }

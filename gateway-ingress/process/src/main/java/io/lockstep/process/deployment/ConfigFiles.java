@@ -144,7 +144,8 @@ public final class ConfigFiles {
         return (int) bytes;
     }
 
-    private static Config parse(String name, List<String> settings) {
+    /** The section that these {@code path=value} settings amount to; the last of a path counts. */
+    public static Config parse(String name, List<String> settings) {
         Config parsed = ConfigFactory.empty();
         for (String setting : settings) {
             final int equals = setting.indexOf('=');

@@ -224,4 +224,24 @@ public record Deployment(
     public Path fileOf(DeployedProcess process) {
         return process.kind().isFirmWide() ? FirmFile.withoutCell(file) : file;
     }
+
+    /** The subcommand that runs a process, and its options. */
+    public List<String> arguments(DeployedProcess process) {
+        final List<String> arguments = new ArrayList<>(
+                List.of(process.kind().command(), "--config", fileOf(process).toString()));
+        arguments.addAll(
+                switch (process.kind()) {
+                    case MEMBER, FEED, GATEWAY, RISK -> List.of("--id", Integer.toString(process.id()));
+                    case BACKUP ->
+                        List.of("--follow", "--to", dataDirOf(process).toString());
+                    case CONNECT ->
+                        List.of("--set", "http-port=" + process.status().port());
+                    case VENUE, OFFSITE, EDGE -> List.<String>of();
+                });
+        return arguments;
+    }
+
+    public List<String> addresses(ProcessKind kind) {
+        return all(kind).stream().map(process -> process.address().toString()).toList();
+    }
 }

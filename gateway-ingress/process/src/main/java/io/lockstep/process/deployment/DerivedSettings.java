@@ -57,8 +57,8 @@ public final class DerivedSettings {
     }
 
     private void deriveCommon(String section) {
-        derived.put("members", addresses(ProcessKind.MEMBER));
-        derived.put("backup", String.join("", addresses(ProcessKind.BACKUP)));
+        derived.put("members", deployment.addresses(ProcessKind.MEMBER));
+        derived.put("backup", String.join("", deployment.addresses(ProcessKind.BACKUP)));
         derived.put("backup-dir", deployment.dataDir().resolve("backup").toString());
         derived.put("cell-identity", CellIdentity.format(deployment.cellIdentity()));
         derived.put("create-before", Objects.toString(deployment.createBefore(), ""));
@@ -66,12 +66,6 @@ public final class DerivedSettings {
         derived.put("strategies", deployment.strategies());
         derived.put("zookeeper", deployment.zookeeper());
         derived.put("data-dir", deployment.dataDir().resolve(section).toString());
-    }
-
-    private List<String> addresses(ProcessKind kind) {
-        return deployment.all(kind).stream()
-                .map(process -> process.address().toString())
-                .toList();
     }
 
     /** Empty for an unlisted edge or connector, which can run anywhere. */
@@ -150,7 +144,7 @@ public final class DerivedSettings {
 
     private void deriveVenueClient(DeployedProcess process, String venuePath) {
         usePrincipal(process.name());
-        addresses(ProcessKind.VENUE).forEach(venue -> derived.put(venuePath, "http://" + venue));
+        deployment.addresses(ProcessKind.VENUE).forEach(venue -> derived.put(venuePath, "http://" + venue));
     }
 
     private void deriveEdge(DeployedProcess edge) {

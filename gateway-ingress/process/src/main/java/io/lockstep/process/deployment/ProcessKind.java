@@ -1,6 +1,14 @@
 package io.lockstep.process.deployment;
 
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The kinds of process that a deployment lists, in the order in which they start. */
 public enum ProcessKind {
@@ -55,5 +63,17 @@ public enum ProcessKind {
 
     public String label() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Stops gateways first, so that they can cancel their orders, and members last. Each group stops concurrently. */
+    public static <T> void stopInOrder(Collection<T> processes, Function<T, ProcessKind> kind, Consumer<T> stop) {
+        for (final Set<ProcessKind> group :
+                List.of(EnumSet.of(GATEWAY), EnumSet.complementOf(EnumSet.of(GATEWAY, MEMBER)), EnumSet.of(MEMBER))) {
+            try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                processes.stream()
+                        .filter(process -> group.contains(kind.apply(process)))
+                        .forEach(process -> threads.execute(() -> stop.accept(process)));
+            }
+        }
     }
 }

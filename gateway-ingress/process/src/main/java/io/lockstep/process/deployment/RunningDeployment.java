@@ -29,7 +29,9 @@ public record RunningDeployment(Path file, Map<String, Path> cells) {
     public static @Nullable RuntimeDirectory announce(@Nullable Path file) {
         RuntimeDirectory runtime = null;
         try {
-            if (file != null && SettingsFile.read(file).isDeployment()) {
+            if (file != null
+                    && SettingsFile.read(file).isDeployment()
+                    && ConfigFiles.load(Deployment.SECTION, file, List.of()).getBoolean("announce")) {
                 runtime = new RuntimeDirectory(ROLE);
                 write(file, runtime.path());
             }

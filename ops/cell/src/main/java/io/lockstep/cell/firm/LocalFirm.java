@@ -5,14 +5,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.FreePorts;
+import io.lockstep.cell.ProcessGroup;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.deploy.FirmTemplate;
 import io.lockstep.cell.deploy.InitMain;
 import io.lockstep.cell.deploy.Layout;
 import io.lockstep.cell.deploy.status.ProcessProbe;
-import io.lockstep.cell.deploy.up.Launcher;
-import io.lockstep.cli.Subcommand;
 import io.lockstep.firmrisk.RiskConfig;
 import io.lockstep.firmrisk.RiskStatusCommand;
 import io.lockstep.firmrisk.budget.FirmStatus;
@@ -33,13 +32,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 import picocli.CommandLine;
 
 /** The deployment that {@code init --cells} writes, with every process as a child of this one. Used by one thread. */
@@ -50,7 +46,7 @@ public final class LocalFirm implements AutoCloseable {
     private final Firm firm;
     private final Consumer<String> events;
     private final Map<String, CellProcess> processes = new LinkedHashMap<>();
-    private final Thread hook = new Thread(this::stop, "stop");
+    private final ProcessGroup group;
 
     /**
      * Writes the files; nothing runs yet.
@@ -69,33 +65,16 @@ public final class LocalFirm implements AutoCloseable {
         Files.writeString(file, new FirmTemplate("demo", cells, ".", "").text() + String.join("\n", settings) + "\n");
         firm = Firm.load(file);
         InitMain.createSecrets(firm, file.resolveSibling("secrets"), List.of("operator", "operator-2"));
-        final ThisMachine machine = new ThisMachine(Files.createDirectories(file.resolveSibling("logs")), basePort);
+        group = new ProcessGroup(new ThisMachine(Files.createDirectories(file.resolveSibling("logs")), basePort));
         for (final Deployment cell : firm.cells()) {
             for (final DeployedProcess process : cell.processes()) {
-                final List<String> arguments = new Launcher(cell).arguments(process);
-                final String name = cell.qualifiedName(process);
-                processes.put(
-                        name,
-                        machine.process(
-                                name,
-                                mainClass(arguments.getFirst()),
-                                "-Xmx384m",
-                                arguments.subList(1, arguments.size())));
+                processes.put(cell.qualifiedName(process), group.add(cell, process));
             }
         }
     }
 
-    private static String mainClass(String command) {
-        return Subcommand.all().stream()
-                .filter(each -> each.name().equals(command))
-                .flatMap(each -> Stream.ofNullable(each.mainClass()))
-                .findFirst()
-                .orElseThrow();
-    }
-
     /** Starts everything, and the strategies only once every cell needs a budget. */
     public void start() throws IOException {
-        Runtime.getRuntime().addShutdownHook(hook);
         events.accept(
                 "starting " + firm.cells().size() + " cells, the risk service with its standby, and the dashboard …");
         for (final CellProcess process : processes.values()) {
@@ -194,26 +173,14 @@ public final class LocalFirm implements AutoCloseable {
                                     member -> status(cell, member, "openOrders").asInt(-1) == 0));
         }
         command("checkpoint");
-        stop();
+        group.stop();
         events.accept("reading the venues' ledgers and the members' archives …");
         return FirmReport.of(
                 firm.cells(), RiskConfig.load(file, List.of("id=1")).policy());
     }
 
-    /** The gateways first, so that they give their leases back. */
-    private void stop() {
-        for (final String kind : List.of("gateway", "")) {
-            try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                processes.values().stream()
-                        .filter(process -> process.name().contains(kind))
-                        .forEach(process -> threads.execute(process::stop));
-            }
-        }
-    }
-
     @Override
     public void close() {
-        stop();
-        CloseHelper.quietClose(() -> Runtime.getRuntime().removeShutdownHook(hook));
+        group.close();
     }
 }

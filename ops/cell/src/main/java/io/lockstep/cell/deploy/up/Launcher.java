@@ -6,7 +6,6 @@ import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -25,26 +24,7 @@ public record Launcher(Deployment deployment) {
     }
 
     List<String> of(DeployedProcess process) {
-        return lockstep(arguments(process));
-    }
-
-    /** The subcommand and its options. */
-    public List<String> arguments(DeployedProcess process) {
-        final List<String> arguments = new ArrayList<>(List.of(
-                process.kind().command(), "--config", deployment.fileOf(process).toString()));
-        arguments.addAll(
-                switch (process.kind()) {
-                    case MEMBER, FEED, GATEWAY, RISK -> List.of("--id", Integer.toString(process.id()));
-                    case BACKUP ->
-                        List.of(
-                                "--follow",
-                                "--to",
-                                deployment.dataDirOf(process).toString());
-                    case CONNECT ->
-                        List.of("--set", "http-port=" + process.status().port());
-                    case VENUE, OFFSITE, EDGE -> List.<String>of();
-                });
-        return arguments;
+        return lockstep(deployment.arguments(process));
     }
 
     public List<String> restart(DeployedProcess process) {

@@ -13,10 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** Runs this machine's processes as children, and stops them in an order that lets gateways cancel their orders. */
 final class Supervisor implements AutoCloseable {
@@ -66,19 +63,10 @@ final class Supervisor implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        stop(kind -> kind == ProcessKind.GATEWAY);
-        stop(kind -> kind != ProcessKind.GATEWAY && kind != ProcessKind.MEMBER);
-        stop(kind -> kind == ProcessKind.MEMBER);
+        ProcessKind.stopInOrder(
+                children.entrySet(),
+                child -> child.getKey().kind(),
+                child -> child.getValue().stop());
         lock.close();
-    }
-
-    private void stop(Predicate<ProcessKind> kinds) {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            children.forEach((process, child) -> {
-                if (kinds.test(process.kind())) {
-                    threads.execute(child::stop);
-                }
-            });
-        }
     }
 }

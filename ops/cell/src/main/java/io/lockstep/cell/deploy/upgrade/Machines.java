@@ -49,16 +49,10 @@ final class Machines implements Platform {
         this.shell = shell;
         this.restartCommand = restartCommand;
         for (final DeployedProcess process : deployment.processes()) {
-            final Group group = switch (process.kind()) {
-                case MEMBER -> Group.MEMBER;
-                case GATEWAY -> Group.GATEWAY;
-                case FEED -> Group.FEED;
-                default -> Group.OTHER;
-            };
             processes.put(
                     new Unit(
                             process.name(),
-                            group,
+                            Group.of(process.kind()),
                             restartsAll
                                     || client.info(process)
                                             .map(info -> isOutdated(deployment, process, info))

@@ -1,17 +1,27 @@
 package io.lockstep.cell.deploy.upgrade;
 
+import io.lockstep.process.deployment.ProcessKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /** Where a cell's processes run, and how they are restarted. */
-interface Platform {
+public interface Platform {
     /** The order of restarts depends on it. */
     enum Group {
         MEMBER,
         GATEWAY,
         FEED,
-        OTHER
+        OTHER;
+
+        public static Group of(ProcessKind kind) {
+            return switch (kind) {
+                case MEMBER -> MEMBER;
+                case GATEWAY -> GATEWAY;
+                case FEED -> FEED;
+                default -> OTHER;
+            };
+        }
     }
 
     /** @param isOutdated whether it needs a restart */

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * Restarts followers, then the leader, then gateways, then feeds and the other processes, one at a time. A member is stopped only while all other
  * members have the committed log, so the cell keeps its majority, and any of them can succeed the leader.
  */
-final class RollingUpgrade {
+public final class RollingUpgrade {
     private static final String SYNCED = "SYNCED";
 
     /** The part of a feed's {@code /status} that matters here. */
@@ -42,7 +42,7 @@ final class RollingUpgrade {
     private final Consumer<String> progress;
     private final List<Platform.Unit> units;
 
-    RollingUpgrade(Platform platform, Duration timeout, Duration pollInterval, Consumer<String> progress)
+    public RollingUpgrade(Platform platform, Duration timeout, Duration pollInterval, Consumer<String> progress)
             throws IOException {
         this.platform = platform;
         this.timeout = timeout;
@@ -52,14 +52,19 @@ final class RollingUpgrade {
     }
 
     /** The order of restarts, if no role changes meanwhile. */
-    List<Platform.Unit> plan() throws IOException {
+    public List<Platform.Unit> plan() throws IOException {
         return inOrder(units.stream().filter(Platform.Unit::isOutdated).toList());
     }
 
     /** @return the number of restarted processes */
-    int run() throws IOException {
-        final List<Platform.Unit> remaining = new ArrayList<>(plan());
-        final int count = remaining.size();
+    public int run() throws IOException {
+        final List<Platform.Unit> outdated = plan();
+        restartAll(outdated);
+        return outdated.size();
+    }
+
+    public void restartAll(List<Platform.Unit> outdated) throws IOException {
+        final List<Platform.Unit> remaining = new ArrayList<>(outdated);
         final Set<Integer> traded = tradedAccounts(group(Platform.Group.GATEWAY));
         while (!remaining.isEmpty()) {
             final Platform.Unit next = inOrder(remaining).getFirst();
@@ -73,7 +78,6 @@ final class RollingUpgrade {
             awaitTrading(traded, next.name() + " was restarted");
             remaining.remove(next);
         }
-        return count;
     }
 
     private List<Platform.Unit> inOrder(List<Platform.Unit> outdated) throws IOException {
