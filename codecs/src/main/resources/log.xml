@@ -332,6 +332,16 @@
         <field name="target" id="4" type="NameDigest" sinceVersion="2" description="Of the shard or the strategy."/>
     </sbe:message>
 
+    <sbe:message name="PositionAssigned" id="98" sinceVersion="5" description="Gives a recovered position to its owner.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="shardId" id="2" type="ShardId"/>
+        <field name="fromStrategyId" id="3" type="StrategyId"/>
+        <field name="toStrategyId" id="4" type="StrategyId"/>
+        <field name="quantityLots" id="5" type="Lots" description="0 moves the whole part, and confirms all owners of the shard."/>
+        <field name="stopTicks" id="6" type="Ticks" description="The receiving strategy's stop-loss; 0 keeps its exits."/>
+        <field name="target" id="7" type="NameDigest" description="Of the shard."/>
+    </sbe:message>
+
     <sbe:message name="CancelEntries" id="93" sinceVersion="5" description="Cancels the open orders within a scope, except the exits of positions.">
         <field name="origin" id="1" type="origin"/>
         <field name="scopeKind" id="2" type="Scope"/>

@@ -423,6 +423,12 @@
         <field name="causeTimeNs" id="10" type="TimeNs"/>
     </sbe:message>
 
+    <sbe:message name="UnownedPositionRow" id="98" sinceVersion="4" description="A shard with recovered fills whose owner is unknown.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="extent" id="2" type="uint8" description="The ordinal of the engine's UnownedPosition.Extent."/>
+        <field name="priceTicks" id="3" type="Ticks"/>
+    </sbe:message>
+
     <sbe:message name="OrderIdsRow" id="50" sinceVersion="3" description="Follows all orders. Absent while it has its initial values.">
         <field name="highestOpenedOrderId" id="1" type="OrderId" description="-1 while it is not tracked."/>
         <field name="firstSafeOrderId" id="2" type="OrderId" description="The first after the last recovery; 0 without one."/>

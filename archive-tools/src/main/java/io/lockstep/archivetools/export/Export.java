@@ -115,7 +115,8 @@ public final class Export implements EventListener {
                 fill.fee(),
                 fill.feeAsset(),
                 fill.tradeId(),
-                fill.origin().name());
+                fill.origin().name(),
+                fill.venueTime());
     }
 
     private static Table.Row row(Posting posting, Posting.Entry entry) {

@@ -78,7 +78,8 @@ public enum Table {
             @Nullable BigDecimal fee,
             String feeAsset,
             long trade,
-            String origin)
+            String origin,
+            @Nullable Instant venueTime)
             implements Row {}
 
     record Posting(

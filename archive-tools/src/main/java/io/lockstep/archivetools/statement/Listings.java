@@ -5,6 +5,7 @@ import io.lockstep.archivetools.figures.Tables;
 import io.lockstep.archivetools.figures.Words;
 import io.lockstep.archivetools.metrics.Dealing;
 import io.lockstep.archivetools.metrics.Trade;
+import io.lockstep.events.EpochNanos;
 import io.lockstep.events.Posting;
 import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.events.pnl.Pnl;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the rows of a statement's tables. They cover all assets, and each amount is in the asset of its row. */
 final class Listings {
     private static final String FILL_COLUMNS =
-            "time account symbol market strategy side quantity price fee feeAsset liquidity realised orderId tradeId";
+            "time account symbol market strategy side quantity price fee feeAsset liquidity realised orderId tradeId venueTime";
 
     private record StrategyAsset(String strategy, String asset) {}
 
@@ -84,7 +85,8 @@ final class Listings {
                 liquidity,
                 fill.realisedPnl(),
                 Long.toString(fill.orderId()),
-                Long.toString(fill.tradeId()));
+                Long.toString(fill.tradeId()),
+                fill.venueTime() == null ? null : Tables.time(EpochNanos.of(fill.venueTime())));
         if (fillCount++ == 0) {
             writeFillHeader();
         }

@@ -61,6 +61,7 @@ public final class CheckWords {
                     INSTRUMENT_OPEN,
                     REDUCING,
                     LIVE_PRICES,
+                    OWNERS_KNOWN,
                     PRICE_BAND,
                     ORDER_RATE,
                     REDUCE_ONLY,

@@ -56,12 +56,13 @@ final class ExportCommandTest {
                 .singleElement()
                 .asString()
                 .endsWith(",1,SYMBOL3.spot#7,operator,BUY,0.00010,499.90,LIMIT,GTC,FILLED,0.00010,1,");
-        assertThat(rows(
-                        "fills",
-                        "time,position,order,attempt,shard,side,quantity,price,liquidity,fee,feeAsset,trade,origin"))
+        assertThat(
+                        rows(
+                                "fills",
+                                "time,position,order,attempt,shard,side,quantity,price,liquidity,fee,feeAsset,trade,origin,venueTime"))
                 .singleElement()
                 .asString()
-                .endsWith(",1,1,SYMBOL3.spot#7,BUY,0.00010,499.90,MAKER,0.00000001,USDT,601,ORDER");
+                .containsPattern(",1,1,SYMBOL3.spot#7,BUY,0.00010,499.90,MAKER,0.00000001,USDT,601,ORDER,20.*Z$");
     }
 
     @Test

@@ -121,7 +121,8 @@ public final class SampleEvents {
                 decimal(fee),
                 "USDT",
                 decimal(realised),
-                FillOrigin.ORDER);
+                FillOrigin.ORDER,
+                Instant.parse("2026-01-01T00:00:00Z"));
     }
 
     /** A fill and its posting, in one log entry. */

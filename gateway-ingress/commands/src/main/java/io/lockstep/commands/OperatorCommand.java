@@ -10,6 +10,7 @@ public sealed interface OperatorCommand
                 AmendOrder,
                 CancelOrder,
                 ClosePosition,
+                AssignPosition,
                 SetShardLimits,
                 DecideChange,
                 MoveFunds,

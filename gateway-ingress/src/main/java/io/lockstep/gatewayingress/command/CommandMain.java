@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
             OrderCommands.Cancel.class,
             OrderCommands.CancelScope.class,
             OrderCommands.Close.class,
+            StrategyCommands.Assign.class,
             RiskCommands.Halt.class,
             RiskCommands.Reduce.class,
             RiskCommands.Resume.class,

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.commands.AssignPosition;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.OperatorCommand;
@@ -110,6 +111,47 @@ final class StrategyCommands {
                     new Routing(shard, null, null, false),
                     commands -> commands.execute(new DefineStrategy(
                             id, name, commands.desk().versions().installed(kind), shard, otherShard)));
+        }
+    }
+
+    @Command(
+            name = "assign",
+            description =
+                    "Gives a position that was recovered after a restore or log loss (UNOWNED) to its owner. Nothing is traded.")
+    static final class Assign extends Subcommand.Binding {
+        @Option(
+                names = "--shard",
+                required = true,
+                paramLabel = "SHARD",
+                description = "The shard, by name (BTCUSDT.spot#0) or number.")
+        String shard;
+
+        @Option(
+                names = "--to",
+                required = true,
+                paramLabel = "OWNER",
+                description = "A portfolio strategy or bot; unassigned for manual orders and tick strategies.")
+        String to;
+
+        @Option(names = "--from", paramLabel = "OWNER", description = "The current holder (default: unassigned).")
+        @Nullable
+        String from;
+
+        @Option(
+                names = "--quantity",
+                paramLabel = "QUANTITY",
+                description =
+                        "Move only this part. Without it, all is moved, and the shard's strategies are unblocked.")
+        @Nullable
+        String quantity;
+
+        @Option(names = "--stop", paramLabel = "PRICE", description = "Also set the receiving strategy's stop-loss.")
+        @Nullable
+        String stop;
+
+        @Override
+        OperatorCommand bind() {
+            return new AssignPosition(shard, to, from, quantity, stop);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.order.FillOrigin;
 import io.lockstep.statemachine.engine.order.Liquidity;
 import io.lockstep.statemachine.engine.order.Side;
 import java.math.BigDecimal;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param fee in {@code feeAsset}; negative for a rebate
  * @param realisedPnl in the settlement asset, before fees
  * @param origin {@code ORDER}, or why the venue traded on its own
+ * @param venueTime when the venue executed it, which is long before the booking after an outage; null if the venue gave none
  */
 public record Fill(
         @JsonUnwrapped EventHeader header,
@@ -32,5 +34,6 @@ public record Fill(
         BigDecimal fee,
         String feeAsset,
         BigDecimal realisedPnl,
-        FillOrigin origin)
+        FillOrigin origin,
+        @Nullable Instant venueTime)
         implements Event {}

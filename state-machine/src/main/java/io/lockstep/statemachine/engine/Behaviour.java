@@ -191,6 +191,10 @@ public enum Behaviour {
             8,
             "The engine records each trade's entry time and tag, and applies position limits, cooldowns, profit targets by age, trailing activation and partial exits.",
             "Rules that a bot applied itself missed pending entries, and lapsed while it was offline."),
+    RECOVERED_OWNERS(
+            8,
+            "A fill of a lost attempt goes to the strategy of its order. If the order is lost too, the shard's strategies may only close positions until an operator assigns or closes the recovered one.",
+            "After a restore, a strategy bought its position again."),
     STUCK_LEGS(
             8,
             "A portfolio's purchases wait at most 10 s for the order that reduces another leg.",

@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.order.OrderLegs;
 import io.lockstep.statemachine.engine.order.ScopeCancels;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.Assignments;
 import io.lockstep.statemachine.engine.portfolio.Flattening;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.protection.Protection;
@@ -43,6 +44,7 @@ final class CommandHandler implements CommandInputs {
     private final EngineClock clock;
     private final ScopeCancels cancels;
     private final Flattening flattening;
+    private final Assignments assignments;
 
     CommandHandler(
             EngineClock clock,
@@ -75,6 +77,7 @@ final class CommandHandler implements CommandInputs {
         this.levels = levels;
         this.out = out;
         this.clock = clock;
+        assignments = new Assignments(desk, out);
         cancels = new ScopeCancels(orders, desk, levels);
     }
 
@@ -172,6 +175,12 @@ final class CommandHandler implements CommandInputs {
     public RejectReason onPositionsQuery(long sessionId) {
         out.ownedPositions(sessionId, new Protection(shards, orders, scopes, levels, clock.nowNs()).positions());
         return RejectReason.NONE;
+    }
+
+    @Override
+    public RejectReason onPositionAssigned(int shardId, int fromId, int toId, long lots, long stopTicks) {
+        final Shard shard = shards.find(shardId);
+        return shard == null ? RejectReason.UNKNOWN_SHARD : assignments.assign(shard, fromId, toId, lots, stopTicks);
     }
 
     @Override

@@ -41,6 +41,8 @@ public interface CommandInputs {
 
     RejectReason onPositionsQuery(long sessionId);
 
+    RejectReason onPositionAssigned(int shardId, int fromId, int toId, long lots, long stopTicks);
+
     RejectReason onCancelOrder(long orderId);
 
     RejectReason onInstrumentQuery(long sessionId, int instrumentId);

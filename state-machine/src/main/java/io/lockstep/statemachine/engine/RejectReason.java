@@ -89,7 +89,8 @@ public enum RejectReason {
     NO_BUDGET(
             "the budget from the firm's risk service has expired, or does not include the account: only reducing orders pass"),
     FIRM_EXPOSURE("exposure in the asset, or at the venue, would exceed the cell's share of the firm's limit"),
-    FIRM_LOSS("the cell's daily loss has reached its share of the firm's limit: only reducing orders pass");
+    FIRM_LOSS("the cell's daily loss has reached its share of the firm's limit: only reducing orders pass"),
+    UNOWNED_POSITION("the shard has a recovered position without an owner: assign or close it");
 
     private final String meaning;
 

@@ -13,6 +13,7 @@ import io.lockstep.codecs.log.LevelRaisedDecoder;
 import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
 import io.lockstep.codecs.log.PortfolioQueryDecoder;
+import io.lockstep.codecs.log.PositionAssignedDecoder;
 import io.lockstep.codecs.log.PositionsQueryDecoder;
 import io.lockstep.codecs.log.RiskStatusQueryDecoder;
 import io.lockstep.codecs.log.ShardStatusQueryDecoder;
@@ -43,6 +44,7 @@ final class CommandDispatcher {
     private final AdjustmentRequestedDecoder adjustmentRequested = new AdjustmentRequestedDecoder();
     private final FundsMovedDecoder fundsMoved = new FundsMovedDecoder();
     private final CancelAllDecoder cancelAll = new CancelAllDecoder();
+    private final PositionAssignedDecoder assigned = new PositionAssignedDecoder();
     private final CancelEntriesDecoder cancelEntries = new CancelEntriesDecoder();
     private final CancelOrderDecoder cancelOrder = new CancelOrderDecoder();
     private final InstrumentQueryDecoder instrumentQuery = new InstrumentQueryDecoder();
@@ -152,6 +154,10 @@ final class CommandDispatcher {
                 blockLength < OpenAttemptsQueryDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
                         : onOpenAttemptsQuery(sessionId, openAttemptsQuery.wrap(buffer, body, blockLength, version));
+            case PositionAssignedDecoder.TEMPLATE_ID ->
+                blockLength < PositionAssignedDecoder.BLOCK_LENGTH
+                        ? RejectReason.MALFORMED
+                        : onAssigned(assigned.wrap(buffer, body, blockLength, version));
             case PositionsQueryDecoder.TEMPLATE_ID -> inputs.onPositionsQuery(sessionId);
             case DirectoryQueryDecoder.TEMPLATE_ID -> inputs.onDirectoryQuery(sessionId);
             case ParametersQueryDecoder.TEMPLATE_ID ->
@@ -241,6 +247,13 @@ final class CommandDispatcher {
 
     private RejectReason onCancelAll(CancelAllDecoder message) {
         return cancel(message.scopeKindRaw(), message.scopeId(), message.target(), false);
+    }
+
+    private RejectReason onAssigned(PositionAssignedDecoder m) {
+        return targets.isOther(Scope.SHARD, m.shardId(), m.target())
+                ? RejectReason.OTHER_TARGET
+                : inputs.onPositionAssigned(
+                        m.shardId(), m.fromStrategyId(), m.toStrategyId(), m.quantityLots(), m.stopTicks());
     }
 
     private RejectReason onCancelEntries(CancelEntriesDecoder message) {

@@ -17,6 +17,7 @@ import io.lockstep.codecs.log.ListKind;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
+import io.lockstep.codecs.log.PositionAssignedDecoder;
 import io.lockstep.codecs.log.PositionsQueryDecoder;
 import io.lockstep.codecs.log.RiskStatusQueryDecoder;
 import io.lockstep.codecs.log.StrategyCommandDecoder;
@@ -110,6 +111,8 @@ final class CommandText implements InputText.Family {
                         "cancel all but the exits of "
                                 + names.scope(m.scopeKind().name(), m.scopeId()));
             }
+            case PositionAssignedDecoder.TEMPLATE_ID ->
+                assigned(new PositionAssignedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case PositionsQueryDecoder.TEMPLATE_ID -> other("PositionsQuery", "query of the open positions");
             default -> LogLine.unknownInput(header.templateId());
         };
@@ -137,5 +140,14 @@ final class CommandText implements InputText.Family {
                     .append(leg.timeInForce());
         }
         return new LogLine("SubmitOrders", shardId, LogLine.NO_ORDER, text.toString());
+    }
+
+    private LogLine assigned(PositionAssignedDecoder m) {
+        return other(
+                "PositionAssigned",
+                "assign " + (m.quantityLots() == 0 ? "all" : names.quantity(m.shardId(), m.quantityLots())) + " on "
+                        + names.shard(m.shardId()) + " from " + OwnedPositions.owner(names, m.fromStrategyId()) + " to "
+                        + OwnedPositions.owner(names, m.toStrategyId())
+                        + (m.stopTicks() == 0 ? "" : ", stop " + names.price(m.shardId(), m.stopTicks())));
     }
 }

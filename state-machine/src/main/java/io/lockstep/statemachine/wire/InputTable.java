@@ -49,6 +49,7 @@ import io.lockstep.codecs.log.OutboxResumeDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
 import io.lockstep.codecs.log.PortfolioDefinedDecoder;
 import io.lockstep.codecs.log.PortfolioQueryDecoder;
+import io.lockstep.codecs.log.PositionAssignedDecoder;
 import io.lockstep.codecs.log.PositionReportDecoder;
 import io.lockstep.codecs.log.PositionsQueryDecoder;
 import io.lockstep.codecs.log.ReportingAssetSetDecoder;
@@ -116,6 +117,7 @@ final class InputTable {
         add(CancelOrderDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(InstrumentQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(AmendOrderDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(PositionAssignedDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(CancelEntriesDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(PositionsQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(CancelAllDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
@@ -203,6 +205,7 @@ final class InputTable {
                     PortfolioDefinedDecoder.TEMPLATE_ID,
                     HistorySuppliedDecoder.TEMPLATE_ID -> Behaviour.PORTFOLIOS.level();
             case SpotFundsReportDecoder.TEMPLATE_ID -> Behaviour.SHARED_WALLETS.level();
+            case PositionAssignedDecoder.TEMPLATE_ID -> Behaviour.RECOVERED_OWNERS.level();
             case CancelEntriesDecoder.TEMPLATE_ID, PositionsQueryDecoder.TEMPLATE_ID ->
                 Behaviour.VISIBLE_PROTECTION.level();
             default -> templateId >= FIRST_ID_OF_LEVEL_6 ? 6 : templateId >= FIRST_ID_OF_LEVEL_2 ? 2 : Levels.FIRST;

@@ -20,9 +20,11 @@ public final class OwnedPositions {
     }
 
     public static String owner(Names names, OwnedPosition position) {
-        return position.strategyId() == SyntheticOrder.NO_STRATEGY
-                ? OwnedPosition.UNASSIGNED
-                : names.strategy(position.strategyId());
+        return owner(names, position.strategyId());
+    }
+
+    static String owner(Names names, int strategyId) {
+        return strategyId == SyntheticOrder.NO_STRATEGY ? OwnedPosition.UNASSIGNED : names.strategy(strategyId);
     }
 
     public static String text(Names names, OwnedPosition position) {
@@ -37,8 +39,9 @@ public final class OwnedPositions {
 
     /** @param stop empty without a price */
     public static String text(String shard, String owner, String quantity, String stop, StopState state) {
+        final String label = state == StopState.UNOWNED && stop.isEmpty() ? "no stop," : ("stop " + stop).strip();
         return quantity + " on " + shard + " (" + owner + "), "
-                + (state == StopState.NONE ? "no stop" : ("stop " + stop).strip() + " " + state)
+                + (state == StopState.NONE ? "no stop" : label + " " + state)
                 + (state.isUnprotected() ? ": " + state.meaning() : "");
     }
 }

@@ -8,9 +8,13 @@ import io.lockstep.codecs.snapshot.RecoveryRowDecoder;
 import io.lockstep.codecs.snapshot.RecoveryRowEncoder;
 import io.lockstep.codecs.snapshot.SendJournalRowDecoder;
 import io.lockstep.codecs.snapshot.SendJournalRowEncoder;
+import io.lockstep.codecs.snapshot.UnownedPositionRowDecoder;
+import io.lockstep.codecs.snapshot.UnownedPositionRowEncoder;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RecoveryState;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.UnownedPosition;
 
 /** The snapshot rows for used order ids, send journals and the findings of a recovery. Each read returns the row's length. */
 final class RecoveryTables {
@@ -45,6 +49,25 @@ final class RecoveryTables {
                         .isCompared((short) (findings.isCompared() ? 1 : 0)));
             }
         }
+        for (int id = 0; id < state.shards().end(); id++) {
+            final Shard shard = state.shards().find(id);
+            if (shard != null && shard.owners().unowned().exists()) {
+                final UnownedPosition unowned = shard.owners().unowned();
+                rows.done(rows.begin(new UnownedPositionRowEncoder())
+                        .shardId(id)
+                        .extent((short) unowned.extent().ordinal())
+                        .priceTicks(unowned.priceTicks()));
+            }
+        }
+    }
+
+    static int read(UnownedPositionRowDecoder row, EngineState state) {
+        state.shards()
+                .get(row.shardId())
+                .owners()
+                .unowned()
+                .set(UnownedPosition.Extent.values()[row.extent()], row.priceTicks());
+        return row.encodedLength();
     }
 
     static int read(OrderIdsRowDecoder row, EngineState state) {

@@ -48,6 +48,7 @@ import io.lockstep.codecs.snapshot.StrategyRowDecoder;
 import io.lockstep.codecs.snapshot.TimerRowDecoder;
 import io.lockstep.codecs.snapshot.TradeIdsRowDecoder;
 import io.lockstep.codecs.snapshot.TransactionIdsRowDecoder;
+import io.lockstep.codecs.snapshot.UnownedPositionRowDecoder;
 import io.lockstep.codecs.snapshot.WritersRowDecoder;
 import io.lockstep.statemachine.engine.Engine;
 import io.lockstep.statemachine.engine.EngineState;
@@ -192,6 +193,8 @@ public final class SnapshotReader {
                 RecoveryTables.read(wrap(new OrderIdsRowDecoder(), buffer, at), state);
             case SendJournalRowDecoder.TEMPLATE_ID ->
                 RecoveryTables.read(wrap(new SendJournalRowDecoder(), buffer, at), state);
+            case UnownedPositionRowDecoder.TEMPLATE_ID ->
+                RecoveryTables.read(wrap(new UnownedPositionRowDecoder(), buffer, at), state);
             case RecoveryRowDecoder.TEMPLATE_ID ->
                 RecoveryTables.read(wrap(new RecoveryRowDecoder(), buffer, at), state);
             case RateRowDecoder.TEMPLATE_ID -> scopes.rate(wrap(new RateRowDecoder(), buffer, at));

@@ -4,11 +4,13 @@ import io.lockstep.codecs.log.CancelEntriesEncoder;
 import io.lockstep.codecs.log.HistorySuppliedEncoder;
 import io.lockstep.codecs.log.PortfolioDefinedEncoder;
 import io.lockstep.codecs.log.PortfolioQueryEncoder;
+import io.lockstep.codecs.log.PositionAssignedEncoder;
 import io.lockstep.codecs.log.PositionsQueryEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.ShardStatusQueryEncoder;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import java.util.Arrays;
 import java.util.List;
@@ -59,6 +61,14 @@ final class StoryPortfolios {
                 send(log.begin(new CancelEntriesEncoder())
                         .scopeKind(Scope.TOTAL)
                         .scopeId(0)
+                        .target(0));
+            case "assign" ->
+                send(log.begin(new PositionAssignedEncoder())
+                        .shardId(Integer.parseInt(w[1]))
+                        .fromStrategyId(owner(w[2]))
+                        .toStrategyId(owner(w[3]))
+                        .quantityLots(w.length > 4 ? Long.parseLong(w[4]) : 0)
+                        .stopTicks(w.length > 5 ? Long.parseLong(w[5]) : 0)
                         .target(0));
             case "call" -> call(w);
             default -> {
@@ -124,5 +134,9 @@ final class StoryPortfolios {
         }
         final Book book = world.host().state().shards().get(0).book();
         world.run("quote 0 50@" + book.bidTicks() + " 50@" + book.askTicks());
+    }
+
+    private static int owner(String word) {
+        return word.equals("-") ? SyntheticOrder.NO_STRATEGY : Integer.parseInt(word);
     }
 }

@@ -104,6 +104,8 @@ final class ModelReports {
             return RejectReason.CAPACITY;
         }
         remember(shard.trades, fill.trade());
+        shard.isUnowned |= order == null && fill.order() != 0 && fill.origin() == FillOrigin.ORDER;
+        reviewOwner(shard);
         reconciliation.onFill(shard, side, fill);
         if (order != null) {
             countExecution(order);
@@ -115,6 +117,10 @@ final class ModelReports {
         worker.exits.trimReduceOnly(shard);
         worker.exits.traded(shard, lotsBefore);
         return RejectReason.NONE;
+    }
+
+    private void reviewOwner(ModelShard shard) {
+        shard.isUnowned &= world.positionLots(shard).abs().compareTo(whole(ModelExitRules.step(shard))) >= 0;
     }
 
     private void countExecution(ModelOrder order) {
@@ -178,6 +184,7 @@ final class ModelReports {
         if (!world.ledger.post()) {
             return false;
         }
+        reviewOwner(shard);
         world.ledger.lastPosted().forEach(world.differences::corrected);
         worker.exits.traded(shard, lotsBefore);
         return true;

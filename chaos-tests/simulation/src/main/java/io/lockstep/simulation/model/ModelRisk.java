@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.market.Venue;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
@@ -166,6 +167,11 @@ final class ModelRisk {
                 && shard.instrument.origin != MarketOrigin.EXCHANGE
                 && !reduces) {
             return RejectReason.PRICES_NOT_LIVE;
+        }
+        if (shard.isUnowned
+                && wish.strategy() != SyntheticOrder.NO_STRATEGY
+                && wish.lots() > exits.held(shard, wish.side())) {
+            return RejectReason.UNOWNED_POSITION;
         }
         if (world.inDoubt(shard) > 0 && !reduces) {
             return RejectReason.SHARD_IN_DOUBT;

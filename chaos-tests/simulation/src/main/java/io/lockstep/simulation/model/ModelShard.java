@@ -30,6 +30,8 @@ public final class ModelShard {
     /** The taker fee that a gateway reported. */
     @Nullable
     Long feePpm;
+    /** Whether its position includes a fill of an unknown order of this cell. */
+    boolean isUnowned;
 
     final Set<Long> trades = new LinkedHashSet<>();
     final Deque<Opened> recent = new ArrayDeque<>();

@@ -22,6 +22,7 @@ import io.lockstep.codecs.log.MarginMode;
 import io.lockstep.codecs.log.OpenAttemptsQueryEncoder;
 import io.lockstep.codecs.log.ParametersQueryEncoder;
 import io.lockstep.codecs.log.PortfolioQueryEncoder;
+import io.lockstep.codecs.log.PositionAssignedEncoder;
 import io.lockstep.codecs.log.PositionSide;
 import io.lockstep.codecs.log.PositionsQueryEncoder;
 import io.lockstep.codecs.log.ReportingAssetSetEncoder;
@@ -80,6 +81,12 @@ final class RandomCommands {
     private void addOrderCommands() {
         add(2, new CancelOrderEncoder(), m -> m.orderId(order()));
         add(2, new AmendOrderEncoder(), m -> m.orderId(order()).quantityLots(random.nextLong(50, 400)));
+        add(
+                1,
+                new PositionAssignedEncoder(),
+                m -> m.shardId(shard())
+                        .fromStrategyId(SyntheticOrder.NO_STRATEGY)
+                        .toStrategyId(strategy()));
         add(2, new CancelEntriesEncoder(), m -> m.scopeId(scope(m::scopeKind)));
         add(1, new CancelAllEncoder(), m -> m.scopeId(scope(m::scopeKind)));
     }

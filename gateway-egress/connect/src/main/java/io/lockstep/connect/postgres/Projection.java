@@ -187,7 +187,8 @@ final class Projection {
                 .add(e.feeAsset())
                 .add(e.realisedPnl())
                 .add(instrument.settleAsset())
-                .add(e.origin());
+                .add(e.origin())
+                .add(e.venueTime());
     }
 
     private void posting(Posting e) {

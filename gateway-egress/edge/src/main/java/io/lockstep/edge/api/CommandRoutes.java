@@ -1,6 +1,7 @@
 package io.lockstep.edge.api;
 
 import io.lockstep.commands.AmendOrder;
+import io.lockstep.commands.AssignPosition;
 import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.CancelOrder;
 import io.lockstep.commands.ClosePosition;
@@ -77,6 +78,7 @@ public final class CommandRoutes {
                 bind(Route.delete("/v1/orders/{order}", "Cancel an order"), Scope.TRADE, CancelOrder.class),
                 bind(Route.post("/v1/cancellations", "Cancel all open orders"), Scope.TRADE, CancelAll.class),
                 bind(Route.post("/v1/closing-orders", "Close a position at market"), Scope.TRADE, ClosePosition.class),
+                bind(Route.post("/v1/assignments", "Assign a recovered position"), Scope.TRADE, AssignPosition.class),
                 bind(Route.post("/v1/halts", "Halt trading"), Scope.HALT, HaltTrading.class));
     }
 

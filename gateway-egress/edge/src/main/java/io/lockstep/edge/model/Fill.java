@@ -20,4 +20,7 @@ public record Fill(
         @Doc("Negative for a rebate") Decimal fee,
         String feeAsset,
         Liquidity liquidity,
-        @Doc("\"by hand\" for an operator's order") String strategy) {}
+        @Doc("\"by hand\" for an operator's order") String strategy,
+
+        @Doc("When the venue executed it; time is when the cell booked it") @Nullable
+        Instant venueTime) {}

@@ -176,7 +176,8 @@ final class EntryProjector {
                                 Decimal.of(fill.fee().stripTrailingZeros()),
                                 fill.feeAsset(),
                                 fill.liquidity(),
-                                owner(fill.strategy())));
+                                owner(fill.strategy()),
+                                fill.venueTime()));
     }
 
     private void onPosting(Posting posting) {

@@ -33,6 +33,7 @@ const CHECKS = {
   LIQUIDATION_DISTANCE: ['Distance to liquidation', 'at least'],
   FUNDS: ['Allocated funds used', 'at most'],
   LIVE_PRICES: ['Prices from the live exchange'],
+  OWNERS_KNOWN: ['Recovered positions have an owner'],
   MARGIN_KNOWN: ['Margin settings known'],
   FIRM_BUDGET: ['Firm budget valid'],
   FIRM_LOSS: ['Daily loss, against the firm budget', 'below'],

@@ -15,6 +15,7 @@ import io.lockstep.codecs.log.LimitSetEncoder;
 import io.lockstep.codecs.log.MarginBracketsSetEncoder;
 import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.PortfolioDefinedEncoder;
+import io.lockstep.codecs.log.PositionAssignedEncoder;
 import io.lockstep.codecs.log.ReportingAssetSetEncoder;
 import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
@@ -109,6 +110,16 @@ public final class CommandEncoder {
                 .scopeKind(wire(Scope.class, target.scope()))
                 .scopeId(target.id())
                 .target(target.digest());
+    }
+
+    public static LogInput assignPosition(Directory.Shard shard, int fromId, int toId, long lots, long stopTicks) {
+        return writer -> writer.begin(new PositionAssignedEncoder())
+                .shardId(shard.id())
+                .fromStrategyId(fromId)
+                .toStrategyId(toId)
+                .quantityLots(lots)
+                .stopTicks(stopTicks)
+                .target(shard.digest());
     }
 
     public static LogInput cancelEntries(Target target) {

@@ -1,6 +1,7 @@
 package io.lockstep.commands.validation;
 
 import io.lockstep.commands.AmendOrder;
+import io.lockstep.commands.AssignPosition;
 import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.CancelOrder;
 import io.lockstep.commands.ClosePosition;
@@ -72,6 +73,7 @@ public final class CommandValidator {
             case SetReportingAsset set -> limits.reportingAsset(set);
             case DefineStrategy define -> strategies.define(define);
             case ControlStrategy control -> strategies.control(control);
+            case AssignPosition assign -> strategies.assign(assign);
             case SetParameter set -> strategies.parameter(set);
             case CorrectLedger correct -> ledger.correct(correct);
             case SetTolerance set -> ledger.tolerance(set);

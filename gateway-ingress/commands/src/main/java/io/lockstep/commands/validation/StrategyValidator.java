@@ -2,6 +2,7 @@ package io.lockstep.commands.validation;
 
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.StrategyDefinedEncoder;
+import io.lockstep.commands.AssignPosition;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.InvalidCommandException;
@@ -9,14 +10,18 @@ import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.input.CommandEncoder;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Validates the commands that define, control and configure strategies. */
 final class StrategyValidator {
@@ -114,6 +119,37 @@ final class StrategyValidator {
                         action + " of " + strategy.name(),
                         strategy.name() + ": " + action + " accepted")
                 .withRemedy(RejectReason.WRONG_STATE, "Check the strategy's current state.");
+    }
+
+    ValidCommand assign(AssignPosition assign) {
+        final Directory directory = cell.directory();
+        if (directory.level() < Behaviour.RECOVERED_OWNERS.level()) {
+            throw Arguments.needsLevel("assigning a position", Behaviour.RECOVERED_OWNERS.level(), directory);
+        }
+        final Directory.Shard shard = directory.shard(assign.shard());
+        final int toId = ownerId(assign.to());
+        final long lots = arguments.positiveOrAbsent("quantity", assign.quantity(), shard.quantities());
+        final long stopTicks = arguments.positiveOrAbsent("stop", assign.stop(), shard.prices());
+        if (stopTicks != 0 && toId == SyntheticOrder.NO_STRATEGY) {
+            throw arguments.invalid("stop", "applies only to a strategy's position", "Submit a stop order instead.");
+        }
+        final String what = (lots == 0 ? "the position" : shard.quantities().format(lots)) + " on " + shard.name();
+        return ValidCommand.of(
+                        CommandEncoder.assignPosition(shard, ownerId(assign.from()), toId, lots, stopTicks),
+                        "assigning " + what,
+                        what + " now belongs to " + assign.to())
+                .withRemedy(
+                        RejectReason.UNKNOWN_STRATEGY, "Name a portfolio strategy or bot of this shard, or unassigned.")
+                .withRemedy(RejectReason.INVALID_VALUE, "The quantity must not exceed the holder's position.")
+                .withRemedy(
+                        RejectReason.WRONG_STATE,
+                        "The shard must have an UNOWNED position, and no order at the venue that closes it.");
+    }
+
+    private int ownerId(@Nullable String owner) {
+        return owner == null || owner.equals(OwnedPosition.UNASSIGNED)
+                ? SyntheticOrder.NO_STRATEGY
+                : cell.directory().strategy(owner).id();
     }
 
     ValidCommand parameter(SetParameter set) {

@@ -84,13 +84,14 @@ public final class EventDecoder implements OutputSink, EventContext {
         texts = new OutputText(directory.names());
         input = new CurrentInput(directory);
         orders = new OrderEvents(directory, out);
-        ledger = new LedgerEvents(directory, out);
+        ledger = new LedgerEvents(directory, out, input);
         notices = new NoticeEvents(directory, out, texts);
         inputs = new InputEvents(directory, out, input);
         market = new MarketEvents(directory, out, input);
         decisions = new DecisionEvents(directory, out, trace);
         needsInputs = Stream.of(
                         EventKind.INPUT_RESULT,
+                        EventKind.FILL,
                         EventKind.EXECUTION_REPORTED,
                         EventKind.QUOTE,
                         EventKind.MARKET_TRADE,

@@ -1,10 +1,12 @@
 package io.lockstep.events.decode;
 
+import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.PositionChangedDecoder;
 import io.lockstep.codecs.outbox.PostedDecoder;
 import io.lockstep.events.BalanceUpdated;
+import io.lockstep.events.EpochNanos;
 import io.lockstep.events.EventKind;
 import io.lockstep.events.Fill;
 import io.lockstep.events.PositionUpdated;
@@ -27,6 +29,8 @@ final class LedgerEvents {
     private final Directory directory;
     private final EngineState state;
     private final EventOutput out;
+    private final CurrentInput input;
+    private final ExecutionReportDecoder report = new ExecutionReportDecoder();
     private final FillAppliedDecoder fill = new FillAppliedDecoder();
     private final PostedDecoder posted = new PostedDecoder();
     private final PositionChangedDecoder position = new PositionChangedDecoder();
@@ -35,7 +39,8 @@ final class LedgerEvents {
     /** From the postings of a fill, which precede the fill itself. */
     private long realisedUnits;
 
-    LedgerEvents(Directory directory, EventOutput out) {
+    LedgerEvents(Directory directory, EventOutput out, CurrentInput input) {
+        this.input = input;
         this.directory = directory;
         this.out = out;
         state = directory.state();
@@ -92,6 +97,9 @@ final class LedgerEvents {
         }
         fill.wrapAndApplyHeader(buffer, offset, header);
         final Instrument instrument = directory.instrumentOf(fill.shardId());
+        final long venueNs = input.is(ExecutionReportDecoder.TEMPLATE_ID, ExecutionReportDecoder.BLOCK_LENGTH)
+                ? input.decode(report).venueTimeNs()
+                : 0;
         out.emit(new Fill(
                 out.header(index),
                 fill.orderId(),
@@ -106,7 +114,8 @@ final class LedgerEvents {
                 EngineUnits.money(fill.feeUnits()),
                 directory.asset(fill.feeAssetId()),
                 EngineUnits.money(realised),
-                EngineEnums.of(fill.fillOrigin())));
+                EngineEnums.of(fill.fillOrigin()),
+                venueNs <= 0 ? null : EpochNanos.toInstant(venueNs)));
     }
 
     void onPosition(int index, DirectBuffer buffer, int offset, MessageHeaderDecoder header) {

@@ -15,8 +15,10 @@ import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.outbox.OutboxKind;
+import io.lockstep.statemachine.engine.portfolio.RecoveredFills;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.Supervision;
+import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ public final class Executions implements Leases.Listener {
     private final Outputs out;
     private final OrderListener listener;
     private final Levels levels;
+    private final RecoveredFills recovered;
 
     public Executions(
             Limits limits,
@@ -42,7 +45,7 @@ public final class Executions implements Leases.Listener {
             Bookkeeper bookkeeper,
             Supervision supervision,
             Outputs out,
-            OrderListener listener,
+            StrategyRuntime strategies,
             Levels levels) {
         this.limits = limits;
         this.assets = assets;
@@ -51,7 +54,8 @@ public final class Executions implements Leases.Listener {
         this.bookkeeper = bookkeeper;
         this.supervision = supervision;
         this.out = out;
-        this.listener = listener;
+        listener = strategies;
+        recovered = new RecoveredFills(orders, strategies, levels);
         this.levels = levels;
     }
 
@@ -130,7 +134,7 @@ public final class Executions implements Leases.Listener {
 
         // From here on the fill must succeed.
         shard.tradeIds().add(fill.tradeId(), limits.of(Limit.TRADE_IDS));
-        final int ownerId = order == null ? SyntheticOrder.NO_STRATEGY : order.strategyId;
+        final int ownerId = order == null ? recovered.attribute(shard, fill, sharedBefore) : order.strategyId;
         shard.owners()
                 .onTrade(
                         shard,

@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** The portfolio strategies that trade a shard. It attributes the shard's fills and funding to their own positions. */
 public final class ShardOwners {
     private final Slots<PortfolioLeg> legs = new Slots<>();
+    private final UnownedPosition unowned = new UnownedPosition();
+
+    public UnownedPosition unowned() {
+        return unowned;
+    }
 
     /** Null unless this is a portfolio strategy of the shard. */
     public @Nullable PortfolioLeg find(int strategyId) {
@@ -19,6 +24,24 @@ public final class ShardOwners {
     /** Every owner's id is below this. */
     public int end() {
         return legs.end();
+    }
+
+    int count() {
+        int count = 0;
+        for (int id = 0; id < legs.end(); id++) {
+            count += find(id) == null ? 0 : 1;
+        }
+        return count;
+    }
+
+    boolean areFlat() {
+        for (int id = 0; id < legs.end(); id++) {
+            final PortfolioLeg leg = find(id);
+            if (leg != null && leg.lots() != 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     void put(int strategyId, PortfolioLeg leg) {
@@ -48,22 +71,18 @@ public final class ShardOwners {
         if (owner != null) {
             owner.book(priceTicks, units, feeUnits);
         } else if (strategyId == SyntheticOrder.NO_STRATEGY && legs.end() > 0) {
-            closeFromOutside(priceTicks, unitsBefore, units, sparesExits);
+            closeFromOutside(priceTicks, sharedUnits(shard) - units, units, sparesExits);
         }
         shard.lostStops().onTrade(shard);
+        unowned.clearIfClosed(shard);
     }
 
     /**
      * A trade from outside first offsets the part of the position that no strategy owns, and then closes the strategies' positions.
      * Otherwise the stop of a position that an operator has closed would open the opposite one.
      */
-    private void closeFromOutside(long priceTicks, long unitsBefore, long units, boolean sparesExits) {
-        long unowned = unitsBefore;
-        for (int id = 0; id < legs.end(); id++) {
-            final PortfolioLeg leg = find(id);
-            unowned -= leg == null ? 0 : leg.position().units();
-        }
-        long rest = units - closingPart(units, unowned);
+    private void closeFromOutside(long priceTicks, long sharedBefore, long units, boolean sparesExits) {
+        long rest = units - closingPart(units, sharedBefore);
         for (int id = 0; id < legs.end(); id++) {
             final PortfolioLeg leg = find(id);
             final long part = leg == null
@@ -99,12 +118,16 @@ public final class ShardOwners {
 
     /** The part of the position that belongs to operators and tick strategies. */
     public long sharedLots(Shard shard) {
+        return sharedUnits(shard) / shard.instrument().unitsPerLot();
+    }
+
+    long sharedUnits(Shard shard) {
         long units = shard.position().units();
         for (int id = 0; id < legs.end(); id++) {
             final PortfolioLeg leg = find(id);
             units -= leg == null ? 0 : leg.position().units();
         }
-        return units / shard.instrument().unitsPerLot();
+        return units;
     }
 
     /** The quantity that an owner can close with orders on a side; not positive if there is none. */

@@ -153,7 +153,13 @@ public final class Protection {
             ticks = Math.abs(shard.lostStops().signedTicks(ownerId));
             state = ticks == 0 ? StopState.NONE : StopState.CANCELLED;
         }
-        found.add(new OwnedPosition(shard.shardId(), ownerId, lots, ticks, state, hasStalePrices(shard, nowNs)));
+        found.add(new OwnedPosition(
+                shard.shardId(),
+                ownerId,
+                lots,
+                ticks,
+                shard.owners().unowned().includes(ownerId) ? StopState.UNOWNED : state,
+                hasStalePrices(shard, nowNs)));
     }
 
     private StopState stateOf(SyntheticOrder stop, long lots) {

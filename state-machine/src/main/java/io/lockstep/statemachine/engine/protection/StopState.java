@@ -12,7 +12,8 @@ public enum StopState {
     KILLED("the kill switch blocks the stop"),
     CANCELLED("the stop was cancelled, and has not been set again"),
     PARTIAL("the stops cover only a part of the position"),
-    BLOCKED("the triggered stop waits until the venue confirms an order or the position");
+    BLOCKED("the triggered stop waits until the venue confirms an order or the position"),
+    UNOWNED("the owner of recovered fills is unknown, so strategies are blocked: use command assign, or command close");
 
     /** An alert waits this long, so that a failover or a single retry raises none. */
     public static final long ALERT_DELAY_NS = 3_000_000_000L;
@@ -27,7 +28,7 @@ public enum StopState {
         return meaning;
     }
 
-    /** Whether a stop was declared and cannot work. */
+    /** Whether a stop was declared and cannot work, or may have been lost with the log. */
     public boolean isUnprotected() {
         return this != NONE && this != ARMED && this != TRIGGERED && this != PARTIAL;
     }

@@ -35,7 +35,8 @@ public enum Check {
     MARGIN_KNOWN("the venue's leverage, brackets and wallet balance are known, as a margin limit requires"),
     FIRM_BUDGET("the firm's risk service has granted a budget for the account, and it has not expired"),
     FIRM_LOSS("the cell's daily loss is below its share of the firm's limit"),
-    FIRM_EXPOSURE("exposure in the asset, or at the venue, is within the cell's share of the firm's limit");
+    FIRM_EXPOSURE("exposure in the asset, or at the venue, is within the cell's share of the firm's limit"),
+    OWNERS_KNOWN("no recovered position on the shard lacks an owner, or the strategy only closes its own");
 
     private final String meaning;
 

@@ -248,9 +248,18 @@ public final class RiskEngine {
         if (shard.lacksLivePrices() && !checks.flag(Check.LIVE_PRICES, reduces)) {
             return RejectReason.PRICES_NOT_LIVE;
         }
+        if (shard.owners().unowned().exists() && !checks.flag(Check.OWNERS_KNOWN, isManualOrClosing())) {
+            return RejectReason.UNOWNED_POSITION;
+        }
         return checks.show(Check.IN_DOUBT, shard.inDoubt(), 0, reduces || shard.inDoubt() == 0)
                 ? budgetChecks.checkAttempt(order)
                 : RejectReason.SHARD_IN_DOUBT;
+    }
+
+    private boolean isManualOrClosing() {
+        final Shard shard = order.shard();
+        return order.strategyId == SyntheticOrder.NO_STRATEGY
+                || order.lots <= shard.owners().closableLots(shard, order.strategyId, order.side());
     }
 
     private boolean isOpen(Instrument instrument) {

@@ -1,0 +1,79 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Outputs;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.OrderDesk;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import org.jspecify.annotations.Nullable;
+
+/** Applies an operator's decision on an unowned position. Nothing is traded, and the ledger does not change. */
+public final class Assignments {
+    private final OrderDesk desk;
+    private final Outputs out;
+
+    public Assignments(OrderDesk desk, Outputs out) {
+        this.desk = desk;
+        this.out = out;
+    }
+
+    /**
+     * Owners are portfolio strategies, or {@link SyntheticOrder#NO_STRATEGY} for the shared part.
+     *
+     * @param lots 0 moves the whole part, and confirms all owners of the shard
+     * @param stopTicks the receiving strategy's new stop-loss; 0 keeps its exits
+     */
+    public RejectReason assign(Shard shard, int fromId, int toId, long lots, long stopTicks) {
+        final ShardOwners owners = shard.owners();
+        final PortfolioLeg from = owners.find(fromId);
+        final PortfolioLeg to = owners.find(toId);
+        if ((from == null && fromId != SyntheticOrder.NO_STRATEGY)
+                || (to == null && toId != SyntheticOrder.NO_STRATEGY)) {
+            return RejectReason.UNKNOWN_STRATEGY;
+        }
+        final long unitsPerLot = shard.instrument().unitsPerLot();
+        final long held =
+                from == null ? owners.sharedUnits(shard) : from.position().units();
+        final boolean moves = fromId != toId && held != 0;
+        final Side closing = held > 0 ? Side.SELL : Side.BUY;
+        if (!owners.unowned().exists() || (moves && shard.exposure().workingLots(closing) > 0)) {
+            return RejectReason.WRONG_STATE;
+        } else if (lots < 0 || lots > Math.abs(held) / unitsPerLot || stopTicks < 0 || (stopTicks > 0 && to == null)) {
+            return RejectReason.INVALID_VALUE;
+        }
+        if (moves) {
+            move(shard, from, to, lots == 0 ? held : Long.signum(held) * lots * unitsPerLot);
+        }
+        if (to != null && stopTicks > 0) {
+            to.requestExit(ExitKind.STOP_LOSS, stopTicks);
+        }
+        if (lots == 0) {
+            owners.unowned().clear();
+        } else {
+            owners.unowned().clearIfClosed(shard);
+        }
+        out.positionChanged(shard);
+        return RejectReason.NONE;
+    }
+
+    /** At the entry price, so that the unrealised PnL moves too. */
+    private void move(Shard shard, @Nullable PortfolioLeg from, @Nullable PortfolioLeg to, long units) {
+        final long sharedBefore = shard.owners().sharedLots(shard);
+        long priceTicks = shard.owners().unowned().priceTicks();
+        if (from != null) {
+            final OwnPosition position = from.position();
+            priceTicks =
+                    Math.max(1, shard.instrument().ticksOf(Math.abs(position.costUnits()), Math.abs(position.units())));
+            from.book(priceTicks, -units, 0);
+        }
+        if (to != null) {
+            to.book(priceTicks, units, 0);
+        }
+        shard.lostStops().onTrade(shard);
+        final long sharedChange = shard.owners().sharedLots(shard) - sharedBefore;
+        if (sharedChange != 0) { // for manual exits, this is a trade of their position
+            desk.endExits(shard, shard.position().lots() - sharedChange, sharedBefore);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.risk.ExitRules;
+
+/** What a shard's recovered fills, whose orders are not in the log, have left without a known owner. */
+public final class UnownedPosition {
+    /** Snapshots store the ordinal. */
+    public enum Extent {
+        NONE,
+        /** The part that no portfolio strategy holds. */
+        SHARED_PART,
+        /** Every part, because one owner's fill may have offset the position of another. */
+        ALL_PARTS
+    }
+
+    private Extent extent = Extent.NONE;
+    private long priceTicks;
+
+    public Extent extent() {
+        return extent;
+    }
+
+    /** The average price of the recovered fills that opened the shared part. */
+    public long priceTicks() {
+        return priceTicks;
+    }
+
+    public void set(Extent newExtent, long newPriceTicks) {
+        extent = newExtent;
+        priceTicks = newPriceTicks;
+    }
+
+    /** While it exists, the shard's strategies may only close their positions. */
+    public boolean exists() {
+        return extent != Extent.NONE;
+    }
+
+    public boolean includes(int ownerId) {
+        return extent == Extent.ALL_PARTS || (exists() && ownerId == SyntheticOrder.NO_STRATEGY);
+    }
+
+    /** To be called before the fill is attributed to any owner. */
+    void add(ShardOwners owners, long sharedBefore, long signedLots, long fillTicks) {
+        final boolean isAmbiguous =
+                (owners.count() > 1 && !owners.areFlat()) || (owners.count() > 0 && sharedBefore != 0 && !exists());
+        final long shared = sharedBefore + signedLots;
+        if (!exists() || Long.signum(shared) != Long.signum(sharedBefore)) {
+            priceTicks = fillTicks;
+        } else if (Math.abs(shared) > Math.abs(sharedBefore)) {
+            priceTicks += Money.multiplyDivide(fillTicks - priceTicks, Math.abs(signedLots), Math.abs(shared));
+        }
+        if (extent != Extent.ALL_PARTS) {
+            extent = isAmbiguous ? Extent.ALL_PARTS : Extent.SHARED_PART;
+        }
+    }
+
+    void clearIfClosed(Shard shard) {
+        if (exists()
+                && Math.abs(shard.owners().sharedLots(shard)) < ExitRules.stepLots(shard)
+                && (extent == Extent.SHARED_PART || shard.owners().areFlat())) {
+            clear();
+        }
+    }
+
+    void clear() {
+        set(Extent.NONE, 0);
+    }
+}
