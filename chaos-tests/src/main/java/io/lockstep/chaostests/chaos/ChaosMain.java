@@ -2,17 +2,14 @@ package io.lockstep.chaostests.chaos;
 
 import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.cell.demo.Durations;
-import io.lockstep.cell.firm.FirmReport;
 import io.lockstep.chaostests.chaos.containers.Images;
-import io.lockstep.chaostests.chaos.containers.Shell;
 import io.lockstep.chaostests.connect.ConnectChaos;
 import io.lockstep.chaostests.firm.FirmChaos;
 import io.lockstep.chaostests.kubernetes.KubernetesChaos;
 import io.lockstep.chaostests.python.BotChaos;
-import io.lockstep.chaostests.python.PythonChaos;
 import io.lockstep.chaostests.python.WorkerChaos;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import io.lockstep.codecs.Release;
-import io.lockstep.events.EventJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +19,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 import picocli.CommandLine;
@@ -127,20 +123,15 @@ public final class ChaosMain implements Callable<Integer> {
                 for (Scenario each : Scenario.values()) {
                     System.out.printf("%-20s %s%n", each.word(), each.what());
                 }
-                System.out.printf("%-20s %s%n", ConnectChaos.NAME, ConnectChaos.DESCRIPTION);
-                System.out.printf("%-20s %s%n", KubernetesChaos.NAME, KubernetesChaos.DESCRIPTION);
-                System.out.printf("%-20s %s%n", BotChaos.NAME, BotChaos.DESCRIPTION);
-                System.out.printf("%-20s %s%n", WorkerChaos.NAME, WorkerChaos.DESCRIPTION);
-                System.out.printf("%-20s %s%n", FirmChaos.NAME, FirmChaos.DESCRIPTION);
+                onRequest().forEach(each -> System.out.printf("%-20s %s%n", each.name, each.description));
                 return 0;
-            } else if (BotChaos.NAME.equals(scenario) || WorkerChaos.NAME.equals(scenario)) {
-                return runPython(BotChaos.NAME.equals(scenario));
-            } else if (KubernetesChaos.NAME.equals(scenario)) {
-                return runKubernetes();
-            } else if (FirmChaos.NAME.equals(scenario)) {
-                return runFirm();
             }
-            return ConnectChaos.NAME.equals(scenario) ? runConnect() : run();
+            for (Named each : onRequest()) {
+                if (each.name.equals(scenario)) {
+                    return runOnce(each);
+                }
+            }
+            return run();
         } catch (IOException
                 | UncheckedIOException
                 | IllegalArgumentException
@@ -151,72 +142,44 @@ public final class ChaosMain implements Callable<Integer> {
         }
     }
 
-    private int runConnect() throws IOException {
+    private record Named(String name, String description, ScenarioRunner.Script script) {}
+
+    /** The scenarios that need no containers of ours, and run only by name. */
+    private List<Named> onRequest() {
+        return List.of(
+                new Named("connect", ConnectChaos.DESCRIPTION, run -> ConnectChaos.run(run, kills)),
+                new Named("kubernetes", KubernetesChaos.DESCRIPTION, run -> KubernetesChaos.run(run, imageFile)),
+                new Named("bot", BotChaos.DESCRIPTION, BotChaos::run),
+                new Named("worker", WorkerChaos.DESCRIPTION, WorkerChaos::run),
+                new Named(FirmChaos.NAME, FirmChaos.DESCRIPTION, FirmChaos::run));
+    }
+
+    private int runOnce(Named named) throws IOException {
         if (kills < 0) {
             throw new IllegalArgumentException("--kills must not be negative, but is " + kills);
-        }
-        final Path directory = directoryOfSingleRun(ConnectChaos.NAME);
-        final ConnectChaos.Result result = ConnectChaos.run(kills, seed, directory, System.out::println);
-        return finishSingleRun(directory, result, result.violations(), result.summary());
-    }
-
-    private int runKubernetes() throws IOException {
-        final Path directory = directoryOfSingleRun(KubernetesChaos.NAME).toAbsolutePath();
-        final Path home = Path.of(System.getProperty("lockstep.home", ".")).toAbsolutePath();
-        final KubernetesChaos.Result result = KubernetesChaos.run(home, imageFile, directory, System.out::println);
-        return finishSingleRun(directory, result, result.violations(), result.summary());
-    }
-
-    private int runFirm() throws IOException {
-        if (!FirmChaos.isIsolated()) {
+        } else if (duration != null || record != null) {
+            throw new IllegalArgumentException("the scenario " + named.name + " runs once: omit --for and --record");
+        } else if (named.name.equals(FirmChaos.NAME) && !FirmChaos.isIsolated()) {
             return FirmChaos.runIsolated(
                     ChaosMain.class, spec.commandLine().getParseResult().originalArgs());
         }
-        final Path directory = directoryOfSingleRun(FirmChaos.NAME).toAbsolutePath();
-        final FirmReport result = FirmChaos.run(seed, directory, System.out::println);
-        return finishSingleRun(directory, result, result.violations(), result.summary());
-    }
-
-    private int runPython(boolean isBot) throws IOException {
         final Path directory =
-                directoryOfSingleRun(isBot ? BotChaos.NAME : WorkerChaos.NAME).toAbsolutePath();
-        final PythonChaos.Result result = isBot
-                ? BotChaos.run(seed, directory, System.out::println)
-                : WorkerChaos.run(seed, directory, System.out::println);
-        return finishSingleRun(directory, result, result.violations(), result.summary());
-    }
-
-    private Path directoryOfSingleRun(String name) throws IOException {
-        if (duration != null || record != null) {
-            throw new IllegalArgumentException("the scenario " + name + " runs once: omit --for and --record");
-        }
-        final Path directory =
-                report == null ? Files.createTempDirectory("lockstep-chaos-") : report.resolve(name + "-" + seed);
+                report == null ? Files.createTempDirectory("lockstep-chaos-") : report.resolve(named.name + "-" + seed);
         if (report != null && Files.exists(directory)) {
             throw new IOException(directory + " exists: choose another --report or --seed");
         }
-        return directory;
-    }
-
-    private int finishSingleRun(Path directory, Record result, List<String> violations, String summary)
-            throws IOException {
-        violations.forEach(System.out::println);
-        System.out.println(summary);
-        if (violations.isEmpty() && report == null) {
-            Shell.run("rm", "-r", directory.toString()); // unlike IoUtil, it does not follow an image's symbolic links
-        } else {
-            System.out.println("kept: " + directory);
-        }
+        final ScenarioRunner run = new ScenarioRunner(directory, seed, System.out::println).execute(named.script);
+        final int exitCode = run.finish(report != null);
         if (json) {
-            System.out.println(EventJson.newMapper().writeValueAsString(result));
+            System.out.println(run.json());
         }
-        return violations.isEmpty() ? 0 : 1;
+        return exitCode;
     }
 
     private int run() throws IOException {
         final Scenario only = scenario == null ? null : Scenario.of(scenario);
         final ResultTable table = record == null ? null : new ResultTable(record, ChaosTotals.HEAD);
-        final String image = Images.build(Path.of(System.getProperty("lockstep.home", ".")));
+        final String image = Images.build(ScenarioRunner.home());
         final Path directory = report == null ? Files.createTempDirectory("lockstep-chaos-") : report;
         final ChaosTotals totals = new ChaosTotals();
         final AtomicBoolean isStopping = new AtomicBoolean();
@@ -226,8 +189,8 @@ public final class ChaosMain implements Callable<Integer> {
             final Scenario next = only == null ? Scenario.values()[run % Scenario.values().length] : only;
             final Path runDirectory = directory.resolve(next.word() + "-" + (seed + run));
             System.out.println(next.word() + ", seed " + (seed + run) + ": " + next.what());
-            final ChaosOutcome outcome =
-                    new ChaosRun(next, seed + run, attack, runDirectory, image, System.out::println).run();
+            final ScenarioRunner current = new ScenarioRunner(runDirectory, seed + run, System.out::println);
+            final ChaosOutcome outcome = new ChaosRun(next, attack, image, current).run();
             if (isStopping.get()) { // its containers went before it, so it saw nothing
                 break;
             }
@@ -236,12 +199,7 @@ public final class ChaosMain implements Callable<Integer> {
                 table.put(totals.row(seed));
             }
             System.out.println(outcome.line());
-            outcome.violations().forEach(System.out::println);
-            if (outcome.isGood() && report == null) {
-                IoUtil.delete(runDirectory.toFile(), true);
-            } else {
-                System.out.println("kept: " + runDirectory);
-            }
+            current.finish(report != null);
         }
         System.out.println(totals.summary());
         if (json) {

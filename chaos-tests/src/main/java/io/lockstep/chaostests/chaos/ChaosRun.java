@@ -13,11 +13,11 @@ import io.lockstep.chaostests.history.Edn;
 import io.lockstep.chaostests.history.History;
 import io.lockstep.chaostests.history.RunReport;
 import io.lockstep.chaostests.history.Verdict;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -27,8 +27,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** One cell and one scenario: it trades, things go wrong, all is healed, everything must come to its end and be right. */
 final class ChaosRun {
@@ -43,11 +41,9 @@ final class ChaosRun {
     private static final Duration LONG_CALM = Duration.ofSeconds(10);
 
     private final Scenario scenario;
-    private final long seed;
     private final Duration duration;
-    private final Path directory;
     private final String image;
-    private final Timeline timeline;
+    private final ScenarioRunner run;
     private final History history = new History();
     private final SplittableRandom random;
     private final Map<FaultKind, Integer> faults = new EnumMap<>(FaultKind.class);
@@ -57,26 +53,17 @@ final class ChaosRun {
     private long orders;
     private long fills;
     private int next;
+    private boolean isJudged;
     private boolean hasDisks;
     private boolean hasClocks;
     private boolean isOfRelease;
 
-    /**
-     * Describes it.
-     *
-     * @param directory for the cell's files; must be new or empty
-     * @param people are told what happens
-     */
-    ChaosRun(Scenario scenario, long seed, Duration duration, Path directory, String image, Consumer<String> people)
-            throws IOException {
+    ChaosRun(Scenario scenario, Duration duration, String image, ScenarioRunner run) {
         this.scenario = scenario;
-        this.seed = seed;
         this.duration = duration;
-        this.directory = directory;
         this.image = image;
-        random = new SplittableRandom(seed);
-        Files.createDirectories(directory);
-        timeline = new Timeline(directory.resolve("timeline.jsonl"), people);
+        this.run = run;
+        random = run.random();
     }
 
     ChaosRun withMemberSettings(List<String> settings) {
@@ -84,41 +71,47 @@ final class ChaosRun {
         return this;
     }
 
-    /** What was not seen to be right is wrong. */
-    ChaosOutcome run() {
-        final long startNs = System.nanoTime();
-
-        List<String> violations;
-        try (ContainerCell cell = new ContainerCell(directory, settings(), timeline::say)) {
-            cell.keepDisks(true);
-            if (scenario == Scenario.RESTORE) {
-                violations = judge(restore(cell));
-            } else {
-                withClients(cell);
-                final CellReport report = cell.finish();
-                leaderChanges = report.leaderChanges();
-                orders = report.ordersSent();
-                fills = report.fills();
-                noteHungStops(cell); // now all were asked to
-                violations = judge(RunChecks.of(findings, report, history, directory));
-                Files.writeString(directory.resolve("report.json"), report.json());
-            }
-            cell.keepDisks(!violations.isEmpty());
-        } catch (IOException | RuntimeException e) {
-            findings.add("the run did not finish: " + e);
-            violations = brokenOff();
+    ChaosOutcome run() throws IOException {
+        run.started(); // one cell that does not start must not end a series of runs
+        run.execute(_ -> attackAndJudge());
+        if (!isJudged) {
+            findings.forEach(run::violation);
+            writeReport(RunChecks.ofBrokenOff(run.violations()));
         }
-        violations.forEach(violation -> timeline.add("violation", scenario.word(), violation));
         return new ChaosOutcome(
                 scenario,
-                seed,
+                run.seed(),
                 faults,
-                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs),
+                run.seconds(),
                 leaderChanges,
                 orders,
                 fills,
-                violations,
-                directory);
+                run.violations(),
+                run.directory());
+    }
+
+    private void attackAndJudge() throws IOException {
+        try (ContainerCell cell = new ContainerCell(run.directory(), settings(), run::report)) {
+            cell.keepDisks(true);
+            final Checks checks = scenario == Scenario.RESTORE ? restore(cell) : trade(cell);
+            writeReport(checks);
+            isJudged = true;
+            if (checks.verdict() != Verdict.VALID) {
+                checks.lines().forEach(run::violation);
+            }
+            cell.keepDisks(!run.violations().isEmpty());
+        }
+    }
+
+    private Checks trade(ContainerCell cell) throws IOException {
+        withClients(cell);
+        final CellReport report = cell.finish();
+        leaderChanges = report.leaderChanges();
+        orders = report.ordersSent();
+        fills = report.fills();
+        noteHungStops(cell); // now all were asked to
+        Files.writeString(run.directory().resolve("report.json"), report.json());
+        return RunChecks.of(findings, report, history, run.directory());
     }
 
     /** A restore loses acknowledged inputs on purpose, so only the venue's ledger judges it. */
@@ -140,34 +133,24 @@ final class ChaosRun {
 
     private void noteDataLoss(String what) {
         faults.merge(FaultKind.DISK_LOST, 1, Integer::sum);
-        timeline.add("strike", scenario.word(), what);
+        run.log("strike", scenario.word(), what);
     }
 
-    private List<String> brokenOff() {
-        try {
-            return judge(RunChecks.ofBrokenOff(findings));
-        } catch (IOException e) {
-            findings.add("cannot write the report: " + e);
-            return findings;
-        }
-    }
-
-    /** Writes the report; gives what is wrong, nothing where all is well. */
-    private List<String> judge(Checks checks) throws IOException {
-        Edn.write(directory.resolve("history.edn"), history);
+    private void writeReport(Checks checks) throws IOException {
+        Edn.write(run.directory().resolve("history.edn"), history);
         RunReport.write(
-                directory.resolve("report.html"),
+                run.directory().resolve("report.html"),
                 "Chaos: " + scenario.word(),
-                new TreeMap<>(Map.of("build", Release.NAME, "scenario", scenario.word(), "seed", String.valueOf(seed))),
+                new TreeMap<>(
+                        Map.of("build", Release.NAME, "scenario", scenario.word(), "seed", String.valueOf(run.seed()))),
                 history,
                 checks);
-        return checks.verdict() == Verdict.VALID ? List.of() : checks.lines();
     }
 
     private void withClients(ContainerCell cell) throws IOException {
-        try (ChaosClients clients = new ChaosClients(cell.cell(), history, seed)) {
+        try (ChaosClients clients = new ChaosClients(cell.cell(), history, run.seed())) {
             attack(cell);
-            timeline.say("the faults have ended: waiting for all orders to complete");
+            run.report("the faults have ended: waiting for all orders to complete");
             cell.awaitWell();
             findings.addAll(clients.awaitService());
             noteExits(cell, Set.of());
@@ -188,14 +171,14 @@ final class ChaosRun {
             final Fault.Struck struck = kind.fault().strike(cell, random);
             final History.Span span = history.fault(kind.word() + ": " + struck.what());
             faults.merge(kind, 1, Integer::sum);
-            timeline.add("strike", kind.word(), struck.what());
+            run.log("strike", kind.word(), struck.what());
             try {
                 cell.hold(hold(kind, random));
             } finally {
                 struck.healing().heal();
                 span.end();
             }
-            timeline.add("heal", kind.word(), struck.what());
+            run.log("heal", kind.word(), struck.what());
             noteExits(cell, inReach(mayEnd, struck.mayEnd()));
             mayEnd = struck.mayEnd();
         }
@@ -232,11 +215,11 @@ final class ChaosRun {
         hasDisks = scenario.needs(Needs.DISKS) && byLot && LoopDisk.arePossible();
         hasClocks = scenario.needs(Needs.CLOCKS) && (!scenario.isByLot() || random.nextBoolean());
         isOfRelease = scenario.needs(Needs.RELEASE) && !scenario.isByLot();
-        final ReleasedBuild released = isOfRelease
-                ? ReleasedBuild.of(Path.of(System.getProperty("lockstep.home", ".")), ReleasedBuild.FIRST)
-                : null;
+        final ReleasedBuild released =
+                isOfRelease ? ReleasedBuild.of(ScenarioRunner.home(), ReleasedBuild.FIRST) : null;
         memberSettings.add(hasDisks ? "durability=forced" : "durability=replicated");
-        return new ContainerCell.Settings(image, seed, memberSettings, hasDisks, hasClocks, scenario.ages(), released);
+        return new ContainerCell.Settings(
+                image, run.seed(), memberSettings, hasDisks, hasClocks, scenario.ages(), released);
     }
 
     private boolean isPossible(FaultKind kind) {
@@ -262,14 +245,14 @@ final class ChaosRun {
 
     private void noteExits(ContainerCell cell, Set<String> mayEnd) {
         final List<ContainerCell.Exit> exits = cell.takeExits();
-        exits.forEach(exit -> timeline.add("exit", "", exit.toString()));
+        exits.forEach(exit -> run.log("exit", "", exit.toString()));
         findings.addAll(withoutReason(exits, mayEnd));
         noteHungStops(cell);
     }
 
     private void noteHungStops(ContainerCell cell) {
         final List<String> hung = cell.takeHungStops();
-        hung.forEach(text -> timeline.add("exit", "", text));
+        hung.forEach(text -> run.log("exit", "", text));
         findings.addAll(hung);
     }
 

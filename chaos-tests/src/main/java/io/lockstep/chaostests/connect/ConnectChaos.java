@@ -2,37 +2,25 @@ package io.lockstep.chaostests.connect;
 
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import io.lockstep.services.Kcat;
 import io.lockstep.services.Server;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** Kills connector, broker, leader and database in turn while a cell trades and intents arrive, then audits all servers. */
 public final class ConnectChaos {
-    public static final String NAME = "connect";
     public static final String DESCRIPTION =
             "connector, Kafka broker, leader and PostgreSQL are killed in turn; needs no Docker";
 
     private static final int BURST = 20;
     private static final long INTENT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
-    /** @param compared how many items each check compared */
-    public record Result(int kills, long seconds, Map<String, Integer> compared, List<String> violations) {
-        public String summary() {
-            return (violations.isEmpty() ? "passed: " : "FAILED: ") + kills + " kills in " + seconds + " s; compared "
-                    + compared;
-        }
-    }
 
     private enum Target {
         CONNECTOR,
@@ -57,33 +45,31 @@ public final class ConnectChaos {
         random = new SplittableRandom(seed);
     }
 
-    /** @throws IOException if the run could not start; a run that does not recover is a violation */
-    public static Result run(int kills, long seed, Path directory, Consumer<String> progress) throws IOException {
-        final long startNs = System.nanoTime();
-        final LongSupplier seconds = () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
-        try (ConnectedCell connected = new ConnectedCell(directory, seed, progress);
+    public static void run(ScenarioRunner run, int kills) throws IOException {
+        try (ConnectedCell connected = new ConnectedCell(run.directory(), run.seed(), run::report);
                 IntentProducer intents =
                         new IntentProducer(connected.servers().kafka().bootstrapServers())) {
             connected.addInstance();
             connected.addInstance();
             connected.awaitConnectors();
-            final ConnectChaos chaos = new ConnectChaos(connected, intents, seed);
-            int done = 0;
-            try {
-                while (done < kills) {
-                    if (done == kills / 2) {
-                        connected.takeSnapshot();
-                    }
-                    final Target target = Target.values()[done++ % Target.values().length];
-                    progress.accept(seconds.getAsLong() + " s: kill " + done + " of " + kills + ": "
-                            + target.name().toLowerCase(Locale.ROOT));
-                    chaos.killAndRecover(target);
+            run.started();
+            run.result(Map.of("kills", 0, "compared", Map.of()));
+            final ConnectChaos chaos = new ConnectChaos(connected, intents, run.seed());
+            for (int done = 0; done < kills; done++) {
+                if (done == kills / 2) {
+                    connected.takeSnapshot();
                 }
-                final ConnectAudit audit = finish(connected, intents);
-                return new Result(done, seconds.getAsLong(), audit.counts(), audit.violations());
-            } catch (IOException | SQLException e) {
-                return new Result(done, seconds.getAsLong(), Map.of(), List.of(String.valueOf(e.getMessage())));
+                final Target target = Target.values()[done % Target.values().length];
+                run.log("strike", target.name().toLowerCase(Locale.ROOT), "kill " + (done + 1) + " of " + kills);
+                run.result(Map.of("kills", done + 1));
+                chaos.killAndRecover(target);
             }
+            final ConnectAudit audit = finish(connected, intents);
+            run.result(Map.of("compared", audit.counts()));
+            audit.counts().forEach(run::count);
+            audit.violations().forEach(run::violation);
+        } catch (SQLException e) {
+            throw new IOException(e);
         }
     }
 

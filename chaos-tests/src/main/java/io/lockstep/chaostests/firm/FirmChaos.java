@@ -5,14 +5,14 @@ import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.Place;
 import io.lockstep.cell.firm.FirmReport;
 import io.lockstep.cell.firm.LocalFirm;
-import io.lockstep.chaostests.chaos.containers.Shell;
+import io.lockstep.chaostests.chaos.containers.HostCommands;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.firmrisk.budget.FirmStatus;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -60,22 +60,27 @@ public final class FirmChaos {
         return child.onExit().join().exitValue();
     }
 
-    public static FirmReport run(long seed, Path directory, Consumer<String> events) throws IOException {
-        Shell.run("ip", "link", "set", "lo", "up");
+    public static void run(ScenarioRunner run) throws IOException {
+        HostCommands.run("ip", "link", "set", "lo", "up");
         final List<String> settings = List.of(
-                "venue.seed = " + seed,
+                "venue.seed = " + run.seed(),
                 "risk.limits { assets { BTC = 3000, ETH = 3000 }, venues { " + VenueRegistry.DEFAULT.name()
                         + " = 5000 } }",
                 "cells.cell-2.risk.egress-host = \"" + RISK_FOR_SECOND_CELL + "\"");
-        try (LocalFirm firm = new LocalFirm(directory, List.of(Place.LOOPBACK, SECOND_CELL), settings, events)) {
+        try (LocalFirm firm =
+                new LocalFirm(run.directory(), List.of(Place.LOOPBACK, SECOND_CELL), settings, run::report)) {
             firm.start();
+            run.started();
             firm.process("edge").stop();
-            final FirmChaos chaos = new FirmChaos(firm, events);
+            final FirmChaos chaos = new FirmChaos(firm, run::report);
             chaos.awaitTrading(0, 1);
             chaos.killRiskServices();
             chaos.partition(RISK_FOR_SECOND_CELL, "the risk services receive nothing from cell-2", true);
             chaos.partition(SECOND_CELL, "cell-2 is cut off, and so are its members from each other", false);
-            return firm.finish();
+            final FirmReport report = firm.finish();
+            run.result(report);
+            run.report(report.summary());
+            report.violations().forEach(run::violation);
         }
     }
 
@@ -118,7 +123,7 @@ public final class FirmChaos {
 
     /** @param isCellRunning whether the second cell still has a leader, which then lets its budget expire */
     private void partition(String address, String what, boolean isCellRunning) throws IOException {
-        Shell.run("iptables", "-A", "INPUT", "-p", "udp", "-d", address, "-j", "DROP");
+        HostCommands.run("iptables", "-A", "INPUT", "-p", "udp", "-d", address, "-j", "DROP");
         events.accept("partition: " + what);
         firm.await(
                 "the partition",
@@ -132,7 +137,7 @@ public final class FirmChaos {
             awaitExpiry(1);
         }
         awaitTrading(0);
-        Shell.run("iptables", "-F", "INPUT");
+        HostCommands.run("iptables", "-F", "INPUT");
         events.accept("the partition is healed");
         firm.await(
                 "budgets for both cells",

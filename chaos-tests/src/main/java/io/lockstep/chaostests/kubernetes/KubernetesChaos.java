@@ -1,7 +1,8 @@
 package io.lockstep.chaostests.kubernetes;
 
 import io.lockstep.cell.CellReport;
-import io.lockstep.chaostests.chaos.containers.Shell;
+import io.lockstep.chaostests.chaos.containers.HostCommands;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.status.MemberStatus;
 import java.io.IOException;
@@ -10,66 +11,54 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Installs the chart, injects faults while the cell trades on paper, and compares the venue's ledger with the log. */
 public final class KubernetesChaos {
-    public static final String NAME = "kubernetes";
     public static final String DESCRIPTION =
             "the Helm chart on a real kubelet: deleted pods, a lost volume and an upgrade; only on request";
 
     private static final int VOLUMES = 9;
     private static final int ORDERS_AFTER_A_FAULT = 20;
 
-    /** @param audit empty if the run failed before it */
-    public record Result(long seconds, String audit, List<String> violations) {
-        public String summary() {
-            return audit + "\n" + (violations.isEmpty() ? "passed" : "FAILED") + " in " + seconds + " s";
-        }
-    }
-
     private final KubernetesNode node;
     private final ChartRelease release;
     private final Path directory;
-    private final Consumer<String> progress;
-    private final long startNs = System.nanoTime();
+    private final ScenarioRunner run;
 
-    private KubernetesChaos(KubernetesNode node, Path home, Path directory, Consumer<String> progress) {
+    private KubernetesChaos(KubernetesNode node, ScenarioRunner run) {
         this.node = node;
-        this.directory = directory;
-        this.progress = progress;
-        release = new ChartRelease(node, home);
+        this.run = run;
+        directory = run.directory();
+        release = new ChartRelease(node, ScenarioRunner.home());
     }
 
-    /**
-     * @param home the source tree
-     * @param image an archive of {@code package --image}; null builds one
-     * @throws IOException if the node could not start; a cell that does not recover is a violation
-     */
-    public static Result run(Path home, @Nullable Path image, Path directory, Consumer<String> progress)
-            throws IOException {
+    /** @param image an archive of {@code package --image}; null builds one */
+    public static void run(ScenarioRunner run, @Nullable Path image) throws IOException {
+        final Path home = ScenarioRunner.home();
         if (image != null && !Files.isRegularFile(image)) {
             throw new IOException("--image must be a file from ./lockstep package --image, but is " + image);
         }
-        progress.accept("starting a Kubernetes node; the first run installs it");
-        try (KubernetesNode node =
-                new KubernetesNode(home.resolve("chaos-tests/kubernetes"), directory.resolve("kubernetes"))) {
+        run.report("starting a Kubernetes node; the first run installs it");
+        try (KubernetesNode node = new KubernetesNode(
+                home.resolve("chaos-tests/kubernetes"), run.directory().resolve("kubernetes"))) {
             if (image == null) {
-                progress.accept("building the image");
-                Shell.run(home.resolve("lockstep").toString(), "package", "--image", "--no-training");
+                run.report("building the image");
+                HostCommands.run(home.resolve("lockstep").toString(), "package", "--image", "--no-training");
             }
             node.load(
                     image == null
                             ? home.resolve("target/lockstep-" + Release.VERSION + "-image.tar")
                             : image.toAbsolutePath());
-            return new KubernetesChaos(node, home, directory, progress).run();
+            run.started();
+            run.result(Map.of("audit", ""));
+            new KubernetesChaos(node, run).run();
         }
     }
 
-    private Result run() {
+    private void run() throws IOException {
         try {
             install();
             deleteLeader();
@@ -77,12 +66,13 @@ public final class KubernetesChaos {
             loseVolume();
             upgrade();
             final CellReport report = audit();
-            step("running a parameter search as an indexed Job");
+            run.audit(report);
+            run.result(Map.of("audit", report.summary()));
+            run.report("running a parameter search as an indexed Job");
             SplitSearch.check(node, release, directory.resolve("search"));
-            return new Result(
-                    seconds(), report.summary(), report.isGood() ? List.of() : List.of("the audit has findings"));
         } catch (IOException e) {
-            return new Result(seconds(), "", List.of(String.valueOf(e.getMessage()), pods()));
+            run.violation(pods());
+            throw e;
         }
     }
 
@@ -90,11 +80,11 @@ public final class KubernetesChaos {
         node.kubectl(
                 "label namespace default pod-security.kubernetes.io/enforce=restricted",
                 "pod-security.kubernetes.io/warn=restricted");
-        step("validating the manifests of " + String.join(", ", ChartRelease.ENVIRONMENTS) + " on the server");
+        run.report("validating the manifests of " + String.join(", ", ChartRelease.ENVIRONMENTS) + " on the server");
         for (String environment : ChartRelease.ENVIRONMENTS) {
             release.validate(environment, directory.resolve("manifests").resolve(environment));
         }
-        step("installing the chart");
+        run.report("installing the chart");
         node.addVolumes(VOLUMES);
         release.install(directory.resolve("init"));
         awaitTrading();
@@ -102,20 +92,20 @@ public final class KubernetesChaos {
 
     private void deleteLeader() throws IOException {
         final String leader = release.leader();
-        step("deleting the leader's pod, " + leader);
+        run.report("deleting the leader's pod, " + leader);
         delete(leader);
     }
 
     private void deleteGateway() throws IOException {
         final String gateway = release.activeGateway();
-        step("deleting the active gateway's pod, " + gateway);
+        run.report("deleting the active gateway's pod, " + gateway);
         delete(gateway);
     }
 
     private void loseVolume() throws IOException {
         final String member = release.leader();
         final Path lost = node.volume("data-" + member);
-        step("deleting the leader's volume and pod, " + member);
+        run.report("deleting the leader's volume and pod, " + member);
         node.kubectl("delete pvc data-" + member + " --wait=false");
         delete(member);
         if (node.volume("data-" + member).equals(lost)) {
@@ -134,10 +124,10 @@ public final class KubernetesChaos {
 
     /** The new image is the same build under another tag; check-upgrade covers different builds. */
     private void upgrade() throws IOException {
-        step("upgrading");
+        run.report("upgrading");
         final String image = node.kubectl("get pod lockstep-member-0 -o jsonpath={.status.containerStatuses[0].image}");
         node.images("tag", image, image + "-next");
-        progress.accept(release.upgrade("image.tag=" + Release.VERSION + "-next"));
+        run.report(release.upgrade("image.tag=" + Release.VERSION + "-next"));
         final String images = node.kubectl("get pods -o jsonpath={.items[*].spec.containers[0].image}");
         if (!Stream.of(images.split(" ")).allMatch(each -> each.endsWith("-next"))) {
             throw new IOException("some pods still run the old image: " + images);
@@ -150,7 +140,7 @@ public final class KubernetesChaos {
         final Path ledger = node.volume("data-lockstep-venue-0").resolve("venue/venue-ledger.jsonl");
         final long target = orders(ledger) + ORDERS_AFTER_A_FAULT;
         node.await("new orders at the venue", () -> orders(ledger) >= target);
-        step("trading: " + orders(ledger) + " orders at the venue");
+        run.report("trading: " + orders(ledger) + " orders at the venue");
     }
 
     private static long orders(Path ledger) throws IOException {
@@ -161,7 +151,7 @@ public final class KubernetesChaos {
 
     /** Lets every order end, stops the cell, and arranges its volumes like the data directory of a cell on one machine. */
     private CellReport audit() throws IOException {
-        step("halting, and auditing the volumes");
+        run.report("halting, and auditing the volumes");
         release.command("kill");
         final String leader = release.leader();
         node.await("all orders to end", () -> release.member(leader).openOrders() == 0);
@@ -188,13 +178,5 @@ public final class KubernetesChaos {
         } catch (IOException e) {
             return "cannot list the pods: " + e.getMessage();
         }
-    }
-
-    private void step(String description) {
-        progress.accept(seconds() + " s: " + description);
-    }
-
-    private long seconds() {
-        return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
     }
 }

@@ -1,6 +1,6 @@
 package io.lockstep.chaostests.kubernetes;
 
-import io.lockstep.chaostests.chaos.containers.Shell;
+import io.lockstep.chaostests.chaos.containers.HostCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class KubernetesNode implements AutoCloseable {
 
     /** Installs the programs if they are missing, and starts the node without waiting for it. */
     KubernetesNode(Path scripts, Path directory) throws IOException {
-        Shell.run(scripts.resolve("install").toString(), tools.toString());
+        HostCommands.run(scripts.resolve("install").toString(), tools.toString());
         this.directory = Files.createDirectories(directory);
         process = new ProcessBuilder(scripts.resolve("node").toString(), tools.toString(), directory.toString())
                 .redirectErrorStream(true)
@@ -70,7 +70,7 @@ final class KubernetesNode implements AutoCloseable {
                 Files.readString(directory.resolve("pid")).strip()));
         command.addAll(prefix);
         command.addAll(List.of(arguments));
-        return Shell.run(command.toArray(String[]::new));
+        return HostCommands.run(command.toArray(String[]::new));
     }
 
     void apply(String manifests) throws IOException {

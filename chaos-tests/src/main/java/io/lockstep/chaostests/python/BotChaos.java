@@ -2,6 +2,7 @@ package io.lockstep.chaostests.python;
 
 import io.lockstep.cell.CellObserver;
 import io.lockstep.cell.PythonService;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import io.lockstep.gatewayingress.command.BotRegistry;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.bot.BotKind;
@@ -16,17 +17,14 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Kills a bot that places one order for each bar, and the leader, and then looks for each bar's order in the venue's ledger. */
 public final class BotChaos {
-    public static final String NAME = "bot";
     public static final String DESCRIPTION =
             "a Python bot is killed ten times, the leader once, and a paused copy is fenced; needs no Docker";
 
@@ -36,9 +34,9 @@ public final class BotChaos {
     /** In lots; above the venue's minimum order. */
     private static final int FIRST_TICKET = 20;
 
+    private final ScenarioRunner run;
     private final PythonChaos chaos;
     private final Path file;
-    private final SplittableRandom random;
     private final long offset = Instant.now().getEpochSecond() - FIRST_TICKET;
 
     /** One for each bar that the engine delivered, as a replica without Python sees them. */
@@ -46,19 +44,20 @@ public final class BotChaos {
 
     private int strategyId;
 
-    private BotChaos(PythonChaos chaos, Path file, long seed) {
+    private BotChaos(ScenarioRunner run, PythonChaos chaos, Path file) {
+        this.run = run;
         this.chaos = chaos;
         this.file = file;
-        random = new SplittableRandom(seed);
     }
 
-    public static PythonChaos.Result run(long seed, Path directory, Consumer<String> progress) throws IOException {
-        final Path file = Files.writeString(
-                Files.createDirectories(directory).resolve("tickets.py"), PythonChaos.resource("tickets.py"));
-        return PythonChaos.run(directory, seed, null, progress, chaos -> new BotChaos(chaos, file, seed).run());
+    public static void run(ScenarioRunner run) throws IOException {
+        final Path file = Files.writeString(run.directory().resolve("tickets.py"), PythonChaos.resource("tickets.py"));
+        try (PythonChaos chaos = new PythonChaos(run, null)) {
+            new BotChaos(run, chaos, file).injectFaults();
+        }
     }
 
-    private void run() throws IOException {
+    private void injectFaults() throws IOException {
         define();
         final PythonService bot = start("bot");
         for (int kill = 1; kill <= KILLS; kill++) {
@@ -67,7 +66,7 @@ public final class BotChaos {
             kill(bot, kill);
             if (kill == KILLS / 2) {
                 chaos.trading().killLeader().start();
-                chaos.count("leaderKills", 1);
+                run.count("leaderKills", 1);
             }
             final long epoch = kill + 1L;
             chaos.await("the bot's restart", () -> lease(BotLease::epoch) >= epoch);
@@ -135,8 +134,9 @@ public final class BotChaos {
 
     /** Within a few milliseconds of a bar's close, so that kills fall before, into and after a decision. */
     private void awaitMomentToKill() {
-        LockSupport.parkNanos(
-                SECOND_NS - ProcessClock.epochNs() % SECOND_NS + TimeUnit.MILLISECONDS.toNanos(random.nextInt(40)));
+        LockSupport.parkNanos(SECOND_NS
+                - ProcessClock.epochNs() % SECOND_NS
+                + TimeUnit.MILLISECONDS.toNanos(run.random().nextInt(40)));
     }
 
     private void kill(PythonService bot, int number) {
@@ -146,9 +146,8 @@ public final class BotChaos {
         } else {
             bot.process().children().forEach(ProcessHandle::destroyForcibly);
         }
-        chaos.count("botKills", 1);
-        chaos.report(
-                "kill " + number + " of " + KILLS + ": " + (killsHost ? "lockstep bot run" : "its Python process"));
+        run.count("botKills", 1);
+        run.report("kill " + number + " of " + KILLS + ": " + (killsHost ? "lockstep bot run" : "its Python process"));
     }
 
     private void fence(PythonService first) throws IOException {
@@ -156,7 +155,7 @@ public final class BotChaos {
         start("second-copy");
         chaos.await("the second copy to stand by", () -> chaos.hasOutput("in epoch " + epoch + ": standing by"));
         first.process().pause();
-        chaos.report("the first copy is paused");
+        run.report("the first copy is paused");
         try {
             chaos.await("the second copy to take over", () -> lease(BotLease::epoch) > epoch);
             awaitCatchUp();
@@ -164,18 +163,18 @@ public final class BotChaos {
             first.process().resume();
         }
         chaos.await("the first copy to be fenced", () -> chaos.hasOutput("so this one is fenced"));
-        chaos.count("fencedCopies", 1);
+        run.count("fencedCopies", 1);
     }
 
     private void check(List<Long> due) throws IOException {
         final List<Long> traded = chaos.tradedOrders();
-        chaos.count("barsChecked", due.size());
+        run.count("barsChecked", due.size());
         due.stream()
                 .filter(ticket -> !traded.contains(ticket))
-                .forEach(ticket -> chaos.violation("missing: the order of ticket " + ticket));
+                .forEach(ticket -> run.violation("missing: the order of ticket " + ticket));
         for (final long ticket : new TreeSet<>(traded)) {
             if (Collections.frequency(traded, ticket) > 1 || !expected.contains(ticket)) {
-                chaos.violation("repeated or invented: " + Collections.frequency(traded, ticket) + " orders of ticket "
+                run.violation("repeated or invented: " + Collections.frequency(traded, ticket) + " orders of ticket "
                         + ticket);
             }
         }

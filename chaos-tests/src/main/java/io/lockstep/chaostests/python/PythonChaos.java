@@ -3,12 +3,12 @@ package io.lockstep.chaostests.python;
 import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellFiles;
-import io.lockstep.cell.CellReport;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.OwnStrategies;
 import io.lockstep.cell.PythonService;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.audit.VenueLedgerFile;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.python.Python;
 import java.io.IOException;
@@ -23,38 +23,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A demo's cell with one instrument and its Python services, and the checks that both scenarios end with. */
-public final class PythonChaos implements AutoCloseable {
-    /** @param counts what was done and compared */
-    public record Result(long seconds, Map<String, Integer> counts, List<String> violations) {
-        public String summary() {
-            return (violations.isEmpty() ? "passed in " : "FAILED after ") + seconds + " s: " + counts;
-        }
-    }
-
-    /** The faults of a scenario, and its own checks. */
-    interface Script {
-        void run(PythonChaos chaos) throws IOException;
-    }
+final class PythonChaos implements AutoCloseable {
 
     private static final int LOT_EXPONENT = -5;
     private static final long VERIFY_MINUTES = 5;
 
-    private final long startNs = System.nanoTime();
-    private final Consumer<String> progress;
+    private final ScenarioRunner run;
     private final Cell cell;
     private final TradingCell trading;
     private final List<PythonService> services = new ArrayList<>();
     private final List<String> output = new ArrayList<>();
-    private final Map<String, Integer> counts = new LinkedHashMap<>();
-    private final List<String> violations = new ArrayList<>();
 
-    private PythonChaos(Path directory, long seed, @Nullable OwnStrategies own, Consumer<String> progress)
-            throws IOException {
-        this.progress = progress;
+    PythonChaos(ScenarioRunner run, @Nullable OwnStrategies own) throws IOException {
+        if (!Python.isAvailable()) {
+            throw new IOException(
+                    "this scenario needs Python 3.10 or newer with NumPy: install it, or set LOCKSTEP_PYTHON");
+        }
+        this.run = run;
+        final Path directory = run.directory();
         final CellConfig standard = CellFiles.load(null, directory);
         final CellConfig.Limits usual = standard.shards().getFirst().limits();
         final CellConfig.Limits limits = new CellConfig.Limits(
@@ -71,31 +60,15 @@ public final class PythonChaos implements AutoCloseable {
         cell = new Cell(
                 directory,
                 new Cell.Plan(
-                        new Cell.Market("synthetic", "1", seed),
+                        new Cell.Market("synthetic", "1", run.seed()),
                         CellFiles.save(config, directory),
                         own,
                         1,
                         1,
                         List.of(),
                         List.of()));
-        trading = new TradingCell(cell, this::report, false);
-    }
-
-    /** @throws IOException if the run could not start; a run that does not recover is a violation */
-    static Result run(Path directory, long seed, @Nullable OwnStrategies own, Consumer<String> progress, Script script)
-            throws IOException {
-        if (!Python.isAvailable()) {
-            throw new IOException(
-                    "this scenario needs Python 3.10 or newer with NumPy: install it, or set LOCKSTEP_PYTHON");
-        }
-        try (PythonChaos chaos = new PythonChaos(directory, seed, own, progress)) {
-            try {
-                script.run(chaos);
-            } catch (IOException e) {
-                chaos.violations.add(String.valueOf(e.getMessage()));
-            }
-            return new Result(chaos.seconds(), chaos.counts, chaos.violations);
-        }
+        trading = new TradingCell(cell, run::report, false);
+        run.started();
     }
 
     static String resource(String name) throws IOException {
@@ -104,19 +77,11 @@ public final class PythonChaos implements AutoCloseable {
         }
     }
 
-    private long seconds() {
-        return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
-    }
-
-    void report(String line) {
-        progress.accept(seconds() + " s: " + line);
-    }
-
     /** Receives the output of the services. */
     void onOutput(String line) {
         output.add(line);
         if (!line.contains(": fill of order")) {
-            report(line);
+            run.report(line);
         }
     }
 
@@ -135,14 +100,6 @@ public final class PythonChaos implements AutoCloseable {
     PythonService add(PythonService service) {
         services.add(service);
         return service;
-    }
-
-    void count(String name, int more) {
-        counts.merge(name, more, Integer::sum);
-    }
-
-    void violation(String text) {
-        violations.add(text);
     }
 
     /** Restarts the services meanwhile. */
@@ -180,11 +137,7 @@ public final class PythonChaos implements AutoCloseable {
     void finish() throws IOException {
         services.forEach(PythonService::close);
         services.clear();
-        final CellReport report = trading.finish();
-        count("venueOrders", report.audit().venueOrders());
-        if (!report.isGood()) {
-            violation(report.summary());
-        }
+        run.audit(trading.finish());
         final Path log = cell.logs().resolve("verify.log");
         final ProcessBuilder verify = new ProcessBuilder(ChildProcess.command(
                         "-Xmx512m",
@@ -200,9 +153,9 @@ public final class PythonChaos implements AutoCloseable {
                 .completeOnTimeout(-1, VERIFY_MINUTES, TimeUnit.MINUTES)
                 .join();
         process.destroyForcibly();
-        report("archive verify, without Python: " + Files.readString(log).strip());
+        run.report("archive verify, without Python: " + Files.readString(log).strip());
         if (exitCode != 0) {
-            violation("archive verify ended with exit code " + exitCode + ": see " + log);
+            run.violation("archive verify ended with exit code " + exitCode + ": see " + log);
         }
     }
 

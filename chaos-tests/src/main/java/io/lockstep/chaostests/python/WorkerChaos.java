@@ -3,6 +3,7 @@ package io.lockstep.chaostests.python;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.OwnStrategies;
 import io.lockstep.cell.PythonService;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import io.lockstep.strategies.JarBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,11 +13,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /** Breaks the workers of a Java strategy in turn. The strategy's orders show the venue how each of its requests has ended. */
 public final class WorkerChaos {
-    public static final String NAME = "worker";
     public static final String DESCRIPTION =
             "Python workers are killed, paused and return garbage, while a strategy trades; needs no Docker";
 
@@ -27,27 +26,26 @@ public final class WorkerChaos {
         void run() throws IOException;
     }
 
+    private final ScenarioRunner run;
     private final PythonChaos chaos;
     private final Path model;
 
-    private WorkerChaos(PythonChaos chaos, Path model) {
+    private WorkerChaos(ScenarioRunner run, PythonChaos chaos, Path model) {
+        this.run = run;
         this.chaos = chaos;
         this.model = model;
     }
 
-    public static PythonChaos.Result run(long seed, Path directory, Consumer<String> progress) throws IOException {
-        final Path code = Files.createDirectories(directory.resolve("code"));
+    public static void run(ScenarioRunner run) throws IOException {
+        final Path code = Files.createDirectories(run.directory().resolve("code"));
         final Path jar = JarBuilder.build("Sized", PythonChaos.resource("Sized.java.txt"), code);
         final Path model = Files.writeString(code.resolve("model.py"), PythonChaos.resource("model.py"));
-        return PythonChaos.run(
-                directory,
-                seed,
-                OwnStrategies.of(jar, Map.of()),
-                progress,
-                chaos -> new WorkerChaos(chaos, model).run());
+        try (PythonChaos chaos = new PythonChaos(run, OwnStrategies.of(jar, Map.of()))) {
+            new WorkerChaos(run, chaos, model).injectFaults();
+        }
     }
 
-    private void run() throws IOException {
+    private void injectFaults() throws IOException {
         mode("healthy");
         final PythonService calc =
                 chaos.add(PythonService.calc(chaos.target(), model, List.of("--workers", "2"), chaos::onOutput));
@@ -71,10 +69,10 @@ public final class WorkerChaos {
         chaos.finish();
         final List<Long> traded = chaos.tradedOrders();
         new TreeMap<>(LOTS)
-                .forEach((outcome, lots) -> chaos.count("ordersAfter" + outcome, Collections.frequency(traded, lots)));
+                .forEach((outcome, lots) -> run.count("ordersAfter" + outcome, Collections.frequency(traded, lots)));
         traded.stream()
                 .filter(lots -> !LOTS.containsValue(lots))
-                .forEach(lots -> chaos.violation("an order of " + lots + " lots follows from no outcome"));
+                .forEach(lots -> run.violation("an order of " + lots + " lots follows from no outcome"));
     }
 
     private void mode(String mode) throws IOException {
@@ -86,10 +84,10 @@ public final class WorkerChaos {
 
     /** The strategy must trade on the failure, and then again on a result. */
     private void inject(String description, String outcome, Action fault) throws IOException {
-        chaos.report(description);
+        run.report(description);
         awaitOrder(outcome, fault);
         awaitOrder("OK", () -> mode("healthy"));
-        chaos.count("faults", 1);
+        run.count("faults", 1);
     }
 
     private void awaitOrder(String outcome, Action cause) throws IOException {

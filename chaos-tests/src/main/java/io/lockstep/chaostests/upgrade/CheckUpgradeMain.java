@@ -1,12 +1,14 @@
 package io.lockstep.chaostests.upgrade;
 
-import io.lockstep.cell.CellReport;
+import io.lockstep.cell.Cell;
+import io.lockstep.cell.ThisMachine;
+import io.lockstep.cell.TradingCell;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import org.agrona.IoUtil;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,6 +26,8 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 nothing was lost or sent twice, and all members are equal; 1 otherwise; 2 it could not run."
         })
 public final class CheckUpgradeMain implements Callable<Integer> {
+    private static final int SOME_ORDERS = 60;
+
     @Option(
             names = "--from",
             paramLabel = "COMMIT",
@@ -41,19 +45,28 @@ public final class CheckUpgradeMain implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            final ReleasedBuild released = ReleasedBuild.of(Path.of(System.getProperty("lockstep.home", ".")), from);
+            final ReleasedBuild released = ReleasedBuild.of(ScenarioRunner.home(), from);
             final Path directory = Files.createTempDirectory("lockstep-check-upgrade-");
-            final CellReport report = new UpgradeCheck(directory, released, System.out::println).run();
-            System.out.println(report.summary());
-            if (!report.isGood()) {
-                System.out.println("kept: " + directory);
-                return 1;
-            }
-            IoUtil.delete(directory.toFile(), true);
-            return 0;
+            return new ScenarioRunner(directory, 1, System.out::println)
+                    .execute(run -> upgrade(run, released))
+                    .finish(false);
         } catch (IOException e) {
             System.err.println("lockstep check-upgrade: " + e.getMessage());
             return 2;
+        }
+    }
+
+    private static void upgrade(ScenarioRunner run, ReleasedBuild released) throws IOException {
+        final Path logs = Cell.logs(run.directory());
+        final Cell cell = new Cell(
+                run.directory(),
+                new Cell.Plan(new Cell.Market("synthetic", "1", run.seed()), null, 1),
+                new UpgradingPlace(ThisMachine.withFreePorts(logs), released),
+                null);
+        try (TradingCell trading = new TradingCell(cell, run::report, true, null, released.operator(cell))) {
+            run.started();
+            new CellUpgrade(trading, process -> ((UpgradedProcess) process).change(), SOME_ORDERS, run::report).run();
+            run.audit(trading.finish());
         }
     }
 }

@@ -3,20 +3,11 @@ package io.lockstep.chaostests.upgrade;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.PausableProcess;
 import io.lockstep.cell.Place;
-import java.nio.file.Path;
+import io.lockstep.cell.ThisMachine;
 import java.util.List;
 
 /** This machine, where members, feeds and gateways begin as the released build's: each is an {@link UpgradedProcess}. */
-public record UpgradingPlace(Place here, Path logs, ReleasedBuild released) implements Place {
-    @Override
-    public String host(String process) {
-        return here.host(process);
-    }
-
-    @Override
-    public String clientHost() {
-        return here.clientHost();
-    }
+public record UpgradingPlace(ThisMachine here, ReleasedBuild released) implements Place {
 
     @Override
     public int basePort() {
@@ -26,7 +17,7 @@ public record UpgradingPlace(Place here, Path logs, ReleasedBuild released) impl
     @Override
     public CellProcess process(String name, String mainClass, String heap, List<String> arguments) {
         final CellProcess built = here.process(name, mainClass, heap, arguments);
-        final PausableProcess before = released.process(logs, name, mainClass, heap, arguments);
+        final PausableProcess before = released.process(here.logs(), name, mainClass, heap, arguments);
         return before == null ? built : new UpgradedProcess(before, (PausableProcess) built);
     }
 }

@@ -2,7 +2,7 @@ package io.lockstep.chaostests.upkeep;
 
 import io.lockstep.cell.demo.Durations;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
-import io.lockstep.chaostests.chaos.containers.Shell;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
@@ -67,7 +67,7 @@ public final class CheckUpkeepMain implements Callable<Integer> {
             names = "--fault",
             paramLabel = "NAME",
             description = "Only this fault: ${COMPLETION-CANDIDATES}; may be repeated (default: all).")
-    private List<Blow> faults = new ArrayList<>();
+    private List<UpkeepFault> faults = new ArrayList<>();
 
     @Option(
             names = "--from",
@@ -110,17 +110,15 @@ public final class CheckUpkeepMain implements Callable<Integer> {
         if (speed < 1) {
             throw new CommandLine.ParameterException(spec.commandLine(), "--speed must be at least 1, but is " + speed);
         }
-        final List<Blow> blows = possible(events);
+        final List<UpkeepFault> faults = possible(events);
         try {
-            final ReleasedBuild released =
-                    from == null ? null : ReleasedBuild.of(Path.of(System.getProperty("lockstep.home", ".")), from);
-            if (released != null && !released.hasMemberSetting("backup") && blows.remove(Blow.RESTORE)) {
+            final ReleasedBuild released = from == null ? null : ReleasedBuild.of(ScenarioRunner.home(), from);
+            if (released != null && !released.hasMemberSetting("backup") && faults.remove(UpkeepFault.RESTORE)) {
                 events.accept(from + " has no backup --follow: continuing without a backup");
             }
             final Path directory =
                     dataDir == null ? Files.createTempDirectory("lockstep-check-upkeep-") : directory(dataDir);
-            return run(
-                    directory, new UpkeepCheck.Plan(duration, seed, speed, blows, released, dataDir != null), events);
+            return run(directory, new UpkeepCheck.Plan(duration, speed, faults, released, dataDir != null), events);
         } catch (IOException e) {
             System.err.println("lockstep check-upkeep: " + FileErrors.text(e));
             return 2;
@@ -139,41 +137,35 @@ public final class CheckUpkeepMain implements Callable<Integer> {
 
     private int run(Path directory, UpkeepCheck.Plan plan, Consumer<String> events) throws IOException {
         events.accept("the cell's data is in " + directory);
-        final UpkeepCheck check = new UpkeepCheck(directory, plan, events);
-        try {
-            final UpkeepResult result = check.run();
-            System.out.println(json ? result.json() : result.table());
-            if (result.isGood() && !plan.isKept()) {
-                Shell.run("rm", "-rf", directory.toString()); // there are links that lead nowhere now
-            }
-            return result.isGood() ? 0 : 1;
-        } catch (IOException e) {
-            if (!check.hasTraded()) {
-                throw e;
-            }
-            System.err.println("NOT GOOD: " + e.getMessage());
-            return 1;
-        }
+        return new ScenarioRunner(directory, seed, events)
+                .execute(run -> {
+                    final UpkeepResult result = new UpkeepCheck(run, plan).run();
+                    System.out.println(json ? result.json() : result.table());
+                    if (!result.isGood()) {
+                        run.violation("the result has findings");
+                    }
+                })
+                .finish(plan.isKept());
     }
 
-    /** All but those that this machine cannot deal. */
-    private List<Blow> possible(Consumer<String> events) {
-        final List<Blow> wanted =
-                new ArrayList<>(faults.isEmpty() ? EnumSet.allOf(Blow.class) : EnumSet.copyOf(faults));
+    /** All but those that this machine cannot inject. */
+    private List<UpkeepFault> possible(Consumer<String> events) {
+        final List<UpkeepFault> wanted =
+                new ArrayList<>(faults.isEmpty() ? EnumSet.allOf(UpkeepFault.class) : EnumSet.copyOf(faults));
         if (from == null) {
-            if (faults.contains(Blow.UPGRADE)) {
+            if (faults.contains(UpkeepFault.UPGRADE)) {
                 throw new CommandLine.ParameterException(
                         spec.commandLine(), "--fault upgrade requires --from, the build to start with");
             }
-            wanted.remove(Blow.UPGRADE);
+            wanted.remove(UpkeepFault.UPGRADE);
         }
-        if (wanted.contains(Blow.FILL) && !LoopDisk.canBeFilled()) {
+        if (wanted.contains(UpkeepFault.FILL) && !LoopDisk.canBeFilled()) {
             final String why =
                     "disks cannot be filled here: that needs root, loop devices that may be mounted, and mkfs.ext4";
             if (!faults.isEmpty()) {
                 throw new CommandLine.ParameterException(spec.commandLine(), why);
             }
-            wanted.remove(Blow.FILL);
+            wanted.remove(UpkeepFault.FILL);
             events.accept(why + ". Continuing without that fault");
         }
         return wanted;

@@ -1,8 +1,8 @@
 package io.lockstep.chaostests.upkeep;
 
 import io.lockstep.cell.Cell;
+import io.lockstep.chaostests.chaos.containers.HostCommands;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
-import io.lockstep.chaostests.chaos.containers.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,8 +56,8 @@ final class MemberDisks implements AutoCloseable {
         }
         disks.add(new LoopDisk(cell.resolve("disk-" + id + ".image"), disk(id), SIZE_GB));
         if (isThere) {
-            Shell.run("cp", "-a", earlier + "/.", disk(id).toString());
-            Shell.run("rm", "-rf", earlier.toString());
+            HostCommands.run("cp", "-a", earlier + "/.", disk(id).toString());
+            HostCommands.run("rm", "-rf", earlier.toString());
         }
     }
 

@@ -3,9 +3,9 @@ package io.lockstep.chaostests.upkeep;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.DeploymentWriter;
-import io.lockstep.cell.Place;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import io.lockstep.chaostests.upgrade.UpgradingPlace;
 import java.io.IOException;
@@ -18,12 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a cell trade with small files, snapshots every few seconds and a cold copy, and deals it one blow after the other. In the end it
+ * Lets a cell trade with small files, snapshots every few seconds and a cold copy, and injects one fault after the other. In the end it
  * is audited as every cell is, its cold copies are checked, and its first order must still be explained.
  */
 final class UpkeepCheck {
@@ -43,37 +42,26 @@ final class UpkeepCheck {
      * What is to happen.
      *
      * @param speed of the market: the log is to grow fast
-     * @param blows those to be dealt, in turns; may be empty
+     * @param faults those to be injected, in turns; may be empty
      * @param released whose processes the cell begins with; null is this build alone
      * @param isKept whether the cell's data stays, also where all is good
      */
     record Plan(
             Duration duration,
-            long seed,
             int speed,
-            List<Blow> blows,
+            List<UpkeepFault> faults,
             @Nullable ReleasedBuild released,
             boolean isKept) {}
 
     private final Path directory;
     private final Plan plan;
-    private final Consumer<String> events;
-    private boolean hasTraded;
+    private final ScenarioRunner run;
 
-    /**
-     * Nothing runs yet.
-     *
-     * @param directory for the cell: new, empty, or that of an earlier run
-     */
-    UpkeepCheck(Path directory, Plan plan, Consumer<String> events) {
-        this.directory = directory.toAbsolutePath().normalize();
+    /** @param run its directory is new, empty, or that of an earlier run */
+    UpkeepCheck(ScenarioRunner run, Plan plan) {
+        this.run = run;
         this.plan = plan;
-        this.events = events;
-    }
-
-    /** Whether the cell came so far that what fails is a finding. */
-    boolean hasTraded() {
-        return hasTraded;
+        directory = run.directory();
     }
 
     private Path coldCopies() {
@@ -81,20 +69,20 @@ final class UpkeepCheck {
     }
 
     private boolean hasBackup() {
-        return plan.blows().contains(Blow.RESTORE);
+        return plan.faults().contains(UpkeepFault.RESTORE);
     }
 
-    private Cell cell(Place here) throws IOException {
+    private Cell cell(ThisMachine here) throws IOException {
         final ReleasedBuild released = plan.released();
-        final Cell.Market market = new Cell.Market("synthetic", Integer.toString(plan.speed()), plan.seed());
+        final Cell.Market market = new Cell.Market("synthetic", Integer.toString(plan.speed()), run.seed());
         return new Cell(
                 directory,
                 new Cell.Plan(market, null, 1, 1, List.of(), memberSettings(here)),
-                released == null ? here : new UpgradingPlace(here, Cell.logs(directory), released),
+                released == null ? here : new UpgradingPlace(here, released),
                 null);
     }
 
-    private List<String> memberSettings(Place here) {
+    private List<String> memberSettings(ThisMachine here) {
         final List<String> settings = new ArrayList<>(YEARS_IN_MINUTES);
         settings.add("retain.cold-dir=" + coldCopies());
         if (hasBackup()) {
@@ -104,7 +92,7 @@ final class UpkeepCheck {
     }
 
     UpkeepResult run() throws IOException {
-        final MemberDisks disks = new MemberDisks(directory, plan.blows().contains(Blow.FILL));
+        final MemberDisks disks = new MemberDisks(directory, plan.faults().contains(UpkeepFault.FILL));
         try {
             final UpkeepResult result = run(disks);
             if (!result.isGood() || plan.isKept()) {
@@ -121,13 +109,13 @@ final class UpkeepCheck {
 
     private UpkeepResult run(MemberDisks disks) throws IOException {
         final RiskWatch risk = new RiskWatch();
-        final Place here = ThisMachine.withFreePorts(Files.createDirectories(Cell.logs(directory)));
+        final ThisMachine here = ThisMachine.withFreePorts(Files.createDirectories(Cell.logs(directory)));
         final Cell cell = cell(here);
         final CellBackup backup = hasBackup() ? CellBackup.addTo(cell, here) : null;
         final List<DiskUse> uses = new ArrayList<>();
         final long startNs = System.nanoTime();
-        try (TradingCell trading = new TradingCell(cell, events, true, risk, (observer, aeronDirectory) -> {})) {
-            hasTraded = true;
+        try (TradingCell trading = new TradingCell(cell, run::report, true, risk, (observer, aeronDirectory) -> {})) {
+            run.started();
             if (backup != null) {
                 backup.process().start();
             }
@@ -135,21 +123,21 @@ final class UpkeepCheck {
                 uses.add(new DiskUse(disks.data(id)));
             }
             final OldestOrder oldest = new OldestOrder(cell);
-            final Map<Blow, List<Long>> dealt = live(trading, disks, backup, uses, oldest);
+            final Map<UpkeepFault, List<Long>> injected = live(trading, disks, backup, uses, oldest);
             if (backup != null) {
                 backup.process().stop();
             }
             uses.forEach(DiskUse::close);
             final long logBytes = trading.observer().position();
             final CellReport report = trading.finish();
-            events.accept("verifying cold storage, and explaining the first order from every member's log …");
+            run.report("verifying cold storage, and explaining the first order from every member's log …");
             for (int id = 0; id < Cell.MEMBERS; id++) {
                 oldest.explain(id);
             }
             return new UpkeepResult(
-                    plan.seed(),
+                    run.seed(),
                     Duration.ofNanos(System.nanoTime() - startNs),
-                    dealt,
+                    injected,
                     TakenSnapshots.count(directory),
                     logBytes,
                     ColdFiles.of(coldCopies(), disks.coldCopies()),
@@ -162,28 +150,28 @@ final class UpkeepCheck {
         }
     }
 
-    /** @return how long it took until all was well after each blow, in nanoseconds */
-    private Map<Blow, List<Long>> live(
+    /** @return how long it took until all was well after each fault, in nanoseconds */
+    private Map<UpkeepFault, List<Long>> live(
             TradingCell trading, MemberDisks disks, @Nullable CellBackup backup, List<DiskUse> uses, OldestOrder oldest)
             throws IOException {
-        final SplittableRandom random = new SplittableRandom(plan.seed());
-        final Blows hand = new Blows(trading, disks, backup, random, events);
-        final Map<Blow, List<Long>> dealt = new EnumMap<>(Blow.class);
-        final List<Blow> turn = new ArrayList<>();
+        final SplittableRandom random = run.random();
+        final UpkeepFaults injector = new UpkeepFaults(trading, disks, backup, random, run::report);
+        final Map<UpkeepFault, List<Long>> injected = new EnumMap<>(UpkeepFault.class);
+        final List<UpkeepFault> turn = new ArrayList<>();
         final long startNs = System.nanoTime();
         while (System.nanoTime() - startNs < plan.duration().toNanos()) {
-            hand.rest(random.nextLong(LEAST_REST_NS, MOST_REST_NS));
-            events.accept(line(Duration.ofNanos(System.nanoTime() - startNs), trading, uses));
-            if (!plan.blows().isEmpty()) {
+            injector.rest(random.nextLong(LEAST_REST_NS, MOST_REST_NS));
+            run.report(line(Duration.ofNanos(System.nanoTime() - startNs), trading, uses));
+            if (!plan.faults().isEmpty()) {
                 if (turn.isEmpty()) {
-                    turn.addAll(plan.blows());
+                    turn.addAll(plan.faults());
                 }
-                final Blow blow = turn.remove(random.nextInt(turn.size()));
-                dealt.computeIfAbsent(blow, key -> new ArrayList<>()).add(hand.deal(blow));
+                final UpkeepFault fault = turn.remove(random.nextInt(turn.size()));
+                injected.computeIfAbsent(fault, key -> new ArrayList<>()).add(injector.inject(fault));
             }
             oldest.explain(random.nextInt(Cell.MEMBERS));
         }
-        return dealt;
+        return injected;
     }
 
     private String line(Duration elapsed, TradingCell trading, List<DiskUse> uses) throws IOException {

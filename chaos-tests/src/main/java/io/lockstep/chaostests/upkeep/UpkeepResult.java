@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /**
  * What came of a cell's years.
  *
- * @param dealt how long it took until all was well after each blow, in nanoseconds
+ * @param injected how long it took until all was well after each fault, in nanoseconds
  * @param snapshots that were taken
  * @param logBytes that went through the log
  * @param disks of each member
@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 record UpkeepResult(
         long seed,
         Duration duration,
-        Map<Blow, List<Long>> dealt,
+        Map<UpkeepFault, List<Long>> injected,
         int snapshots,
         long logBytes,
         ColdFiles cold,
@@ -56,9 +56,9 @@ record UpkeepResult(
     String table() {
         final StringBuilder text = new StringBuilder();
         row(text, "time", String.format("%d:%02d min, seed %d", duration.toMinutes(), duration.toSecondsPart(), seed));
-        dealt.forEach((blow, times) -> row(
+        injected.forEach((fault, times) -> row(
                 text,
-                blow.what(),
+                fault.what(),
                 String.format("%d times; trading resumed within %s s", times.size(), seconds(longest(times)))));
         row(text, "snapshots", Integer.toString(snapshots));
         row(
@@ -135,7 +135,7 @@ record UpkeepResult(
                 cold.files(),
                 newRisk,
                 oldest.title(),
-                dealt.entrySet().stream()
+                injected.entrySet().stream()
                         .map(each -> new JsonFault(
                                 each.getKey().toString(),
                                 each.getValue().size(),

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.lockstep.chaostests.chaos.containers.Images;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
 import io.lockstep.chaostests.chaos.faults.FaultKind.Needs;
+import io.lockstep.chaostests.scenario.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,8 @@ final class ChaosTest {
                 ? Files.createTempDirectory(MEMORY, "chaos-")
                 : CELLS.resolve(scenario.word());
         IoUtil.delete(cell.toFile(), true);
-        final ChaosOutcome outcome = new ChaosRun(scenario, SEED, ATTACK, cell, Images.build(ROOT), line -> {})
+        final ChaosOutcome outcome = new ChaosRun(
+                        scenario, ATTACK, Images.build(ROOT), new ScenarioRunner(cell, SEED, _ -> {}))
                 .withMemberSettings(scenario.needs(Needs.DISKS) ? BUSY_MACHINE : List.of())
                 .run();
 

@@ -3,7 +3,7 @@ package io.lockstep.chaostests.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lockstep.chaostests.chaos.containers.Shell;
+import io.lockstep.chaostests.chaos.containers.HostCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,8 @@ final class ReleasedBuildTest {
     private Path sources;
 
     private void git(String arguments) throws IOException {
-        Shell.run("sh", "-c", "git -C '" + sources + "' -c user.name=test -c user.email=test@localhost " + arguments);
+        HostCommands.run(
+                "sh", "-c", "git -C '" + sources + "' -c user.name=test -c user.email=test@localhost " + arguments);
     }
 
     @Test

@@ -4,21 +4,19 @@ import io.lockstep.bots.BotMain;
 import io.lockstep.bots.calc.CalcMain;
 import io.lockstep.codecs.ReasonText;
 import io.lockstep.process.log.ClusterAddress;
-import java.io.File;
+import io.lockstep.process.supervision.LogFile;
+import io.lockstep.process.supervision.ProcessSupervisor;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /** A bot or a pool of workers beside a cell on this machine. It is started again when it dies, unless its code or options are at fault. */
-public final class PythonService implements AutoCloseable {
+public final class PythonService implements ProcessSupervisor.Child, AutoCloseable {
     /**
      * The cell to connect to.
      *
@@ -31,17 +29,14 @@ public final class PythonService implements AutoCloseable {
         }
     }
 
-    private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(1);
-
     /** Of both commands: the user's file has failed, or the process could not start. */
     private static final Set<Integer> FINAL_EXIT_CODES = Set.of(1, 2);
 
     private final ChildProcess process;
     private final Consumer<String> events;
     private final Thread hook;
-    private long readBytes;
-    private long restartNs;
-    private boolean isRestartDue;
+    private final LogFile log;
+    private final ProcessSupervisor supervisor = new ProcessSupervisor(this, ProcessSupervisor.FIRST_DELAY);
     private boolean hasFailed;
 
     private PythonService(Target cell, String name, Class<?> main, List<String> arguments, Consumer<String> events)
@@ -59,9 +54,10 @@ public final class PythonService implements AutoCloseable {
         }
         process = new ChildProcess(name, cell.logs(), ChildProcess.command(jvm, main.getName(), all));
         this.events = events;
-        readBytes = new File(process.log()).length();
+        log = new LogFile(Path.of(process.log()), Long.MAX_VALUE);
         hook = new Thread(process::stop, "stop-" + name);
         process.start();
+        supervisor.watch(System.nanoTime());
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
@@ -87,36 +83,38 @@ public final class PythonService implements AutoCloseable {
 
     /** Passes on new output, and restarts the process if that is due. */
     public void poll() throws IOException {
-        final boolean isAlive = process.isAlive();
+        final boolean hadFailed = hasFailed;
+        supervisor.watch(System.nanoTime());
         forwardOutput();
-        if (isAlive || hasFailed) {
-            return;
-        } else if (FINAL_EXIT_CODES.contains(process.exitCode())) {
-            hasFailed = true;
+        if (!hasFailed) {
+            supervisor.startIfDue(System.nanoTime());
+        } else if (!hadFailed) {
             events.accept(process.name() + " has failed, and is not restarted: see " + process.log());
-        } else if (!isRestartDue) {
-            isRestartDue = true;
-            restartNs = System.nanoTime() + RESTART_NS;
-        } else if (System.nanoTime() - restartNs >= 0) {
-            isRestartDue = false;
-            process.start();
-            events.accept(process.name() + " restarted");
         }
     }
 
-    private void forwardOutput() throws IOException {
-        if (new File(process.log()).length() > readBytes) {
-            try (InputStream log = Files.newInputStream(Path.of(process.log()))) {
-                log.skipNBytes(readBytes);
-                final byte[] bytes = log.readAllBytes();
-                final int end = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf('\n') + 1;
-                readBytes += end;
-                new String(bytes, 0, end, StandardCharsets.UTF_8)
-                        .lines()
-                        .map(ReasonText::oneLine)
-                        .forEach(events);
-            }
+    @Override
+    public void start() {
+        try {
+            process.start();
+            events.accept(process.name() + " restarted");
+        } catch (IOException e) {
+            events.accept(process.name() + " cannot be restarted: " + e.getMessage());
         }
+    }
+
+    @Override
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    @Override
+    public void onExit(Duration delay) {
+        hasFailed = FINAL_EXIT_CODES.contains(process.exitCode());
+    }
+
+    private void forwardOutput() throws IOException {
+        log.echo(line -> events.accept(ReasonText.oneLine(line)));
     }
 
     public boolean hasFailed() {

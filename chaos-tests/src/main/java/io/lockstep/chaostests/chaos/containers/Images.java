@@ -25,8 +25,8 @@ public final class Images {
                     "no Docker engine responds: install it (apt-get install docker.io iptables) and start it"
                             + " (dockerd) as root");
         }
-        final String output =
-                Shell.run(home.resolve("ops/docker/build").toAbsolutePath().toString());
+        final String output = HostCommands.run(
+                home.resolve("ops/docker/build").toAbsolutePath().toString());
         return output.substring(output.lastIndexOf('\n') + 1);
     }
 }

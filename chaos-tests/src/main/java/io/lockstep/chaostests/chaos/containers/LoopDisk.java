@@ -34,8 +34,8 @@ public final class LoopDisk implements AutoCloseable {
         this.image = image;
         this.directory = directory;
         Files.createDirectories(directory);
-        Shell.run("truncate", "-s", gigabytes + "G", image.toString());
-        Shell.run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
+        HostCommands.run("truncate", "-s", gigabytes + "G", image.toString());
+        HostCommands.run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
         mount();
     }
 
@@ -63,7 +63,7 @@ public final class LoopDisk implements AutoCloseable {
 
     private static boolean works(String condition) {
         try {
-            Shell.run("sh", "-c", condition);
+            HostCommands.run("sh", "-c", condition);
             return true;
         } catch (IOException e) {
             return false;
@@ -71,14 +71,14 @@ public final class LoopDisk implements AutoCloseable {
     }
 
     private void mount() throws IOException {
-        Shell.run("mount", "-o", "loop", image.toString(), directory.toString());
+        HostCommands.run("mount", "-o", "loop", image.toString(), directory.toString());
     }
 
     /** Whoever used it has just ended, and the kernel may not know yet. */
     private void unmount() throws IOException {
-        retry(() -> Shell.run("umount", directory.toString()));
+        retry(() -> HostCommands.run("umount", directory.toString()));
         retry(() -> {
-            final String device = Shell.run("losetup", "--associated", image.toString());
+            final String device = HostCommands.run("losetup", "--associated", image.toString());
             if (!device.isEmpty()) {
                 throw new IOException(
                         "another mount still holds the disk, so the power cut would have no effect: " + device);
@@ -108,7 +108,7 @@ public final class LoopDisk implements AutoCloseable {
 
     /** Nothing reaches it any more. Whoever uses it must be killed then. */
     public void cutPower() throws IOException {
-        Shell.run("xfs_io", "-x", "-c", "shutdown", directory.toString());
+        HostCommands.run("xfs_io", "-x", "-c", "shutdown", directory.toString());
         cutNs = OptionalLong.of(System.nanoTime());
     }
 
@@ -146,7 +146,7 @@ public final class LoopDisk implements AutoCloseable {
             }
             final long taken = Files.exists(filler) ? Files.size(filler) : 0;
             final long more = Math.min(free / 2, free - left);
-            Shell.tryTo("fallocate", "-o", Long.toString(taken), "-l", Long.toString(more), filler.toString());
+            HostCommands.tryTo("fallocate", "-o", Long.toString(taken), "-l", Long.toString(more), filler.toString());
         }
         throw new IOException("cannot fill the test disk at " + directory);
     }
@@ -159,16 +159,16 @@ public final class LoopDisk implements AutoCloseable {
     /** Unmounts it, and leaves what was on it in the directory. */
     public void keep() {
         final String copy = directory + ".copy";
-        Shell.tryTo("cp", "-a", "--sparse=always", directory.toString(), copy);
+        HostCommands.tryTo("cp", "-a", "--sparse=always", directory.toString(), copy);
         close();
-        Shell.tryTo("rmdir", directory.toString());
-        Shell.tryTo("mv", copy, directory.toString());
+        HostCommands.tryTo("rmdir", directory.toString());
+        HostCommands.tryTo("mv", copy, directory.toString());
     }
 
     /** Unmounts it, however it is. */
     @Override
     public void close() {
-        Shell.tryTo("umount", "-l", directory.toString());
-        Shell.tryTo("rm", "-f", image.toString());
+        HostCommands.tryTo("umount", "-l", directory.toString());
+        HostCommands.tryTo("rm", "-f", image.toString());
     }
 }

@@ -16,6 +16,6 @@ public final class ReplaceCommand {
         final List<String> options = new ArrayList<>(
                 List.of("--id=" + member, "--config=" + cell.deployment().file(), "--wait=60"));
         options.addAll(more);
-        Shell.runAs("lockstep replace", ChildProcess.command("-Xmx256m", ReplaceMain.class.getName(), options));
+        HostCommands.runAs("lockstep replace", ChildProcess.command("-Xmx256m", ReplaceMain.class.getName(), options));
     }
 }

@@ -3,8 +3,8 @@ package io.lockstep.chaostests.chaos.faults;
 import io.lockstep.archivetools.verify.Verification;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.ContainerProcess;
+import io.lockstep.chaostests.chaos.containers.HostCommands;
 import io.lockstep.chaostests.chaos.containers.ReplaceCommand;
-import io.lockstep.chaostests.chaos.containers.Shell;
 import io.lockstep.chaostests.chaos.faults.Fault.Struck;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -103,14 +103,14 @@ final class FileFaults {
         final ContainerProcess member = killAny(cell, random);
         final Path directory = cell.cell().directory().resolve(member.name());
         final Path copy = cell.cell().directory().resolve("copy-of-" + member.name());
-        Shell.run("rm", "-rf", copy.toString());
-        Shell.run("cp", "-a", "--sparse=always", directory.toString(), copy.toString());
+        HostCommands.run("rm", "-rf", copy.toString());
+        HostCommands.run("cp", "-a", "--sparse=always", directory.toString(), copy.toString());
         member.start();
         cell.hold(TO_MOVE_ON);
         member.kill();
         empty(directory);
-        Shell.run("cp", "-a", "--sparse=always", copy + "/.", directory.toString());
-        Shell.run("rm", "-rf", copy.toString());
+        HostCommands.run("cp", "-a", "--sparse=always", copy + "/.", directory.toString());
+        HostCommands.run("rm", "-rf", copy.toString());
         return new Struck(member.name() + ": its disk is rolled back to an earlier copy", () -> bringBack(cell, member))
                 .mayEnd(member);
     }
@@ -128,7 +128,7 @@ final class FileFaults {
     /** What the command keeps of the old data goes: the disks are small. */
     private static void replace(ContainerCell cell, ContainerProcess member) throws IOException {
         ReplaceCommand.run(cell.cell(), cell.members().indexOf(member), List.of());
-        Shell.run(
+        HostCommands.run(
                 "rm",
                 "-rf",
                 cell.cell()
@@ -146,7 +146,7 @@ final class FileFaults {
     }
 
     private static void empty(Path directory) throws IOException {
-        Shell.run("find", directory.toString(), "-mindepth", "1", "-delete");
+        HostCommands.run("find", directory.toString(), "-mindepth", "1", "-delete");
     }
 
     private static Path newestSegment(Path directory) throws IOException {

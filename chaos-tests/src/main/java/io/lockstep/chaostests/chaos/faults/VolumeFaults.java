@@ -2,7 +2,7 @@ package io.lockstep.chaostests.chaos.faults;
 
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.ContainerProcess;
-import io.lockstep.chaostests.chaos.containers.Shell;
+import io.lockstep.chaostests.chaos.containers.HostCommands;
 import io.lockstep.chaostests.chaos.faults.Fault.Struck;
 import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
@@ -63,8 +63,8 @@ final class VolumeFaults {
 
     /** Moves the content only: the directory itself is mounted into a container. */
     private static void move(Path from, Path to) throws IOException {
-        Shell.run("mkdir", "-p", to.toString());
-        Shell.run("cp", "-a", "--sparse=always", from + "/.", to.toString());
-        Shell.run("find", from.toString(), "-mindepth", "1", "-delete");
+        HostCommands.run("mkdir", "-p", to.toString());
+        HostCommands.run("cp", "-a", "--sparse=always", from + "/.", to.toString());
+        HostCommands.run("find", from.toString(), "-mindepth", "1", "-delete");
     }
 }

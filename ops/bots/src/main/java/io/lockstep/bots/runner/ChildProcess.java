@@ -1,12 +1,11 @@
 package io.lockstep.bots.runner;
 
+import io.lockstep.process.supervision.PidFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -53,29 +52,14 @@ final class ChildProcess implements Child {
         final Process started = builder.redirectErrorStream(true).start();
         process = started;
         started.getOutputStream().close();
-        Files.writeString(pidFile, identity(started.toHandle()));
+        new PidFile(pidFile).write(started.toHandle());
         return started;
-    }
-
-    /** The start time distinguishes a process from a later one with the same number. */
-    private static String identity(ProcessHandle handle) {
-        return handle.pid() + " "
-                + handle.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
     }
 
     /** Kills the process that a killed runner has left, which nothing else would stop or upgrade. */
     static void killOrphan(Path pidFile) throws IOException {
-        try {
-            final String recorded = Files.readString(pidFile);
-            if (recorded.matches("[0-9]{1,18} [1-9][0-9]*")) {
-                ProcessHandle.of(Long.parseLong(recorded.substring(0, recorded.indexOf(' '))))
-                        .filter(handle -> identity(handle).equals(recorded))
-                        .ifPresent(ChildProcess::killTree);
-            }
-            Files.delete(pidFile);
-        } catch (NoSuchFileException _) {
-            // the bot had ended before its runner did
-        }
+        new PidFile(pidFile).running().ifPresent(ChildProcess::killTree);
+        Files.deleteIfExists(pidFile);
     }
 
     private static void killTree(ProcessHandle handle) {

@@ -4,6 +4,8 @@ import io.lockstep.edge.bots.Assignments;
 import io.lockstep.edge.bots.BotInfo.State;
 import io.lockstep.edge.bots.BotLogLine;
 import io.lockstep.edge.bots.RunnerReport;
+import io.lockstep.process.supervision.ProcessSupervisor;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -12,15 +14,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps at most one process of a bot, in its assigned version, and restarts it with exponential back-off. It has no clock or thread. */
-final class SupervisedBot {
+final class SupervisedBot implements ProcessSupervisor.Child {
     static final long STOP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
-
-    private static final long FIRST_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
-    /** The longest delay. A process that has run for this long resets the delay. */
-    private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(60);
 
     private static final int MAX_FAILURE_LENGTH = 200;
 
+    private final ProcessSupervisor supervisor = new ProcessSupervisor(this, Duration.ofMinutes(1));
     private final String name;
     private final Function<Assignments.Bot, Child> launcher;
     private final Consumer<String> log;
@@ -29,10 +28,9 @@ final class SupervisedBot {
 
     private @Nullable Child child;
     private boolean isStopping;
-    /** When the child was started or told to stop, or when it ended. */
+    /** When the child was last signalled. */
     private long sinceNs;
 
-    private long delayNs;
     private int restarts;
     private @Nullable String failure;
 
@@ -44,27 +42,34 @@ final class SupervisedBot {
 
     /** @param assigned null if the bot should not run here */
     void poll(Assignments.@Nullable Bot assigned, long nowNs) {
+        supervisor.watch(nowNs);
         if (child != null) {
-            watch(child, !Objects.equals(assigned, current), nowNs);
+            stopIfOutdated(child, !Objects.equals(assigned, current), nowNs);
         }
         if (child == null && !Objects.equals(assigned, current)) {
             current = assigned;
-            delayNs = 0;
+            supervisor.resetBackOff();
             restarts = 0;
             failure = null;
         }
-        if (child == null && assigned != null && (delayNs == 0 || nowNs - sinceNs >= delayNs)) {
-            log.accept("starting version " + assigned.version());
-            sinceNs = nowNs;
-            child = launcher.apply(assigned);
+        if (assigned != null) {
+            supervisor.startIfDue(nowNs);
         }
     }
 
-    private void watch(Child process, boolean isOutdated, long nowNs) {
-        final String exit = process.exit();
-        if (exit != null) {
-            onExit(exit, nowNs);
-        } else if (isStopping && nowNs - sinceNs > STOP_TIMEOUT_NS) {
+    @Override
+    public void start() {
+        log.accept("starting version " + Objects.requireNonNull(current).version());
+        child = launcher.apply(current);
+    }
+
+    @Override
+    public boolean isAlive() {
+        return child != null && child.exit() == null;
+    }
+
+    private void stopIfOutdated(Child process, boolean isOutdated, long nowNs) {
+        if (isStopping && nowNs - sinceNs > STOP_TIMEOUT_NS) {
             log.accept("killing the bot, which has not stopped within "
                     + TimeUnit.NANOSECONDS.toSeconds(STOP_TIMEOUT_NS) + " s");
             sinceNs = nowNs;
@@ -76,20 +81,19 @@ final class SupervisedBot {
         }
     }
 
-    private void onExit(String exit, long nowNs) {
+    @Override
+    public void onExit(Duration delay) {
         if (isStopping) {
             log.accept("stopped");
             current = null;
         } else {
-            final boolean wasStable = nowNs - sinceNs >= MAX_DELAY_NS;
-            delayNs = wasStable ? FIRST_DELAY_NS : Math.clamp(2 * delayNs, FIRST_DELAY_NS, MAX_DELAY_NS);
+            final String exit = String.valueOf(Objects.requireNonNull(child).exit());
             restarts++;
             failure = exit.substring(0, Math.min(MAX_FAILURE_LENGTH, exit.length()));
-            log.accept("failed: " + exit + "; restarting in " + TimeUnit.NANOSECONDS.toSeconds(delayNs) + " s");
+            log.accept("failed: " + exit + "; restarting in " + delay.toSeconds() + " s");
         }
         child = null;
         isStopping = false;
-        sinceNs = nowNs;
     }
 
     State state() {

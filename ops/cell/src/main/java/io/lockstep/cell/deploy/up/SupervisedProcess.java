@@ -1,11 +1,12 @@
 package io.lockstep.cell.deploy.up;
 
 import io.lockstep.codecs.FileErrors;
+import io.lockstep.process.supervision.LogFile;
+import io.lockstep.process.supervision.PidFile;
+import io.lockstep.process.supervision.ProcessSupervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -13,23 +14,21 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /** A child process that is restarted, with back-off, whenever it exits. */
-final class SupervisedProcess {
+final class SupervisedProcess implements ProcessSupervisor.Child {
     private static final int INVALID_SETTINGS = 2;
-    private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     /** The exit codes after SIGTERM and SIGINT: a requested restart is no failure. */
     private static final Set<Integer> STOPPED_ON_REQUEST = Set.of(143, 130);
 
+    private final ProcessSupervisor supervisor = new ProcessSupervisor(this, MAX_DELAY);
     private final ProcessBuilder command;
     private final PidFile pidFile;
     private final LogFile log;
     private final Consumer<String> lines;
     private @Nullable ProcessHandle handle;
     private @Nullable Process child;
-    private Duration delay = FIRST_DELAY;
-    private long startNs = System.nanoTime();
     private boolean hasGivenUp;
 
     /** Adopts the process if an earlier supervisor has left it running. */
@@ -46,52 +45,65 @@ final class SupervisedProcess {
         }
     }
 
-    /** An error, such as a full disk, is reported and must not stop the other processes. */
     void poll(long nowNs) {
+        supervisor.watch(nowNs);
+        if (!Files.exists(pidFile.stopMarker())) {
+            supervisor.startIfDue(nowNs);
+        }
+        reportingErrors(() -> log.echo(lines));
+    }
+
+    private interface FileAction {
+        void run() throws IOException;
+    }
+
+    /** An error, such as a full disk, must not stop the other processes. */
+    private void reportingErrors(FileAction action) {
         try {
-            if (handle != null && !(child == null ? handle.isAlive() : child.isAlive())) {
-                onExit(nowNs);
-            }
-            if (handle == null && nowNs - startNs >= 0 && !Files.exists(pidFile.stopMarker())) {
-                hasGivenUp = false;
-                startNs = nowNs + MAX_DELAY.toNanos(); // in case the start fails
-                start(nowNs);
-            }
-            log.echo(lines);
+            action.run();
         } catch (IOException e) {
             lines.accept("cannot be supervised: " + FileErrors.text(e));
         }
     }
 
-    private void start(long nowNs) throws IOException {
-        final Process started = command.start();
-        startNs = nowNs;
-        child = started;
-        handle = started.toHandle();
-        started.getOutputStream().close();
-        lines.accept("started, pid " + started.pid() + ", log in " + log.path());
-        pidFile.write(started.toHandle());
+    @Override
+    public void start() {
+        hasGivenUp = false;
+        reportingErrors(() -> {
+            final Process started = command.start();
+            child = started;
+            handle = started.toHandle();
+            started.getOutputStream().close();
+            lines.accept("started, pid " + started.pid() + ", log in " + log.path());
+            pidFile.write(started.toHandle());
+        });
     }
 
-    private void onExit(long nowNs) throws IOException {
+    @Override
+    public boolean isAlive() {
+        return child == null ? handle != null && handle.isAlive() : child.isAlive();
+    }
+
+    @Override
+    public boolean hasCrashed() {
+        return child == null || !STOPPED_ON_REQUEST.contains(child.exitValue());
+    }
+
+    @Override
+    public void onExit(Duration delay) {
         final int code = child == null ? -1 : child.exitValue();
         handle = null;
         child = null;
-        if (STOPPED_ON_REQUEST.contains(code) || nowNs - startNs > MAX_DELAY.toNanos()) {
-            delay = FIRST_DELAY;
-        }
         hasGivenUp = code == INVALID_SETTINGS;
-        startNs = nowNs + delay.toNanos();
         if (hasGivenUp) {
-            Files.writeString(pidFile.stopMarker(), "");
+            reportingErrors(() -> Files.writeString(pidFile.stopMarker(), ""));
         }
         final String next = hasGivenUp
                 ? ", and is not restarted: correct its settings, then run ./lockstep process start or up"
                 : Files.exists(pidFile.stopMarker())
                         ? ", and stays stopped until ./lockstep process start"
                         : ", and restarts in " + delay.toSeconds() + " s";
-        delay = Collections.min(List.of(delay.multipliedBy(2), MAX_DELAY));
-        log.echo(lines);
+        reportingErrors(() -> log.echo(lines));
         lines.accept("exited" + (code < 0 ? "" : " with code " + code) + next);
     }
 

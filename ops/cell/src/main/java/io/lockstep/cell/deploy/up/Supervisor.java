@@ -3,6 +3,8 @@ package io.lockstep.cell.deploy.up;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.supervision.LogFile;
+import io.lockstep.process.supervision.PidFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

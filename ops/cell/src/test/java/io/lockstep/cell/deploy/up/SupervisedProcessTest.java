@@ -2,6 +2,8 @@ package io.lockstep.cell.deploy.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.process.supervision.LogFile;
+import io.lockstep.process.supervision.PidFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.lockstep.chaostests.upkeep;
 import java.util.Locale;
 
 /** What happens to a cell in the course of years. */
-enum Blow {
+enum UpkeepFault {
     KILL("a member killed"),
     LOSE("a member's data lost, and replaced"),
     RESTORE("a member replaced from the backup or the network"),
@@ -14,7 +14,7 @@ enum Blow {
 
     private final String what;
 
-    Blow(String what) {
+    UpkeepFault(String what) {
         this.what = what;
     }
 

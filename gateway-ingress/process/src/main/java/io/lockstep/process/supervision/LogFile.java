@@ -1,4 +1,4 @@
-package io.lockstep.cell.deploy.up;
+package io.lockstep.process.supervision;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,25 +11,25 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 
 /** A child's log file, which the supervisor echoes and rotates. Unlike a pipe, it keeps working if the supervisor dies. */
-final class LogFile {
+public final class LogFile {
     private static final int MAX_READ = 1 << 20;
 
     private final Path path;
     private final long maxLength;
     private long position;
 
-    LogFile(Path path, long maxLength) throws IOException {
+    public LogFile(Path path, long maxLength) throws IOException {
         this.path = path;
         this.maxLength = maxLength;
         position = Files.exists(path) ? Files.size(path) : 0;
     }
 
-    Path path() {
+    public Path path() {
         return path;
     }
 
     /** Passes on the complete lines that were appended since the last call. */
-    void echo(Consumer<String> lines) throws IOException {
+    public void echo(Consumer<String> lines) throws IOException {
         if (Files.notExists(path) || Files.size(path) == position) {
             return;
         }

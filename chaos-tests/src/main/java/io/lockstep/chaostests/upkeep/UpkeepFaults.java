@@ -22,8 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Deals each {@link Blow} to a trading cell, does what an operator does then, and waits until it trades as before. */
-final class Blows {
+/** Injects each {@link UpkeepFault} into a trading cell, does what an operator does then, and waits until it trades as before. */
+final class UpkeepFaults {
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long DOWN_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -51,7 +51,7 @@ final class Blows {
     private int restored;
 
     /** @param backup null where none follows the cell */
-    Blows(
+    UpkeepFaults(
             TradingCell trading,
             MemberDisks disks,
             @Nullable CellBackup backup,
@@ -65,13 +65,13 @@ final class Blows {
     }
 
     /**
-     * Deals one, and returns when the cell is well again.
+     * Injects one, and returns when the cell is well again.
      *
      * @return how long that took from the moment at which nothing stood in its way any more
      * @throws IOException where it does not become so, or did what it must not
      */
-    long deal(Blow blow) throws IOException {
-        switch (blow) {
+    long inject(UpkeepFault fault) throws IOException {
+        switch (fault) {
             case KILL -> kill();
             case LOSE -> lose("with the leader's data", List.of());
             case RESTORE -> restore(Objects.requireNonNull(backup));

@@ -1,4 +1,4 @@
-package io.lockstep.cell.deploy.up;
+package io.lockstep.process.supervision;
 
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Records a process that {@code up} has started. The start time distinguishes it from a later process with the same pid. */
+/** Records a process that a supervisor has started. The start time distinguishes it from a later process with the same pid. */
 public record PidFile(Path path) {
     /** The JVM derives start times from the boot time, which moves when the clock is set. */
     private static final long START_TOLERANCE_MS = 5_000;
@@ -17,16 +17,16 @@ public record PidFile(Path path) {
         return new PidFile(directory(deployment).resolve(process.name() + ".pid"));
     }
 
-    static Path directory(Deployment deployment) {
+    public static Path directory(Deployment deployment) {
         return deployment.dataDir().resolve("run");
     }
 
     /** While this file exists, {@code up} does not start the process. */
-    Path stopMarker() {
+    public Path stopMarker() {
         return path.resolveSibling(path.getFileName() + ".stopped");
     }
 
-    void write(ProcessHandle process) throws IOException {
+    public void write(ProcessHandle process) throws IOException {
         Files.writeString(path, process.pid() + " " + startMs(process) + "\n");
     }
 
