@@ -49,6 +49,10 @@ class Bot:
     """Saved with each decision, and restored after a restart. Other attributes are lost."""
 
     _lockstep: Context
+    # For the bot that runs a Freqtrade strategy.
+    _backtest_capital = _backtest_fees = ""
+    _min_checked_rows = 0
+    _warmup_name = "warmup"
 
     def signals(self, frame: pd.DataFrame) -> pd.DataFrame | None:
         """Adds columns to one instrument's candles of the shortest time frame, which are indexed by open time.

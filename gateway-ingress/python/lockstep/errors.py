@@ -2,6 +2,7 @@
 
 import warnings
 from contextvars import ContextVar
+from pathlib import Path
 
 _collected: ContextVar[list[str]] = ContextVar("warnings")
 
@@ -30,6 +31,12 @@ def collect_warnings() -> list[str]:
     """Returns a list that receives this thread's warnings until the next call, for a backtest's report."""
     _collected.set([])
     return _collected.get()
+
+
+def location(file: str, line: int | None) -> str:
+    """Returns FILE:LINE, with the path relative to the working directory if it lies below it."""
+    path = Path(file)
+    return f"{path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else file}:{line or 1}"
 
 
 def warn(message: str) -> None:

@@ -9,6 +9,7 @@ from typing import Any, Generic, TypeVar, cast, overload
 from lockstep.amounts import amount, exact
 
 T = TypeVar("T", bool, int, float, Decimal, str)
+MAX_NAME_LENGTH = 28
 _LIMIT = 10**10
 _PLACES = 8
 
@@ -30,6 +31,8 @@ class Param(Generic[T]):
     ) -> None:
         self.default: T = default
         self.choices = list(choices)
+        self.is_optimised = True
+        """Whether `optimize` searches its bounds or choices without being asked to."""
         self.bounds = None if min is None or max is None else (min, max)
         # The engine stores parameters as whole numbers.
         number: object = default

@@ -18,8 +18,9 @@ from typing import Any
 
 import numpy as np
 
+from lockstep.errors import location
 from lockstep.events import time_of
-from lockstep.runtime.errors import describe, location
+from lockstep.runtime.errors import describe
 from lockstep.runtime.loading import load_module
 
 OK, FAILED, INVALID, HUNG = range(4)

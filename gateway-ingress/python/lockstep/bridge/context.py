@@ -12,6 +12,8 @@ from lockstep.timers import Timers
 
 class Context(Protocol):
     now_ns: int
+    is_backtest: bool
+    """Known only to a bot with signal columns."""
     market: Market
     intents: Intents
 

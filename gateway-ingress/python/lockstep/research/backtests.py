@@ -82,6 +82,7 @@ def backtest(
     slippage: str | float | None = None,
     market: str = "spot",
     report: PathLike | None = None,
+    freqtrade_config: PathLike | None = None,
     options: Sequence[str] = (),
     exact: bool = False,
 ) -> BacktestResult:
@@ -99,6 +100,7 @@ def backtest(
     with tempfile.TemporaryDirectory(prefix="lockstep-") as folder:
         files = Path(report or Path(folder, "report"))
         arguments = [*backtest_arguments(source, symbols, values, start, end, capital, fees, slippage, files), *options]
+        arguments += options_of({"freqtrade-config": freqtrade_config})
         result = _run(bot, candles, market, arguments, exact)
 
         def table(name: str) -> pd.DataFrame:
@@ -135,6 +137,7 @@ def search(
     slippage: str | float | None = None,
     market: str = "spot",
     report: PathLike | None = None,
+    freqtrade_config: PathLike | None = None,
     options: Sequence[str] = (),
 ) -> pd.DataFrame:
     """Backtests all combinations of the values in `params`, and returns a row for each, the best first."""
@@ -147,6 +150,7 @@ def search(
     if not any("," in text or ".." in text for text in values.values()):
         raise ValueError(f"params must give several values for a parameter, such as range(10, 50, 10), but is {values}")
     arguments = [*backtest_arguments(source, symbols, values, start, end, capital, fees, slippage, report), *options]
+    arguments += options_of({"freqtrade-config": freqtrade_config})
     trials = _run(bot, candles, market, arguments, is_exact=False)["trials"]
     frame = pd.DataFrame([{**trial.pop("parameters"), **trial} for trial in trials])
     for name in frame.columns.intersection(list(values)):

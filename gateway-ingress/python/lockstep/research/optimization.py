@@ -44,6 +44,7 @@ def optimize(
     fees: str | float | None = None,
     slippage: str | float | None = None,
     market: str = "spot",
+    freqtrade_config: PathLike | None = None,
     options: Sequence[str] = (),
 ) -> OptimizeResult:
     """Searches the parameters of a Python bot with Optuna, and tests each fold's choice on the days after it.
@@ -62,7 +63,8 @@ def optimize(
     score = _OBJECTIVES.get(objective) if isinstance(objective, str) else objective
     if score is None:
         raise ValueError(f"objective must be 'sharpe', 'profit' or a function of daily returns, but is {objective!r}")
-    cls = load_bot(os.fspath(bot)) if isinstance(bot, (str, os.PathLike)) and ".py" in os.fspath(bot) else bot
+    config = os.fspath(freqtrade_config or "")
+    cls = load_bot(os.fspath(bot), config) if isinstance(bot, (str, os.PathLike)) and ".py" in os.fspath(bot) else bot
     if not isinstance(cls, type) or not issubclass(cls, Bot):
         raise TypeError(f"bot must be a subclass of Bot or a Python file, but is {bot!r:.60}")
     with tempfile.TemporaryDirectory(prefix="lockstep-") as temporary:

@@ -23,7 +23,8 @@ def search_space(declared: Mapping[str, Param[Any]], given: Mapping[str, Any]) -
     """A parameter that is not given is searched if it declares choices or both bounds."""
     if unknown := given.keys() - declared.keys():
         raise ValueError(f"unknown parameter {min(unknown)}: the bot has {', '.join(declared) or 'none'}")
-    bounds = {name: each.choices or each.bounds for name, each in declared.items() if each.choices or each.bounds}
+    ranges = {name: each.choices or each.bounds for name, each in declared.items() if each.is_optimised}
+    bounds = {name: each for name, each in ranges.items() if each}
     space = {name: _distribution(declared[name], values) for name, values in {**bounds, **given}.items()}
     if all(each.single() for each in space.values()):
         raise ValueError("nothing to optimise: give a Param min and max, or pass params={'fast': (5, 50)}")

@@ -59,7 +59,7 @@ def main() -> None:
     where = sys.argv[1]
     try:
         extras = os.environ.get(EXTRAS_VARIABLE)
-        spec = Spec(load_bot(sys.argv[1]), pickle.loads(Path(extras).read_bytes()) if extras else None)
+        spec = Spec(load_bot(*sys.argv[1:]), pickle.loads(Path(extras).read_bytes()) if extras else None)
         where = locate(spec.cls)
         if spec.has_columns:
             importlib.import_module("pandas")  # before a live bot owes heartbeats

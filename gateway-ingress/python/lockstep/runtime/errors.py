@@ -3,22 +3,27 @@
 from __future__ import annotations
 
 import os
+import sys
 import sysconfig
 import traceback
 from collections.abc import Sequence
 from pathlib import Path
 
-from lockstep.errors import DefinitionError
+from lockstep.errors import DefinitionError, location
 
 _PACKAGE = str(Path(__file__).parents[1]) + os.sep
 _LIBRARIES = tuple({sysconfig.get_path(name) + os.sep for name in ("stdlib", "purelib", "platlib")})
 _MAX_FRAMES = 10
-
-
-def location(file: str, line: int | None) -> str:
-    """Returns FILE:LINE, with the path relative to the working directory if it lies below it."""
-    path = Path(file)
-    return f"{path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else file}:{line or 1}"
+# The packages of common modules, where the names differ.
+_PACKAGES = {
+    "dateutil": "python-dateutil",
+    "dotenv": "python-dotenv",
+    "pywt": "PyWavelets",
+    "sklearn": "scikit-learn",
+    "skopt": "scikit-optimize",
+    "talib": "TA-Lib",
+    "yaml": "PyYAML",
+}
 
 
 def _is_users(file: str) -> bool:
@@ -46,4 +51,7 @@ def describe(error: BaseException, fallback: str = "") -> str:
         source = f"\n    {error.text.strip()}" if error.text else ""
         return f"{location(error.filename, error.lineno)}: {type(error).__name__}: {error.msg}{source}"
     message = f"{type(error).__name__}: {error}" if str(error) else type(error).__name__
+    if isinstance(error, ModuleNotFoundError) and error.name and "." not in error.name:
+        command = f"{sys.executable} -m pip install {_PACKAGES.get(error.name, error.name)}"
+        message += f". If it is a library, run '{command}'; if it is your own file, put it beside the bot"
     return at_stack(traceback.extract_tb(error.__traceback__), message, fallback)

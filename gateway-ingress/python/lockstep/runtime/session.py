@@ -42,6 +42,7 @@ class Session:
 
     def __init__(self, spec: Spec, channel: Channel, watchdog: Watchdog) -> None:
         self.now_ns = 0
+        self.is_backtest = False
         self._spec = spec
         self._channel = channel
         self._watchdog = watchdog
@@ -101,6 +102,7 @@ class Session:
 
     def _apply(self, request: memoryview) -> None:
         if request and request[0] == protocol.ALL_BARS:
+            self.is_backtest = True
             self._all_bars[request[1], request[2]] = np.asarray(request)[3:].reshape(-1, 6)
             return
         if request and request[0] == protocol.READ_AHEAD:

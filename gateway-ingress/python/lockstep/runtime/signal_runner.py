@@ -73,4 +73,5 @@ class SignalRunner:
             warn(message)
         for name, example in check.unsettled.items():
             if name not in check.future:
-                warn(f"{self._where}: a column needs a longer warm-up: {example}. Raise warmup in the class")
+                remedy = f"Raise {self._bot._warmup_name} in the class"
+                warn(f"{self._where}: a column needs a longer warm-up: {example}. {remedy}")

@@ -13,7 +13,7 @@ from lockstep.bot import Bot
 from lockstep.bridge.market import Timeframe
 from lockstep.bridge.protocol import text, words
 from lockstep.errors import DefinitionError, collect_warnings, warn
-from lockstep.params import Param
+from lockstep.params import MAX_NAME_LENGTH, Param
 from lockstep.runtime.loading import locate
 from lockstep.timers import SECOND_NS, duration_ns
 from lockstep.trade_rules import TradeRules
@@ -115,7 +115,7 @@ class Spec:
             if not isinstance(value, Param):
                 continue
             with self._checking(name):
-                if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]{0,27}", name):
+                if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]*", name) or len(name) > MAX_NAME_LENGTH:
                     raise ValueError(f"the name of a Param must be up to 28 letters, digits or _, but is {name}")
                 if (hasattr(Bot, name) and name not in _REUSABLE) or name.lower() in (
                     "capital",
@@ -142,6 +142,7 @@ class Spec:
 
     def encode(self) -> bytes:
         parts = [text(self.cls.__name__), text(locate(self.cls, "symbols"))]
+        parts += [text(self.cls._backtest_capital), text(self.cls._backtest_fees)]
         parts += [words(len(self.symbols)), *map(text, self.symbols), words(len(self.timeframes))]
         parts += [words(each.length_ns, each.warmup, each.keep) for each in self.timeframes]
         parts.append(words(len(self.params)))

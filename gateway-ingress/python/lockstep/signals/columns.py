@@ -29,7 +29,7 @@ class SignalColumns:
     ) -> None:
         """`all_bars` is keyed by period and leg, and empty for a live bot."""
         self.market = market
-        self._cls = type(bot)
+        self.cls = type(bot)
         self._attributes = copied(vars(bot))
         self._on_call = on_call
         self._all: dict[BarBuffer, pd.DataFrame] = {}
@@ -71,7 +71,7 @@ class SignalColumns:
 
     def _calculate(self, own: BarBuffer, source: Callable[[BarBuffer], pd.DataFrame]) -> Columns:
         self._on_call()
-        values = Calculation(self.market, own, source).run(self._cls, self._attributes)
+        values = Calculation(self.market, own, source).run(self.cls, self._attributes)
         return Columns(nanoseconds(source(own).index) + own.length_ns, values)
 
 

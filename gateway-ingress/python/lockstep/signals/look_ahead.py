@@ -37,6 +37,9 @@ class LookAheadCheck:
         rng = random.Random(0)
         legs = range(len(self._buffers))
         firsts = {leg: row for leg in legs if (row := self._columns.first_warm_row(leg)) is not None}
+        for leg, first in firsts.items():
+            half = len(self._buffers[leg].signals.close_ns) // 2
+            firsts[leg] = max(first, min(self._columns.cls._min_checked_rows, half))
         samples = set(firsts.items())
         for leg, time_ns in rng.sample(trades, min(len(trades), _TRADE_SAMPLES)):
             samples.add((leg, self._buffers[leg].signals.row(time_ns)))
@@ -66,7 +69,8 @@ class LookAheadCheck:
             window = self._columns.recalculate(buffer, row, is_window=True).values
         except Exception as error:
             raise LockstepError(
-                f"signals fails on the bars that a live bot has at {when(row)} ({error!r}): raise warmup in the class"
+                f"signals fails on the bars that a live bot has at {when(row)} ({error!r}):"
+                f" raise {self._columns.cls._warmup_name} in the class"
             ) from error
         absent = np.full(row + 1, np.nan)
         for name, values in full.values.items():

@@ -57,21 +57,18 @@ public final class BotProcess implements AutoCloseable {
 
     /** @param file {@code FILE.py}, or {@code FILE.py:CLASS} to select one of several bots */
     public static BotProcess start(Path file) throws BotException {
+        return start(file, (Path) null);
+    }
+
+    public static BotProcess start(Path file, @Nullable Path freqtradeConfig) throws BotException {
+        final String config = freqtradeConfig == null ? "" : freqtradeConfig.toString();
         return file.toString().startsWith(SOCKET_PREFIX)
                 ? connect(file)
-                : start(file, Python.command("lockstep.runtime.child", file.toString()));
+                : start(file, Python.command("lockstep.runtime.child", file.toString(), config));
     }
 
     static BotProcess start(Path file, ProcessBuilder command) throws BotException {
-        final Process child;
-        try {
-            child = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        } catch (IOException e) {
-            throw new BotException(
-                    "cannot start " + command.command().getFirst()
-                            + ": install Python 3.10 or newer with NumPy, or set LOCKSTEP_PYTHON to its path",
-                    e);
-        }
+        final Process child = Python.start(command);
         return new BotProcess(file, child.getInputStream(), child.getOutputStream(), child::destroyForcibly, child);
     }
 

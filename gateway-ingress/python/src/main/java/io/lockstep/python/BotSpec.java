@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
  * @param name {@code mean-reversion} for the class {@code MeanReversion}
  * @param symbols empty if the bot trades all instruments
  * @param symbolsLocation the file and line that declare the symbols
+ * @param capital the default of a backtest's {@code --capital}, or empty
+ * @param fees likewise for {@code --fees}
  * @param timeframes the longest first
  * @param callbacks the events that the bot receives
  * @param protocol the version that its Python package uses
@@ -28,6 +30,8 @@ public record BotSpec(
         String name,
         List<String> symbols,
         String symbolsLocation,
+        String capital,
+        String fees,
         List<Timeframe> timeframes,
         List<Param> params,
         Set<Callback> callbacks,
@@ -82,6 +86,8 @@ public record BotSpec(
     static BotSpec read(RecordReader records, int protocol) throws BotException {
         final String name = nameOf(records.text());
         final String symbolsLocation = records.text();
+        final String capital = protocol == Protocol.FIRST_VERSION ? "" : records.text();
+        final String fees = protocol == Protocol.FIRST_VERSION ? "" : records.text();
         final List<String> symbols = records.texts("the number of symbols", StrategyPortfolio.MAX_LEGS);
         final List<Timeframe> timeframes = new ArrayList<>();
         for (int i = records.within("the number of time frames", 0, StrategyPortfolio.MAX_PERIODS); i > 0; i--) {
@@ -104,7 +110,16 @@ public record BotSpec(
         final Set<Callback> callbacks = EnumSet.allOf(Callback.class);
         callbacks.removeIf(callback -> (bits & (1L << callback.ordinal())) == 0);
         return new BotSpec(
-                name, symbols, symbolsLocation, timeframes, params, callbacks, protocol, (bits & HAS_COLUMNS) != 0);
+                name,
+                symbols,
+                symbolsLocation,
+                capital,
+                fees,
+                timeframes,
+                params,
+                callbacks,
+                protocol,
+                (bits & HAS_COLUMNS) != 0);
     }
 
     /** Whether the package predates signal columns and trade management, and must not receive their records. */

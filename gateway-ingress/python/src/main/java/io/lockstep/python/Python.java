@@ -42,6 +42,18 @@ public final class Python {
         return builder;
     }
 
+    /** Starts a {@link #command}, whose errors go to the standard error of this process. */
+    public static Process start(ProcessBuilder command) throws BotException {
+        try {
+            return command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        } catch (IOException e) {
+            throw new BotException(
+                    "cannot start " + command.command().getFirst()
+                            + ": install Python 3.10 or newer with NumPy, or set LOCKSTEP_PYTHON to its path",
+                    e);
+        }
+    }
+
     /** Whether the interpreter is new enough and has NumPy. */
     public static boolean isAvailable() {
         try {

@@ -9,6 +9,7 @@ import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.python.BotException;
 import io.lockstep.python.BotSpec;
+import io.lockstep.python.FreqtradeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,9 @@ final class BotArguments {
                     "A Python bot instead of --strategy; FILE.py:CLASS selects one of several. --symbol replaces its symbols. The interpreter is LOCKSTEP_PYTHON (default: python3).")
     private @Nullable Path file;
 
+    @Option(names = FreqtradeConfig.OPTION, paramLabel = "FILE", description = FreqtradeConfig.HELP)
+    private @Nullable Path freqtradeConfig;
+
     private @Nullable BotBacktest loaded;
 
     /** Opens the market data for the current {@link Arguments#symbols}. */
@@ -39,17 +43,23 @@ final class BotArguments {
     @Nullable
     BotBacktest backtest() throws BotException {
         if (file != null && loaded == null) {
-            loaded = new BotBacktest(file);
+            loaded = new BotBacktest(file, freqtradeConfig);
         }
         return loaded;
     }
 
-    /** Without {@code --symbol}, sets the symbols to those of the bot. */
+    /** Takes the symbols, capital and fees from the bot, unless options give them. */
     PastMarket open(Arguments options, MarketOpener opener) throws IOException {
         if (file != null && (options.strategy != null || options.legs != null)) {
             throw new IllegalArgumentException("--bot cannot be combined with --strategy or --legs: remove one");
         }
         final BotBacktest bot = backtest();
+        if (bot != null) {
+            options.capital = orDeclared(options.capital, bot.spec().capital());
+            options.fees = orDeclared(options.fees, bot.spec().fees());
+        } else if (freqtradeConfig != null) {
+            throw new IllegalArgumentException(FreqtradeConfig.OPTION + " needs --bot");
+        }
         if (bot == null || !options.symbols.isEmpty() || bot.spec().symbols().isEmpty()) {
             return opener.open();
         }
@@ -79,6 +89,10 @@ final class BotArguments {
                 .map(each -> each.symbol() + (isSpot(each) ? ".spot" : ".usdm"))
                 .toList();
         return opener.open();
+    }
+
+    private static @Nullable String orDeclared(@Nullable String option, String declared) {
+        return option != null || declared.isEmpty() ? option : declared;
     }
 
     /** Throws an error that lists all instruments of the files, if they lack one of the bot's symbols. */

@@ -1,6 +1,7 @@
 package io.lockstep.bots;
 
 import io.lockstep.archivetools.ArchiveMain;
+import io.lockstep.bots.run.CheckCommand;
 import io.lockstep.bots.run.RunCommand;
 import io.lockstep.bots.runner.RunnerCommand;
 import io.lockstep.bots.supervisor.ControlCommands;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Command;
         description = "Runs and manages Python bots.",
         subcommands = {
             NewCommand.class,
+            CheckCommand.class,
             RunCommand.class,
             PushCommand.class,
             ControlCommands.Start.class,

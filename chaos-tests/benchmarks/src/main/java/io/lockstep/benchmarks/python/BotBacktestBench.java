@@ -107,7 +107,7 @@ final class BotBacktestBench {
     }
 
     private double backtest(Path file) throws IOException {
-        final BotBacktest bot = new BotBacktest(file);
+        final BotBacktest bot = new BotBacktest(file, null);
         final long beganNs = System.nanoTime();
         final PastMarket market = Sources.open(List.of(packed.toString()), List.of());
         final Plan plan = new Plan(

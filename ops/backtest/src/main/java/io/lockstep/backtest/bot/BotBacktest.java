@@ -22,15 +22,17 @@ import org.jspecify.annotations.Nullable;
 /** Backtests the bot of a file. Each backtest has a fresh Python process, so the trials of a search cannot affect each other. */
 public final class BotBacktest implements ExternalStrategy {
     private final Path file;
+    private final @Nullable Path freqtradeConfig;
     private final BotSpec spec;
 
     /** The process that reported the spec, until the first backtest takes it. */
     private @Nullable BotProcess unused;
 
     /** Starts a process, which exits with this one if no backtest follows. */
-    public BotBacktest(Path file) throws BotException {
+    public BotBacktest(Path file, @Nullable Path freqtradeConfig) throws BotException {
         this.file = file;
-        final BotProcess first = BotProcess.start(file);
+        this.freqtradeConfig = freqtradeConfig;
+        final BotProcess first = BotProcess.start(file, freqtradeConfig);
         spec = first.spec();
         unused = first;
     }
@@ -55,7 +57,7 @@ public final class BotBacktest implements ExternalStrategy {
             PastMarket market, Plan plan, Backtest.Span span, Consumer<Trade> trades, Backtest.Progress progress)
             throws IOException {
         final BotProcess first = takeUnused();
-        try (BotProcess bot = first == null ? BotProcess.start(file) : first) {
+        try (BotProcess bot = first == null ? BotProcess.start(file, freqtradeConfig) : first) {
             if (!bot.spec().equals(spec)) {
                 throw new BotException(file + " has changed during the search: run it again");
             }

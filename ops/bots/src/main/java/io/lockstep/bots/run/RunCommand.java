@@ -12,6 +12,7 @@ import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.python.BotProcess;
 import io.lockstep.python.BotSpec;
+import io.lockstep.python.FreqtradeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,6 +88,9 @@ public final class RunCommand implements Callable<Integer> {
             description = "Replace the bot's time frame, such as 1h by 5s, to try it out.")
     private @Nullable String timeframe;
 
+    @Option(names = FreqtradeConfig.OPTION, paramLabel = "FILE", description = FreqtradeConfig.HELP)
+    private @Nullable Path freqtradeConfig;
+
     @Option(names = "--keep-stopped", description = "Do not start a strategy that an operator has stopped.")
     private boolean keepsStopped;
 
@@ -119,7 +123,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private int run(CompletableFuture<BotStopped> end) {
-        try (BotProcess python = BotProcess.start(file)) {
+        try (BotProcess python = BotProcess.start(file, freqtradeConfig)) {
             final BotDefinition definition = BotDefinition.of(python.spec(), name, timeframe);
             new BotSession(python, definition, options(python.spec()), this::print, end).run();
             return BotStopped.ON_REQUEST;

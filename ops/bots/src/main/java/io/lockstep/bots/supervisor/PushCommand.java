@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.bots.run.BotSettings;
 import io.lockstep.edge.bots.BotPackage;
 import io.lockstep.python.BotProcess;
+import io.lockstep.python.FreqtradeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,9 +50,12 @@ public final class PushCommand extends ChangeCommand {
             description = "Do not import the bot first, for example if this machine lacks its libraries.")
     private boolean skipsCheck;
 
+    @Option(names = FreqtradeConfig.OPTION, paramLabel = "FILE", description = FreqtradeConfig.HELP)
+    private @Nullable Path freqtradeConfig;
+
     @Override
     String change(EdgeClient edge) throws IOException {
-        final BotPackage content = BotSources.collect(source, entry, params);
+        final BotPackage content = BotSources.collect(source, entry, params, freqtradeConfig);
         final byte[] zip = content.zip();
         final JsonNode rights = edge.get("/v1/session").path("rights");
         if (rights.valueStream()

@@ -2,7 +2,10 @@ package io.lockstep.bots.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lockstep.python.FreqtradeConfig;
+import io.lockstep.python.Python;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +26,8 @@ final class BotSourcesTest {
     }
 
     private byte[] zip() throws IOException {
-        return BotSources.collect(directory.resolve("bot"), null, Map.of()).zip();
+        return BotSources.collect(directory.resolve("bot"), null, Map.of(), null)
+                .zip();
     }
 
     @Test
@@ -36,7 +40,7 @@ final class BotSourcesTest {
         Files.setLastModifiedTime(directory.resolve("bot/bot.py"), FileTime.fromMillis(0));
         assertThat(zip()).isEqualTo(first);
         final Path out = directory.resolve("out");
-        BotSources.collect(directory.resolve("bot"), null, Map.of()).unpack(out);
+        BotSources.collect(directory.resolve("bot"), null, Map.of(), null).unpack(out);
         try (Stream<Path> files = Files.walk(out)) {
             assertThat(files.filter(Files::isRegularFile)
                             .map(file -> out.relativize(file).toString()))
@@ -58,6 +62,25 @@ final class BotSourcesTest {
         Files.delete(directory.resolve("bot/notes.txt"));
         Files.createSymbolicLink(directory.resolve("bot/link"), directory);
         assertThatThrownBy(this::zip).hasMessageContaining("is a link");
+    }
+
+    @Test
+    void shouldPackAFreqtradeStrategyWithItsParametersAndWithoutExchangeKeys() throws IOException {
+        assumeTrue(Python.isAvailable(), "needs Python with NumPy");
+        final Path strategy = write("bot/bot.py", "import freqtrade");
+        write("bot/bot.json", "{}");
+        final Path config = write("bot/config.json", "{\"fee\": 0.002, \"exchange\": {\"secret\": \"s3cr3t\"}}");
+        assertThatThrownBy(this::zip).hasMessageContaining("config.json contains an exchange key");
+        for (final Path source : List.of(strategy, directory.resolve("bot"))) {
+            final Path out = Files.createTempDirectory(directory, "out");
+            BotSources.collect(source, null, Map.of(), config).unpack(out);
+            assertThat(out.toFile().list())
+                    .containsExactlyInAnyOrder("bot.py", "bot.json", FreqtradeConfig.PACKAGED_NAME);
+            assertThat(out.resolve(FreqtradeConfig.PACKAGED_NAME))
+                    .content()
+                    .contains("0.002")
+                    .doesNotContain("s3cr3t");
+        }
     }
 
     @Test

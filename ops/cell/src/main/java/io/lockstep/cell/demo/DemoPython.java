@@ -10,6 +10,7 @@ import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.python.BotProcess;
+import io.lockstep.python.FreqtradeConfig;
 import io.lockstep.python.calc.WorkerPool;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,6 +54,9 @@ record DemoPython(@Nullable Bot bot, @Nullable Path worker) {
                 description = "With --strategy-jar: run its calculations with the functions of this Python file.")
         private @Nullable Path worker;
 
+        @Option(names = FreqtradeConfig.OPTION, paramLabel = "FILE", description = FreqtradeConfig.HELP)
+        private @Nullable Path freqtradeConfig;
+
         boolean hasBot() {
             return bot != null;
         }
@@ -61,6 +65,8 @@ record DemoPython(@Nullable Bot bot, @Nullable Path worker) {
         DemoPython load(Map<String, String> parameters, boolean hasJar) throws IOException {
             if (bot == null && timeframe != null) {
                 throw new IOException("--timeframe needs --bot");
+            } else if (bot == null && freqtradeConfig != null) {
+                throw new IOException(FreqtradeConfig.OPTION + " needs --bot");
             } else if (worker != null && !hasJar) {
                 throw new IOException("--worker needs --strategy-jar");
             } else if (worker != null) {
@@ -70,12 +76,15 @@ record DemoPython(@Nullable Bot bot, @Nullable Path worker) {
         }
 
         private Bot load(Path file, Map<String, String> parameters) throws IOException {
-            try (BotProcess process = BotProcess.start(file)) {
+            try (BotProcess process = BotProcess.start(file, freqtradeConfig)) {
                 BotSettings.of(process.spec(), parameters, Map.of());
                 final List<String> options = new ArrayList<>(List.of("--offline"));
                 parameters.forEach((name, value) -> options.addAll(List.of("--param", name + "=" + value)));
                 if (timeframe != null) {
                     options.addAll(List.of("--timeframe", timeframe));
+                }
+                if (freqtradeConfig != null) {
+                    options.addAll(List.of(FreqtradeConfig.OPTION, freqtradeConfig.toString()));
                 }
                 return new Bot(file, BotDefinition.of(process.spec(), null, timeframe), options);
             }

@@ -1,0 +1,1 @@
+"""Runs a Freqtrade strategy as a bot. An independent implementation of its documented interface."""

@@ -1,0 +1,125 @@
+"""What a strategy reads through `self.dp` and `self.wallets`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import datetime
+from typing import Any
+
+import pandas as pd
+
+from lockstep.bot import Bot
+from lockstep.freqtrade.api.helpers import RunMode
+from lockstep.freqtrade.api.partial import Partial, Unsupported, unsupported
+from lockstep.freqtrade.api.trades import Book, Trade
+
+__all__ = ["DataProvider", "Wallets"]
+
+
+class DataProvider(Partial):
+    def __init__(
+        self,
+        bot: Bot,
+        config: dict[str, Any],
+        symbols: dict[str, str],
+        closed_rows: Callable[[str], pd.DataFrame] = lambda pair: pd.DataFrame(),
+    ) -> None:
+        """`symbols` are keyed by pair."""
+        self._bot = bot
+        self._config = config
+        self._symbols = symbols
+        self._closed_rows = closed_rows
+        self.calculating: Bot | None = None
+        """The instance whose `signals` is running, which alone has the right candles."""
+
+    @property
+    def runmode(self) -> RunMode:
+        return RunMode(self._config["runmode"])
+
+    def current_whitelist(self) -> list[str]:
+        return list(self._config["exchange"]["pair_whitelist"])
+
+    @property
+    def available_pairs(self) -> list[tuple[str, str]]:
+        return [(pair, timeframe) for pair in self._symbols for timeframe in self._bot.timeframe]
+
+    def _symbol(self, pair: str) -> str:
+        # Older futures strategies omit the settlement currency.
+        symbol = self._symbols.get(pair) or self._symbols.get(f"{pair}:{pair.partition('/')[2]}")
+        if symbol is None:
+            raise Unsupported(f"the bot has no data for {pair}: add it to informative_pairs and to the market data")
+        return symbol
+
+    def get_pair_dataframe(self, pair: str, timeframe: str | None = None, candle_type: str = "") -> pd.DataFrame:
+        if candle_type not in ("", "spot", "futures"):
+            unsupported(f"candle type {candle_type}")
+        if timeframe and timeframe not in self._bot.timeframe:
+            raise Unsupported(
+                f"the bot has no {timeframe} candles: an informative time frame must be in informative_pairs,"
+                f" in minutes, hours or days, and at least {self._config['timeframe']}"
+            )
+        if self.calculating:
+            frame = self.calculating.candles(self._symbol(pair), timeframe)
+            frame.attrs = {}  # pandas would copy them in each operation
+        else:
+            history = self._bot.history(self._symbol(pair), timeframe=timeframe)
+            frame = history.to_pandas().set_axis(pd.DatetimeIndex(history.open_time, tz="UTC"))
+        return frame.reset_index(names="date")
+
+    ohlcv = historic_ohlcv = get_pair_dataframe
+
+    def get_analyzed_dataframe(self, pair: str, timeframe: str) -> tuple[pd.DataFrame, datetime]:
+        is_available = not self.calculating and timeframe == self._config["timeframe"]
+        return self._closed_rows(pair) if is_available else pd.DataFrame(), Book.current.now
+
+    def ticker(self, pair: str) -> dict[str, Any]:
+        book, last = self.orderbook(pair, 1), float(self._bot.price(self._symbol(pair)) or 0)
+        return {"symbol": pair, "bid": book["bids"][0][0], "ask": book["asks"][0][0], "last": last, "close": last}
+
+    def orderbook(self, pair: str, maximum: int) -> dict[str, list[list[float]]]:
+        if maximum != 1:
+            unsupported("order book beyond the best bid and ask")
+        if self.calculating and self.runmode is RunMode.BACKTEST:
+            unsupported("ticker and order book in the populate methods of a backtest")
+        quote = self._bot.quote(self._symbol(pair))
+        return {
+            "bids": [[float(quote.bid or 0), float(quote.bid_quantity)]],
+            "asks": [[float(quote.ask or 0), float(quote.ask_quantity)]],
+        }
+
+    def send_msg(self, message: str, *, always_send: bool = False) -> None:
+        if self.runmode is not RunMode.BACKTEST:
+            self._bot.log(message)
+
+
+class Wallets(Partial):
+    """Open trades count at their cost. The stake of a trade that is exiting is free."""
+
+    def __init__(self, bot: Bot, config: dict[str, Any], symbols: dict[str, str]) -> None:
+        self._bot = bot
+        self._config = config
+        self._symbols = symbols
+
+    def _balance(self) -> float:
+        held = (self._symbols[pair] for pair, trade in Book.current.open.items() if not trade.exit_reason)
+        return float(self._bot.equity or 0) - sum(float(self._bot.position(each).unrealised_pnl) for each in held)
+
+    def get_total_stake_amount(self) -> float:
+        if "available_capital" in self._config:
+            return min(self._balance(), float(self._config["available_capital"]) + Book.current.profit)
+        return self._balance() * float(self._config["tradable_balance_ratio"])
+
+    def get_available_stake_amount(self) -> float:
+        return max(0.0, self.get_total_stake_amount() - Trade.total_open_trades_stakes())
+
+    def get_free(self, currency: str) -> float:
+        if currency == self._config["stake_currency"]:
+            return self._balance() - Trade.total_open_trades_stakes()
+        return sum(trade.amount for pair, trade in Book.current.open.items() if pair.startswith(f"{currency}/"))
+
+    def get_used(self, currency: str) -> float:
+        is_margin = currency == self._config["stake_currency"] and self._config["trading_mode"] == "futures"
+        return Trade.total_open_trades_stakes() if is_margin else 0.0
+
+    def get_total(self, currency: str) -> float:
+        return self.get_free(currency) + self.get_used(currency)

@@ -1,0 +1,81 @@
+"""Derives the declarations of a bot from a strategy: symbols, time frames, warm-up and parameters."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from lockstep.bot import Bot
+from lockstep.freqtrade import pairs
+from lockstep.freqtrade.api.helpers import RunMode, timeframe_to_seconds
+from lockstep.freqtrade.api.parameters import Parameter
+from lockstep.freqtrade.api.provider import DataProvider
+from lockstep.freqtrade.api.strategy import IStrategy
+from lockstep.freqtrade.bot import FreqtradeBot
+from lockstep.freqtrade.definition import TIMEFRAME, Definition
+from lockstep.freqtrade.features import Feature, features
+from lockstep.params import MAX_NAME_LENGTH, Param
+
+
+def declare(definition: Definition) -> type[FreqtradeBot]:
+    strategy = definition.create(RunMode.BACKTEST, {})
+    config = strategy.config
+    listed = config["exchange"].get("pair_whitelist", [])
+    # With patterns or without a list, the bot receives all instruments, and selects its pairs when it starts.
+    traded = [] if any(map(pairs.is_pattern, listed)) else pairs.whitelist(config, listed)
+    informative = _informative(definition, strategy, traded or [f"BTC/{strategy.stake_currency}"])
+    is_futures = config.get("trading_mode") == "futures"
+    symbols = [pairs.symbol_of(pair, is_futures) for pair in (*traded, *(pair for pair, _ in informative)) if traded]
+    warmup = {timeframe: 1 for _, timeframe in informative}
+    warmup[strategy.timeframe] = int(strategy.startup_candle_count) + 1
+    params = {name: each.to_param() for name, each in vars(strategy).items() if isinstance(each, Parameter)}
+    params["stoploss"] = Param(round(float(strategy.stoploss), 8))
+    names = _param_names(list(params))
+    renamed = [
+        Feature(definition.source.locate(name), name, "different", f"named {each} in --set and optimize")
+        for name, each in names.items()
+        if name != each
+    ]
+    members = {
+        "__module__": definition.cls.__module__,
+        "definition": definition,
+        "features": features(definition, strategy) + renamed,
+        "param_names": names,
+        "symbols": list(dict.fromkeys(symbols)),
+        "timeframe": list(warmup),
+        "warmup": warmup,
+        "allow_look_ahead": strategy.allow_look_ahead,
+        "_backtest_capital": _capital(config),
+        "_backtest_fees": f"{round(config['fee'] * 10**6)}ppm" if "fee" in config else "",
+    }
+    return type(definition.cls.__name__, (FreqtradeBot,), members | {names[name]: params[name] for name in params})
+
+
+def _informative(definition: Definition, strategy: IStrategy, traded: list[str]) -> list[tuple[str, str]]:
+    """The pairs and time frames that the bot can have. The data provider reports a request for any other."""
+    strategy.config["exchange"]["pair_whitelist"] = traded
+    strategy.dp = DataProvider(Bot(), strategy.config, {})
+    stake = strategy.stake_currency
+    found = [(each.pair(pair, stake), each.timeframe) for _, each in definition.informatives for pair in traded]
+    if definition.source.uses("get_pair_dataframe", "ohlcv", "historic_ohlcv"):
+        found += [(pair, timeframe or strategy.timeframe) for pair, timeframe, *_ in strategy.informative_pairs() or ()]
+    shortest = timeframe_to_seconds(strategy.timeframe)
+    return [each for each in found if TIMEFRAME.fullmatch(each[1]) and timeframe_to_seconds(each[1]) >= shortest]
+
+
+def _param_names(declared: list[str]) -> dict[str, str]:
+    """A name that is taken or invalid gets a number."""
+    taken = {"capital", "state", *dir(FreqtradeBot), *FreqtradeBot.__annotations__}
+    names = {}
+    for number, name in enumerate(declared, 1):
+        plain = re.sub("^[^A-Za-z]+|[^A-Za-z0-9_]", "", name)[:MAX_NAME_LENGTH] or "param"
+        is_free = plain == name and name.lower() not in taken
+        names[name] = name if is_free else f"{plain[: MAX_NAME_LENGTH - 4]}_{number}"
+        taken.add(names[name].lower())
+    return names
+
+
+def _capital(config: dict[str, Any]) -> str:
+    wallet = config.get("available_capital", config.get("dry_run_wallet", {}))
+    balances = wallet if isinstance(wallet, dict) else {config["stake_currency"]: wallet}
+    return ", ".join(f"{amount:.8f} {currency}" for currency, amount in balances.items())

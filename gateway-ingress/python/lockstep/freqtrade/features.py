@@ -1,0 +1,211 @@
+"""Lists the features that a strategy and its configuration use, and how Lockstep treats each."""
+
+from __future__ import annotations
+
+import ast
+from collections.abc import Iterator
+from typing import Literal, NamedTuple
+
+from lockstep.errors import DefinitionError, warn
+from lockstep.freqtrade import pairs, protections
+from lockstep.freqtrade.api.parameters import Parameter
+from lockstep.freqtrade.api.provider import DataProvider, Wallets
+from lockstep.freqtrade.api.strategy import IStrategy
+from lockstep.freqtrade.api.trades import MAX_CLOSED_TRADES, PairLocks, Trade
+from lockstep.freqtrade.config import SERVICES
+from lockstep.freqtrade.definition import OLD_NAMES, SETTINGS, TIMEFRAME, Definition
+from lockstep.freqtrade.imports import INDICATORS, NAMES
+from lockstep.freqtrade.source import defined_name
+
+
+class Feature(NamedTuple):
+    location: str
+    name: str
+    status: Literal["supported", "different", "unsupported"]
+    note: str = ""
+    stops: Literal["all", "live"] | None = None
+    """The runs that it prevents, because it would change their trades."""
+
+
+def _by_name(names_by_note: dict[str, str]) -> dict[str, str]:
+    return {name: note for note, names in names_by_note.items() for name in names.split()}
+
+
+_SUPPORTED = {
+    *SETTINGS,
+    *OLD_NAMES.values(),
+    *(name for name in dir(IStrategy) if name[0] != "_"),
+    *("custom_stake_amount", "buy_params", "sell_params", "protection_params", "fee", "trading_mode", "dry_run_wallet"),
+    *("available_capital", "tradable_balance_ratio", "amend_last_stake_amount", "last_stake_amount_min_ratio"),
+}
+_DIFFERENT = _by_name(
+    {
+        "orders are sent at market": "order_types order_time_in_force entry_pricing exit_pricing bid_strategy"
+        " ask_strategy",
+        "no effect, because market orders do not wait": "unfilledtimeout check_entry_timeout check_exit_timeout"
+        " check_buy_timeout check_sell_timeout cancel_open_orders_on_exit",
+        "within a candle, the adverse extreme comes first": "trailing_stop",
+        "called at each close, with the closing price": "custom_stoploss custom_exit custom_sell min_roi_reached",
+        "runs once for each candle": "bot_loop_start process_only_new_candles",
+        "cannot cancel a stop; minimal_roi is tested at each close": "confirm_trade_exit",
+        "cross margin; the leverage at the exchange is not changed": "leverage margin_mode liquidation_buffer",
+        "ignored: the cell's gateway decides whether orders are real": "dry_run",
+        "only the pairs are read; the exchange is that of the data or the cell": "exchange",
+        "ignored: use --set maxSignalAgeNs": "ignore_buying_expired_candle_after",
+        "ignored: the bot starts at once": "initial_state",
+        "only the best bid and ask, and the last price": "dp.ticker dp.orderbook",
+        "written to the bot's log": "dp.send_msg",
+        "the first rows differ, because they use no later candles": "qtpylib.rsi",
+        f"has the last {MAX_CLOSED_TRADES} closed trades": "Trade.get_trades_proxy",
+        "the system clock, also in a backtest: use current_time": "datetime.now datetime.utcnow arrow.utcnow",
+    }
+)
+_NO_EFFECT = _by_name(
+    {
+        "not drawn: use backtest --report": "plot_config",
+        "ignored: pass params to lockstep.optimize": "HyperOpt",
+        "ignored: use Lockstep's notifications, dashboard and API": " ".join(SERVICES),
+    }
+)
+_STOPPING = _by_name(
+    {
+        "a trade has one entry and one exit: set position_adjustment_enable = False": "adjust_trade_position",
+        "orders are sent at market: remove it": "custom_entry_price custom_exit_price adjust_entry_price"
+        " adjust_exit_price adjust_order_price",
+        "FreqAI and Edge are not available": "freqai edge set_freqai_targets populate_any_indicators",
+        "Lockstep would not call it: remove it": "custom_roi order_filled should_exit should_sell stop_loss_reached"
+        " ft_stoploss_reached ft_stoploss_adjust advise_indicators advise_all_indicators advise_entry advise_exit"
+        " advise_buy advise_sell analyze_ticker analyze_pair get_entry_signal get_exit_signal",
+    }
+)
+_SWITCHES = {
+    "adjust_trade_position": "position_adjustment_enable",
+    "custom_roi": "use_custom_roi",
+    "custom_stoploss": "use_custom_stoploss",
+    "trailing_stop": "trailing_stop",
+}
+# Freqtrade has no database in a backtest either, so strategies use these only live.
+_QUERIES = ("Trade.get_trades", "Trade.query", "Trade.session", "Trade.get_overall_performance")
+_MEMBERS = {
+    "dp": dir(DataProvider),
+    "wallets": dir(Wallets),
+    "Trade": dir(Trade),
+    "trade": dir(Trade),
+    "PairLocks": dir(PairLocks),
+}
+_ABSENT = "Lockstep does not provide it"
+
+
+def features(definition: Definition, strategy: IStrategy) -> list[Feature]:
+    found = (*_declared(definition, strategy), *_structured(definition, strategy), *_called(definition, strategy))
+    first: dict[tuple[str, str], Feature] = {}
+    for each in found:
+        first.setdefault((each.name, each.status), each)
+    return list(first.values())
+
+
+def require_support(found: list[Feature], run: Literal["all", "live"]) -> None:
+    if lines := [f"{each.location}: {each.name} is unsupported: {each.note}" for each in found if each.stops == run]:
+        raise DefinitionError("\n".join(lines))
+
+
+def report_differences(found: list[Feature], is_live: bool) -> None:
+    if names := [each.name for each in found if each.status == "different" and each.name != "exchange"]:
+        warn(f"these work differently than in Freqtrade: {', '.join(names)}. 'lockstep bot check' explains each")
+    if is_live and "dry_run" in names:
+        warn(f"dry_run is {_DIFFERENT['dry_run']}")
+
+
+def _classified(location: str, name: str) -> Feature:
+    if name in _STOPPING:
+        return Feature(location, name, "unsupported", _STOPPING[name], "all")
+    if name in _QUERIES:
+        return Feature(location, name, "unsupported", "there is no database: use Trade.get_trades_proxy", "live")
+    if name in _NO_EFFECT:
+        return Feature(location, name, "unsupported", _NO_EFFECT[name])
+    return Feature(location, name, "different" if name in _DIFFERENT else "supported", _DIFFERENT.get(name, ""))
+
+
+def _is_off(strategy: IStrategy, name: str) -> bool:
+    section = strategy.config.get(name)
+    if isinstance(section, dict) and not section.get("enabled", True):
+        return True
+    return name in _SWITCHES and not getattr(strategy, _SWITCHES[name], False)
+
+
+def _is_never_called(strategy: IStrategy, name: str) -> bool:
+    return _is_off(strategy, name) or name.endswith(("HyperOpt", "_space", "_timeout"))
+
+
+def _declared(definition: Definition, strategy: IStrategy) -> Iterator[Feature]:
+    known = {*_SUPPORTED, *_DIFFERENT, *_NO_EFFECT, *_STOPPING}
+    members = [name for cls in definition.cls.__mro__ if cls not in IStrategy.__mro__ for name in vars(cls)]
+    for name in (*members, *definition.config, *definition.saved.get("trailing", {})):
+        if _is_off(strategy, name):
+            yield Feature(definition.locate(name), name, "supported", "disabled")
+        elif name == "process_only_new_candles" and strategy.process_only_new_candles:
+            yield Feature(definition.locate(name), name, "supported")
+        elif name in known:
+            yield _classified(definition.locate(name), name)
+        elif name in definition.config and name != "pairlists":
+            yield Feature(definition.locate(name), name, "unsupported", "ignored, unless the strategy reads it")
+
+
+def _structured(definition: Definition, strategy: IStrategy) -> Iterator[Feature]:
+    def supported_if(condition: object, attribute: str, name: object, remedy: str) -> Feature:
+        feature = Feature(definition.locate(attribute), str(name), "supported")
+        return feature if condition else feature._replace(status="unsupported", note=remedy, stops="all")
+
+    for rule in strategy.protections:
+        is_known = rule.get("method") in protections.METHODS and rule.get("calculation_mode") != "equity"
+        remedy = f"use one of {', '.join(protections.METHODS)}, without calculation_mode"
+        yield supported_if(is_known, "protections", rule.get("method"), remedy)
+    for rule in definition.config.get("pairlists", []):
+        remedy = "list the pairs in pair_whitelist, and use only StaticPairList"
+        yield supported_if(rule.get("method") == "StaticPairList", "pairlists", rule.get("method"), remedy)
+    for pair in definition.config.get("exchange", {}).get("pair_whitelist", []):
+        if not pairs.is_pattern(pair) and not pairs.matches(pair, [f".*/{strategy.stake_currency}"]):
+            yield supported_if(False, "exchange", pair, "its quote currency must be the stake_currency")
+    for method, each in definition.informatives:
+        remedy = "use a time frame in minutes, hours or days"
+        yield supported_if(TIMEFRAME.fullmatch(each.timeframe), method, f"informative {each.timeframe}", remedy)
+    if definition.config.get("entry_pricing", {}).get("check_depth_of_market", {}).get("enabled"):
+        yield Feature(definition.locate("entry_pricing"), "check_depth_of_market", "unsupported", "disable it", "live")
+    for space, values in definition.saved.items():
+        file = definition.parameter_file.name
+        yield Feature(file, f"{space} parameters", "supported")
+        for name in values if space != "roi" else ():
+            if name not in SETTINGS and not isinstance(getattr(strategy, name, None), Parameter):
+                yield Feature(file, name, "unsupported", "ignored: the strategy has no such parameter")
+
+
+def _called(definition: Definition, strategy: IStrategy) -> Iterator[Feature]:
+    source = definition.source
+    assigned = {defined_name(each) for each in source.nodes if isinstance(each, ast.Attribute)}
+    members, imported = dict(_MEMBERS), {}
+    unused: set[ast.AST] = set()
+    for node in source.nodes:  # outer nodes come first
+        if isinstance(node, (ast.Import, ast.ImportFrom)):
+            for alias in node.names:
+                path = f"{getattr(node, 'module', '')}.{alias.name}".lstrip(".")
+                if path.startswith("freqtrade.") and path.endswith(("qtpylib", "indicators")):
+                    members[alias.asname or alias.name] = list(INDICATORS)
+                elif path.startswith("freqtrade."):
+                    imported[alias.asname or alias.name] = alias.name
+        elif isinstance(node, (ast.FunctionDef, ast.ClassDef)) and _is_never_called(strategy, node.name):
+            unused.update(ast.walk(node))
+        if node in unused:
+            continue
+        if isinstance(node, ast.Attribute):
+            owner = str(getattr(node.value, "attr", None) or getattr(node.value, "id", ""))
+            name = f"{owner}.{node.attr}"
+            exists = name in _DIFFERENT or name in _QUERIES or node.attr in members.get(owner, ())
+            if not exists and (owner not in members or node.attr in assigned):
+                continue
+        elif isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in imported:
+            name = imported[node.func.id]
+            exists = name in NAMES or name in INDICATORS
+        else:
+            continue
+        where = source.location(node)
+        yield _classified(where, name) if exists else Feature(where, name, "unsupported", _ABSENT, "all")

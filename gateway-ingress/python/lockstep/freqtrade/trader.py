@@ -1,0 +1,153 @@
+"""Opens and closes a strategy's trades. Where the book differs from the engine's positions, the positions count."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from lockstep.bot import Bot
+from lockstep.events import Fill
+from lockstep.freqtrade import protections
+from lockstep.freqtrade.analysis import Analysis
+from lockstep.freqtrade.api.strategy import IStrategy
+from lockstep.freqtrade.api.trades import Book, Trade
+from lockstep.freqtrade.callbacks import Callbacks
+from lockstep.freqtrade.exits import Exits
+
+_MAX_LEVERAGE = 20.0
+_MAX_TAG_BYTES = 64
+
+
+class Trader:
+    def __init__(
+        self,
+        bot: Bot,
+        strategy: IStrategy,
+        callbacks: Callbacks,
+        symbols: dict[str, str],
+        analyses: dict[str, Analysis],
+    ) -> None:
+        """`symbols` and `analyses` are keyed by pair."""
+        self.exits = Exits(bot, strategy, callbacks, Book.current)
+        self._bot = bot
+        self._strategy = strategy
+        self._callbacks = callbacks
+        self._book = Book.current
+        self._symbols = symbols
+        self._whitelist = strategy.dp.current_whitelist()
+        self._analyses = analyses
+
+    def on_candles(self, analyses: dict[str, Analysis]) -> None:
+        """Exits come first, so that their slots are free for the entries."""
+        self._callbacks.call("bot_loop_start", None)
+        for pair, trade in self._book.open.items():
+            if trade.amount and pair in analyses:
+                symbol = self._symbols[pair]
+                # An exit that has failed is requested again.
+                trade.exit_reason = trade.exit_reason or self.exits.review(symbol, trade, analyses[pair])
+                if trade.exit_reason:
+                    self._bot.close(symbol, because={trade.exit_reason: 1, **analyses[pair].reasons()})
+        for pair in self._whitelist:
+            analysis = analyses.get(pair)
+            if analysis and analysis.entries[analysis.row] and pair not in self._book.open:
+                self._enter(pair, analysis)
+
+    def _enter(self, pair: str, analysis: Analysis) -> None:
+        symbol, rate, tag = self._symbols[pair], analysis.close.item(analysis.row), analysis.tag("enter_tag")
+        trade = self._new_trade(pair, analysis.entries[analysis.row] < 0, tag, rate)
+        if refusal := self._size(trade):
+            self._bot.log(f"entry skipped: {refusal}", symbol)
+            return
+        self._add(trade)
+        self._bot.target_position(
+            symbol,
+            f"{trade.sign * trade.requested_amount:.10f}",
+            because={f"enter_{trade.trade_direction}": 1, **analysis.reasons()},
+            tag=tag and tag.encode()[:_MAX_TAG_BYTES].decode(errors="ignore"),
+        )
+        self.exits.protect(symbol, trade)
+
+    def _new_trade(self, pair: str, is_short: bool, tag: str | None, rate: float) -> Trade:
+        fee, now = self._strategy.config["fee"], int(self._book.now.timestamp())
+        return Trade(self._book.count + 1, pair, is_short, tag, fee_open=fee, open_rate=rate, opened=now)
+
+    def _add(self, trade: Trade) -> None:
+        self._book.open[trade.pair] = trade
+        self._book.count = trade.id
+
+    def _size(self, trade: Trade) -> str | None:
+        """Sets the leverage and the amount. Returns why the trade must not be opened, if there is a reason."""
+        strategy, call, rate = self._strategy, self._callbacks.call, trade.open_rate
+        if lock := self._book.lock_of(trade.pair, trade.trade_direction):
+            return f"the pair is locked by {lock.reason}"
+        if sum(not each.exit_reason for each in self._book.open.values()) >= strategy.max_open_trades:
+            return "max_open_trades is reached"
+        instrument = self._bot.instrument(self._symbols[trade.pair])
+        entry: dict[str, Any] = {"pair": trade.pair, "entry_tag": trade.enter_tag, "side": trade.trade_direction}
+        if instrument.can_short:
+            leverage = call(
+                "leverage", 1, current_rate=rate, proposed_leverage=1.0, max_leverage=_MAX_LEVERAGE, **entry
+            )
+            trade.leverage = min(max(1.0, float(leverage)), _MAX_LEVERAGE)
+        available = strategy.wallets.get_available_stake_amount()
+        stake = strategy.stake_amount
+        if isinstance(stake, str):
+            slots = len(self._whitelist) if strategy.max_open_trades == float("inf") else strategy.max_open_trades
+            stake = min(available, strategy.wallets.get_total_stake_amount() / slots)
+        elif available < stake:
+            amends = strategy.config.get("amend_last_stake_amount")
+            if not amends or available < stake * strategy.config.get("last_stake_amount_min_ratio", 0.5):
+                return "the available balance is below stake_amount"
+        smallest = float(max(instrument.min_quantity, instrument.lot_size))
+        minimum = max(float(instrument.min_notional), smallest * rate) / trade.leverage
+        limits = {"proposed_stake": stake, "min_stake": minimum, "max_stake": available, "leverage": trade.leverage}
+        stake = min(float(call("custom_stake_amount", stake, current_rate=rate, **limits, **entry) or 0), available)
+        if not stake >= minimum:
+            return "the stake is below the minimum order"
+        trade.requested_amount = stake * trade.leverage / rate
+        order = {"order_type": "market", "time_in_force": "GTC", "amount": trade.requested_amount, "rate": rate}
+        return None if call("confirm_trade_entry", True, **order, **entry) else "confirm_trade_entry declined it"
+
+    def on_fill(self, pair: str, fill: Fill) -> None:
+        trade = self._book.open.get(pair)
+        self._follow_position(pair, fill)
+        if trade and not trade.is_open and fill.cause == "target":
+            analysis = self._analyses.get(pair)
+            if analysis and analysis.entries[analysis.row] == -trade.sign and pair in self._whitelist:
+                self._enter(pair, analysis)
+
+    def reconcile(self) -> None:
+        """Finds failed entries, positions that were liquidated or closed by hand, and those of an earlier bot."""
+        for pair in self._book.open.keys() - self._symbols.keys():
+            del self._book.open[pair]
+        for pair in self._symbols:
+            self._follow_position(pair, None)
+        filled = {pair: trade for pair, trade in self._book.open.items() if trade.amount}
+        if self._bot.open_positions() <= sum(not each.exit_reason for each in filled.values()):
+            self._book.open = filled
+
+    def _follow_position(self, pair: str, fill: Fill | None) -> None:
+        symbol = self._symbols[pair]
+        trade, position = self._book.open.get(pair), self._bot.position(symbol)
+        if position:
+            amount, rate = abs(float(position.quantity)), float(f"{position.entry_price:.12g}")
+            if trade is None:
+                trade = self._new_trade(pair, position.quantity < 0, position.tag or None, rate)
+                trade.opened = int((position.entry_time or self._book.now).timestamp())
+                self._add(trade)
+            if amount > trade.amount:
+                trade.amount, trade.open_rate = amount, rate
+                self.exits.protect(symbol, trade)
+        elif trade and trade.amount:
+            rate = float(fill.price if fill else self._bot.price(symbol) or trade.open_rate)
+            self._book.close(trade, rate, _exit_reason(trade, fill))
+            for rule in self._strategy.protections:
+                protections.apply(rule, self._book)
+
+
+def _exit_reason(trade: Trade, fill: Fill | None) -> str:
+    if trade.exit_reason or fill is None or fill.cause == "target":
+        return trade.exit_reason or "force_exit"
+    if fill.cause == "take_profit":
+        return "roi"
+    has_moved = fill.cause == "trailing_stop" or trade.stop_loss != trade.initial_stop_loss
+    return "trailing_stop_loss" if has_moved else "stop_loss"

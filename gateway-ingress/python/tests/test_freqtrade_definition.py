@@ -1,0 +1,213 @@
+"""Loading a Freqtrade strategy, its configuration and its helpers, without the engine."""
+
+import json
+import random
+import sys
+from datetime import datetime, timedelta, timezone
+from pathlib import Path
+from types import ModuleType
+
+import numpy as np
+import pandas as pd
+import pytest
+
+from candles import random_candles
+from lockstep.errors import DefinitionError
+from lockstep.freqtrade import protections
+from lockstep.freqtrade.api import helpers, qtpylib
+from lockstep.freqtrade.api.trades import MAX_CLOSED_TRADES, Book, PairLocks, Trade
+from lockstep.freqtrade.config import read_config, read_json
+from lockstep.runtime import check
+from lockstep.runtime.checkpoint import Checkpoint
+from lockstep.runtime.loading import load_bot
+from lockstep.runtime.spec import Spec
+
+HEAD = "from freqtrade.strategy import *\nclass Mine(IStrategy):\n    timeframe = '1h'\n    stoploss = -0.1\n"
+HOUR = timedelta(hours=1)
+START = datetime(2024, 1, 1, tzinfo=timezone.utc)
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(sys, "path", list(sys.path))
+
+
+def write(*lines, **config):
+    """The first of the lines is line 5."""
+    Path("Mine.py").write_text(HEAD + "".join(f"    {line}\n" for line in lines))
+    Path("config.json").write_text(json.dumps(config))
+    return "Mine.py", "config.json"
+
+
+def test_an_installed_freqtrade_is_not_disturbed(monkeypatch):
+    installed, finders = ModuleType("freqtrade"), list(sys.meta_path)
+    monkeypatch.setitem(sys.modules, "freqtrade", installed)
+    Path("native.py").write_text("import freqtrade, lockstep\nclass Native(lockstep.Bot):\n    library = freqtrade")
+
+    assert load_bot(*write("from freqtrade.optimize.space import Integer")).__name__ == "Mine"
+
+    assert load_bot("native.py").library is installed
+    assert "freqtrade.strategy" not in sys.modules and sys.meta_path == finders
+
+
+def test_settings_and_parameters_have_freqtrades_precedence():
+    files = write(
+        "buy_params = {'buy_b': 2, 'buy_c': 2, 'buy_fixed': 2}",
+        "buy_a = buy_b = buy_c = IntParameter(0, 2, default=1)",
+        "buy_fixed = IntParameter(0, 2, default=1, load=False)",
+        "close = CategoricalParameter([(1, 2), None], default=(1, 2), space='sell')",
+        "use_sell_signal = False",
+        stoploss=-0.3,
+    )
+    saved = {"buy": {"buy_c": 3}, "stoploss": {"stoploss": -0.2}, "roi": {"10": 0.5}}
+    Path("Mine.json").write_text(json.dumps({"strategy_name": "Mine", "params": saved}))
+
+    bot = load_bot(*files)
+
+    defaults = {name: each.default for name, each in Spec(bot).params.items()}
+    assert defaults == {"buy_a": 1, "buy_b": 2, "buy_c": 3, "buy_fixed": 1, "close_5": "(1;2)", "stoploss": -0.3}
+    strategy = bot.definition.create(helpers.RunMode.LIVE, {"close": "None", "stoploss": -0.4})
+    assert (strategy.close.value, strategy.stoploss) == (None, -0.4)
+    assert strategy.minimal_roi == {10: 0.5} and not strategy.use_exit_signal
+
+
+def test_informative_pairs_are_declared():
+    exchange = {"pair_whitelist": ["ETH/USDT:USDT", "BNB/USDT:USDT"], "pair_blacklist": ["BNB/.*"]}
+    lines = ("startup_candle_count = 30", "@informative('1d', 'BTC/{stake}')", "def daily(self, frame, metadata): ...")
+
+    bot = load_bot(*write(*lines, exchange=exchange, trading_mode="futures"))
+
+    assert (bot.symbols, bot.warmup) == (["ETHUSDT.usdm", "BTCUSDT.usdm"], {"1d": 1, "1h": 31})
+
+
+@pytest.mark.parametrize(
+    "line, config, code, message",
+    [
+        ("trailing_stop = True", {}, 0, "different    Mine.py:5: trailing_stop"),
+        ("plot_config = {}", {}, 0, "unsupported  Mine.py:5: plot_config"),
+        ("def adjust_trade_position(self, trade): trade.orders", {}, 0, "Mine.py:5: adjust_trade_position: disabled"),
+        ("def adjust_trade_position(self): ...", {"position_adjustment_enable": True}, 1, "Mine cannot run,"),
+        ("def custom_exit(self, trade): trade.orders", {}, 1, "unsupported  Mine.py:5: trade.orders"),
+        ("def custom_exit(self): Trade.get_trades()", {}, 1, "Mine cannot run live"),
+        ("protections = [{'method': 'Other'}]", {}, 1, "unsupported  Mine.py:5: Other"),
+        ("", {"pairlists": [{"method": "VolumePairList"}]}, 1, "unsupported  config.json: VolumePairList"),
+        ("", {"exchange": {"pair_whitelist": ["ETH/BTC"]}}, 1, "ETH/BTC: its quote currency"),
+        ("", {"max_open_trade": 3}, 0, "max_open_trade: ignored"),
+        ("", {"stake_amount": 0}, 2, 'config.json: stake_amount must be positive or "unlimited", but is 0'),
+        ("minimal_roi = 0.1", {}, 2, "Mine.py:5: minimal_roi must be"),
+        ("import talib", {}, 2, "-m pip install TA-Lib"),
+    ],
+)
+def test_check(line, config, code, message, monkeypatch, capsys):
+    monkeypatch.setitem(sys.modules, "talib", None)
+    monkeypatch.setattr(sys, "argv", ["", "text", *write(line, **config)])
+
+    assert check.main() == code
+    assert message in "".join(capsys.readouterr())
+
+
+def test_an_unsupported_feature_stops_the_run():
+    with pytest.raises(DefinitionError, match="^Mine.py:5: custom_entry_price is unsupported"):
+        load_bot(*write("def custom_entry_price(self): ..."))
+
+
+def test_secrets_are_removed_from_all_files():
+    secrets = {"exchange": {"name": "okx", "uid": "S"}, "telegram": {"chat_id": "S"}, "own": [{"api_key": "S", "n": 1}]}
+    Path("private.json").write_text(json.dumps(secrets))
+    write(add_config_files=["private.json"], db_url="S", exchange={"secret": "S", "pair_whitelist": []})
+
+    config = read_config(Path("config.json"))
+
+    assert config == {"exchange": {"name": "okx", "pair_whitelist": []}, "telegram": {}, "own": [{"n": 1}]}
+
+
+def test_comments_and_trailing_commas_leave_texts_intact():
+    rng, file = random.Random(0), Path("any.json")
+    for _ in range(200):
+        texts = ["".join(rng.choices('/*,]}"\\ \né', k=6)) for _ in range(3)]
+        items = "".join(json.dumps(each) + rng.choice([",", ', // "x\n', '/* ",\n */,']) for each in texts)
+        file.write_text(f'{{"texts": [{items}],}}')
+
+        assert read_json(file) == {"texts": texts}
+
+
+def test_a_fuzzed_configuration_loads_or_is_named_without_its_secret():
+    rng = random.Random(0)
+    keys = "fee timeframe stoploss minimal_roi max_open_trades dry_run_wallet stake_currency pairlists protections"
+    keys += " add_config_files entry_pricing startup_candle_count trailing_stop_positive_offset freqai"
+    for key in keys.split():
+        for value in (None, 0, -2, "", "x", [], [1], ["config.json"], {}, {"a": None}):
+            files = write(exchange={"secret": "hidden"}, **{key: value})
+            if rng.random() < 0.2:
+                Path("config.json").write_text(Path("config.json").read_text()[: rng.randrange(50)])
+            try:
+                load_bot(*files)
+            except DefinitionError as error:
+                assert "config.json" in str(error) and "hidden" not in str(error)
+
+
+def test_an_informative_candle_appears_when_it_has_closed():
+    hours = pd.DataFrame({"date": pd.date_range(START, periods=9, freq="1h"), "n": range(9)})
+
+    merged = helpers.merge_informative_pair(hours, hours[::4], "1h", "4h")
+
+    assert merged.n_4h.fillna(-1).tolist() == [-1, -1, -1, 0, 0, 0, 0, 4, 4]
+
+
+def test_indicators():
+    line, candles = pd.Series([1, 2, 3, 3, 1, np.nan, 3]), random_candles(0, 30)
+    smooth = qtpylib.heikinashi(candles)
+
+    assert np.flatnonzero(qtpylib.crossed_above(line, 2)).tolist() == [2]
+    assert np.flatnonzero(qtpylib.crossed(line.to_numpy(), 2)).tolist() == [2, 4]
+    assert qtpylib.bollinger_bands(line, 5).iloc[2].to_dict() == {"upper": 4, "mid": 2, "lower": 0}
+    assert np.allclose(smooth.open[1:], ((smooth.open + smooth.close) / 2)[:-1])
+    assert qtpylib.atr(candles, 5).iloc[-1] == pytest.approx((candles.high - candles.low)[-5:].mean())
+    assert helpers.stoploss_from_open(0.1, 0.2, is_short=True) == pytest.approx(0.9 / 0.8 - 1)
+
+
+@pytest.mark.parametrize(
+    "method, settings, locked",
+    [
+        ("CooldownPeriod", {}, "B"),
+        ("StoplossGuard", {"trade_limit": 2}, "AB"),
+        ("StoplossGuard", {"trade_limit": 3}, ""),
+        ("StoplossGuard", {"trade_limit": 2, "only_per_pair": True}, ""),
+        ("StoplossGuard", {"trade_limit": 2, "lookback_period_candles": 1}, ""),
+        ("MaxDrawdown", {"max_allowed_drawdown": 0.19}, "AB"),
+        ("MaxDrawdown", {"max_allowed_drawdown": 0.21}, ""),
+        ("LowProfitPairs", {"required_profit": -0.05}, "B"),
+    ],
+)
+def test_protections(method, settings, locked):
+    book = Book.current = Book(HOUR)
+    for hour, (pair, rate) in enumerate([("A", 130), ("A", 90), ("B", 90)]):
+        book.now, book.open[pair] = START + hour * HOUR, Trade(pair=pair, open_rate=100, amount=1)
+        book.close(book.open[pair], rate, "stop_loss")
+
+    protections.apply({"method": method, "lookback_period": 600, "stop_duration_candles": 2, **settings}, book)
+
+    book.now += 2 * HOUR
+    assert "".join(pair for pair in "AB" if book.lock_of(pair, "long")) == locked
+    book.now += HOUR
+    assert not book.lock_of("B", "long")
+
+
+def test_a_full_book_survives_a_checkpoint():
+    rng, book = random.Random(0), Book(HOUR)
+    Book.current = book
+    for number in range(MAX_CLOSED_TRADES + 50):
+        pair, rate, book.now = f"COIN{number % 50}/USDT", round(rng.uniform(1, 999), 9), START + number * HOUR
+        opened = int(book.now.timestamp()) - 300 * rng.randrange(99)
+        trade = book.open[pair] = Trade(number, pair, False, "dip", 1, 0.001, round(1000 / rate, 6), rate, opened)
+        trade.stop_loss, trade.initial_stop_loss, trade.requested_amount = rate * 0.93, rate * 0.9, 1000 / rate
+        trade.set_custom_data("n", np.int64(number))
+        if number < MAX_CLOSED_TRADES:
+            book.close(trade, round(rate * rng.random(), 4), "roi")
+    PairLocks.lock_pair("*", book.now + HOUR)
+    restored = Book(HOUR)
+
+    restored.restore(Checkpoint.decode(Checkpoint({"book": book.save()}, {}, 0).encode()).state["book"])
+
+    assert repr((restored.open, restored.closed, restored.locks)) == repr((book.open, book.closed, book.locks))
