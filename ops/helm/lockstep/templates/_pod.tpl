@@ -172,7 +172,7 @@ only after it has replayed or copied the log, so the startup probe allows an hou
 {{- $ready := printf "httpGet: {path: /health, port: %v}" .status -}}
 {{- if not .status -}}
   {{- $live = .tlsSecret | empty | ternary (printf `exec: {command: [lockstep-probe, "%v", /]}` .port) "httpGet: {path: /, port: dashboard, scheme: HTTPS}" -}}
-  {{- $ready = $live -}}
+  {{- $ready = $live | replace " /]" " /health]" | replace "path: /," "path: /health," -}}
 {{- end -}}
 startupProbe: { {{- $live }}, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 1800}
 readinessProbe: { {{- $ready }}, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 2}

@@ -17,6 +17,7 @@ import io.lockstep.clusternode.storage.LogLayout;
 import io.lockstep.clusternode.storage.LogTerms;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.FreeSpace;
+import io.lockstep.process.log.DurableLog;
 import io.lockstep.process.status.MemberStatus;
 import io.lockstep.process.status.StatusServer;
 import io.lockstep.strategies.KeptStrategies;
@@ -92,6 +93,7 @@ public final class Member implements AutoCloseable {
         new CodeStore(strategies, config.dataDir())
                 .endpoints(node.principals()::current, state::cellIdentity)
                 .forEach(statusServer::route);
+        statusServer.show(DurableLog.ROUTE, _ -> Long.toString(node.logSync().durablePosition()));
         statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogFingerprint.ROUTE, position -> LogFingerprint.answer(position, node.data()));

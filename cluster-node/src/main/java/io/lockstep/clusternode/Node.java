@@ -160,6 +160,7 @@ public final class Node implements AutoCloseable {
                     data.archive(),
                     data.forcedLog(),
                     counters.reader(),
+                    counters::commitPosition,
                     config.durability() == NodeConfig.Durability.FORCED ? 0 : config.syncIntervalNs(),
                     errors);
             deadLeader = guards.startDetector(config);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
@@ -33,6 +34,7 @@ public final class LogSync extends Collector implements AutoCloseable {
     private final File archive;
     private final ForcedLog forcedLog;
     private final CountersReader counters;
+    private final LongSupplier commitPosition;
     private final long intervalNs;
     private final ErrorHandler onFatalError;
     private final ErrorLines errors = new ErrorLines(line -> LOG.warn("cannot fsync the log: {}", line));
@@ -42,6 +44,7 @@ public final class LogSync extends Collector implements AutoCloseable {
     private final Map<Long, Long> firstDirtySegment = new HashMap<>();
 
     private volatile Pass lastPass = new Pass(System.nanoTime(), Map.of());
+    private volatile long durablePosition;
     private volatile boolean running = true;
 
     /** A completed pass: everything written before it started is on disk, up to these positions by recording id. */
@@ -49,11 +52,17 @@ public final class LogSync extends Collector implements AutoCloseable {
 
     /** @param intervalNs between the starts of two passes; 0 disables them */
     public LogSync(
-            File archive, ForcedLog forcedLog, CountersReader counters, long intervalNs, ErrorHandler onFatalError) {
+            File archive,
+            ForcedLog forcedLog,
+            CountersReader counters,
+            LongSupplier commitPosition,
+            long intervalNs,
+            ErrorHandler onFatalError) {
         this.onFatalError = onFatalError;
         this.archive = archive;
         this.forcedLog = forcedLog;
         this.counters = counters;
+        this.commitPosition = commitPosition;
         this.intervalNs = intervalNs;
         if (intervalNs > 0) {
             thread.start();
@@ -73,6 +82,11 @@ public final class LogSync extends Collector implements AutoCloseable {
         }
     }
 
+    /** The log is committed and fsynced up to here. Without passes, a reader has no fsync to wait for. */
+    public long durablePosition() {
+        return intervalNs == 0 ? commitPosition.getAsLong() : durablePosition;
+    }
+
     /** Why the member stops, with the remedy. */
     public static String failure(SyncFailedException error) {
         return error.getMessage()
@@ -80,6 +94,7 @@ public final class LogSync extends Collector implements AutoCloseable {
     }
 
     private void sync() throws SyncFailedException {
+        final long committed = commitPosition.getAsLong(); // a member commits only what it has recorded
         final Pass pass = new Pass(System.nanoTime(), recordedPositions());
         try {
             for (long id : lastPass.positions.keySet()) {
@@ -95,6 +110,7 @@ public final class LogSync extends Collector implements AutoCloseable {
                 }
             }
             lastPass = pass;
+            durablePosition = committed;
         } catch (NoSuchFileException e) {
             firstDirtySegment.clear(); // truncated or purged meanwhile: the next pass lists the segments again
         } catch (SyncFailedException e) {

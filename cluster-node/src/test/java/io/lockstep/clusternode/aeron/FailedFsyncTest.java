@@ -27,7 +27,8 @@ final class FailedFsyncTest {
         counters.allocate("recording 0", AeronCounters.ARCHIVE_RECORDING_POSITION_TYPE_ID);
         final CompletableFuture<Throwable> error = new CompletableFuture<>();
 
-        try (LogSync _ = new LogSync(archive.toFile(), new ForcedLog(archive), counters, 1_000_000, error::complete)) {
+        try (LogSync _ =
+                new LogSync(archive.toFile(), new ForcedLog(archive), counters, () -> 0, 1_000_000, error::complete)) {
             assertThat(error.get(30, TimeUnit.SECONDS))
                     .isInstanceOf(AgentTerminationException.class)
                     .hasMessageContainingAll("cannot fsync", "0-0.rec");

@@ -9,10 +9,13 @@ import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.EventPoller;
 import io.lockstep.events.stream.EventStream;
 import io.lockstep.events.stream.EventStreamException;
+import io.lockstep.events.stream.Fork;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.services.Await;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -27,6 +30,8 @@ public final class SampleLog implements EventSource {
     private final AtomicLong delivered = new AtomicLong();
     private volatile String cell = SampleEvents.CELL;
     private volatile boolean isPurged;
+    private volatile @Nullable Fork fork;
+    private volatile long durablePosition = Long.MAX_VALUE;
     private volatile @Nullable Thread streamThread;
     private final AtomicInteger openStreams = new AtomicInteger();
 
@@ -61,6 +66,34 @@ public final class SampleLog implements EventSource {
     public SampleLog ofCell(String identity) {
         cell = identity;
         return this;
+    }
+
+    /** Keeps the first events, and refuses later cursors until the fork has been searched. */
+    public Fork restore(int kept) {
+        final Event last = events.get(kept - 1);
+        final Fork restored =
+                new Fork(last.position(), last.timeNs(), events.getLast().timeNs() + 1);
+        events.subList(kept, events.size()).clear();
+        fork = restored;
+        return restored;
+    }
+
+    @Override
+    public Optional<Fork> findFork(StreamStart cursor, @Nullable Fork previous) {
+        final Optional<Fork> found = Optional.ofNullable(fork);
+        fork = null;
+        return found;
+    }
+
+    public void setDurablePosition(long position) {
+        durablePosition = position;
+    }
+
+    @Override
+    public void awaitDurable(long position) throws IOException {
+        if (position > durablePosition) {
+            throw new IOException("not fsynced");
+        }
     }
 
     /** From now on its beginning is missing. */
@@ -102,6 +135,8 @@ public final class SampleLog implements EventSource {
                 streamThread = Thread.currentThread();
                 if (!start.cell().isEmpty() && !start.cell().equals(cell)) {
                     throw EventStreamException.differentCell(start.cell(), cell);
+                } else if (fork != null) {
+                    throw EventStreamException.cursorNotInLog(start.after());
                 } else if (isPurged && start.after().position() == 0) {
                     listener.onGap(0, 32);
                 }

@@ -118,7 +118,7 @@ public final class Edge implements AutoCloseable {
                 shared,
                 identity.access());
 
-        final ApiEndpoint endpoint = new ApiEndpoint(router, identity);
+        final ApiEndpoint endpoint = new ApiEndpoint(router, identity, cells);
         server = new WebServer(config.host(), config.port(), tls, endpoint);
         sections.forEach((cell, own) -> {
             endpoint.hubs.put(cell.contents().name(), new StreamHub(cell.replica(), cell.history(), own, loop()));
@@ -171,16 +171,30 @@ public final class Edge implements AutoCloseable {
     private static final class ApiEndpoint implements Endpoint {
         private final CellRouter router;
         private final Identity identity;
+        private final List<EdgeCell> cells;
         private final Map<String, StreamHub> hubs = new ConcurrentHashMap<>();
 
-        private ApiEndpoint(CellRouter router, Identity identity) {
+        private ApiEndpoint(CellRouter router, Identity identity, List<EdgeCell> cells) {
+            this.cells = cells;
             this.router = router;
             this.identity = identity;
         }
 
         @Override
         public Response answer(Request request) {
+            if (request.path().equals("/health")) {
+                return health();
+            }
             return request.path().startsWith("/v1") ? router.answer(request) : identity.answer(request);
+        }
+
+        /** An edge stays healthy while its cell is down, because the dashboard is needed most then. */
+        private Response health() {
+            final boolean hasFailed =
+                    cells.stream().anyMatch(cell -> cell.replica().hasFailed());
+            final String text =
+                    hasFailed ? "not ready\nit has stopped reading the cell's log: see its own log\n" : "ok\n";
+            return new Response(hasFailed ? 503 : 200, "text/plain", text.getBytes(StandardCharsets.UTF_8), Map.of());
         }
 
         @Override

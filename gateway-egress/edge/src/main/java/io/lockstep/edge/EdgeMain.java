@@ -6,7 +6,7 @@ import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.edge.view.CellHistory;
-import io.lockstep.edge.view.Replica;
+import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
@@ -114,7 +114,8 @@ public final class EdgeMain implements Callable<Integer> {
         public int poll() {
             if (running != null
                     && running.followers.stream()
-                            .anyMatch(follower -> follower.stream().hasLostHistory())) {
+                            .anyMatch(follower -> EventStreamException.isLostHistory(
+                                    follower.stream().failure()))) {
                 close();
                 try {
                     running = new Running(configs, null, null);
@@ -183,10 +184,10 @@ public final class EdgeMain implements Callable<Integer> {
             final CellHistory history = new CellHistory(config.sourceId());
             final LogFollower follower = new LogFollower(config, history, followers.size());
             followers.add(follower);
-            final Replica replica = follower.stream()::ask;
-            final ClusterDesk desk =
-                    new ClusterDesk(config.cluster(), follower.aeronDirectory(), history, replica, config.principals());
-            return new EdgeCell(config, replica, history, desk, contents);
+
+            final ClusterDesk desk = new ClusterDesk(
+                    config.cluster(), follower.aeronDirectory(), history, follower, config.principals());
+            return new EdgeCell(config, follower, history, desk, contents);
         }
 
         @Override

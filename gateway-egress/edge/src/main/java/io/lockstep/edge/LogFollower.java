@@ -2,24 +2,28 @@ package io.lockstep.edge;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.edge.view.CellHistory;
+import io.lockstep.edge.view.Replica;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
 import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
+import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Follows a cell's log from a separate process, with an event stream and its own media driver. */
-final class LogFollower implements AutoCloseable {
+final class LogFollower implements Replica, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
 
     /** Adds to the latency of every event on the stream. */
@@ -51,6 +55,16 @@ final class LogFollower implements AutoCloseable {
 
     LiveEventStream stream() {
         return stream;
+    }
+
+    @Override
+    public <T extends @Nullable Object> T ask(Function<EngineHost, T> question) {
+        return stream.ask(question);
+    }
+
+    @Override
+    public boolean hasFailed() {
+        return stream.failure() != null;
     }
 
     String aeronDirectory() {

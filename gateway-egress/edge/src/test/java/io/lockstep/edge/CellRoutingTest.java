@@ -7,11 +7,14 @@ import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.process.deployment.FirmDirectory;
+import io.lockstep.process.status.StatusClient;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -98,6 +101,17 @@ final class CellRoutingTest {
             assertThat(response.statusCode()).isEqualTo(503);
             assertThat(response.body()).contains("NOT CONFIRMED in futures");
             assertThat(isHalted(spot)).isTrue();
+        }
+    }
+
+    @Test
+    void shouldFailItsHealthCheckIfAnyReplicaHasStopped(@TempDir Path history) throws Exception {
+        try (Edge edge = edge(history, futures);
+                StatusClient client = new StatusClient(Duration.ofSeconds(30))) {
+            final URI health = URI.create(edge.address() + "health");
+            assertThat(client.send("GET", health).statusCode()).isEqualTo(200);
+            spot.fail();
+            assertThat(client.send("GET", health).statusCode()).isEqualTo(503);
         }
     }
 }

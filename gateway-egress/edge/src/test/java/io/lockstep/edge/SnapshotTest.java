@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.edge.model.Json;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Channel;
-import io.lockstep.edge.view.Cursor;
+import io.lockstep.edge.view.ResumeToken;
+import io.lockstep.events.Cursor;
 import io.lockstep.events.decode.EventDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +56,7 @@ final class SnapshotTest {
             final Cursor last = late.channel(channel).last();
             assertThat(late.channel(channel).after(Cursor.START, 10)).isNull();
             assertThat(late.channel(channel).after(last, 10)).isEmpty();
-            assertThat(Cursor.parse(last.toString())).isEqualTo(last);
+            assertThat(ResumeToken.parse(last.toString())).isEqualTo(new ResumeToken(last, 0));
         }
     }
 }

@@ -2,6 +2,8 @@ package io.lockstep.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.log.LogLossReportEncoder;
+import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.edge.http.PerMessageDeflate;
 import io.lockstep.edge.people.Credential;
 import io.lockstep.edge.people.Person;
@@ -11,7 +13,9 @@ import io.lockstep.edge.stream.StreamHub;
 import io.lockstep.edge.view.Members;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Sections;
+import io.lockstep.process.ProcessClock;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
@@ -24,6 +28,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -157,5 +163,38 @@ final class StreamHubTest {
         reader.runPendingTasks();
         assertThat(reader.outboundMessages()).hasSizeGreaterThan(2);
         reader.finishAndReleaseAll();
+    }
+
+    @Test
+    void shouldSendASnapshotForACursorOfAnotherHistory() {
+        cell.tick(cell.nowNs() + 50_000_000);
+        assertThat(resume("1.0")).contains("\"events\":[").doesNotContain("hasMissed");
+
+        final UnsafeBuffer report = new UnsafeBuffer(new byte[64]);
+        final LogWriter.Ingress member = cell.open("MEMBER:member-0", (_, _) -> {});
+        new LogLossReportEncoder().wrapAndApplyHeader(report, 0, new MessageHeaderEncoder());
+        member.offer(report, 0, report.capacity());
+        final long historyId = cell.history().historyId();
+        assertThat(historyId).isPositive();
+        assertThat(resume("1.0")).contains("." + historyId + "\",\"hasMissed\":true");
+        assertThat(resume("1.0." + historyId)).contains("LOG_LOSS").doesNotContain("hasMissed");
+        assertThat(resume("1.0." + (historyId + 1)))
+                .as("this edge may be behind")
+                .isEmpty();
+
+        cell.tick(ProcessClock.epochNs() + TimeUnit.HOURS.toNanos(1));
+        assertThat(resume("1.0." + (historyId + 1))).contains("\"hasMissed\":true");
+        assertThat(resume("999999999.0." + historyId)).contains("\"hasMissed\":true");
+    }
+
+    private String resume(String after) {
+        pass(200);
+        final EmbeddedChannel reader = reader();
+        reader.writeInbound(new TextWebSocketFrame("{\"subscribe\": \"events\", \"after\": \"" + after + "\"}"));
+        final String text = reader.outboundMessages().stream()
+                .map(frame -> ((TextWebSocketFrame) frame).text())
+                .collect(Collectors.joining());
+        reader.finishAndReleaseAll();
+        return text;
     }
 }

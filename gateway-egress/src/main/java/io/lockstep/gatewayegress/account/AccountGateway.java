@@ -171,6 +171,11 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     }
 
     @Override
+    public void onGranted(long grantedNs) {
+        journal.onLease(grantedNs);
+    }
+
+    @Override
     public void onLease(long newEpoch, List<VenueShard> newShards, List<AttemptId> believedOnBook) {
         LOG.info("account {}: lease of epoch {}, {} open orders", accountId, newEpoch, believedOnBook.size());
         epoch = newEpoch;

@@ -5,7 +5,6 @@ import io.lockstep.events.Cursor;
 import io.lockstep.events.EventKind;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.EventStream;
-import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
@@ -115,11 +114,9 @@ public final class LiveEventStream implements EventStream {
         return current == null ? -1 : current.reported();
     }
 
-    /** Whether the stream has stopped because the log lost its end, or was restored from a backup. */
-    public boolean hasLostHistory() {
-        return end.isCompletedExceptionally()
-                && end.exceptionNow() instanceof EventStreamException refusal
-                && refusal.reason() == EventStreamException.Reason.CURSOR_NOT_IN_LOG;
+    /** Why the stream has stopped; null if it has not failed. */
+    public @Nullable Throwable failure() {
+        return end.isCompletedExceptionally() ? end.exceptionNow() : null;
     }
 
     /** The end of the last replayed entry. */

@@ -19,6 +19,7 @@ import io.lockstep.codecs.outbox.ResolveOrderDecoder;
 import io.lockstep.gatewayegress.discovery.Election;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.outbox.Leases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,9 @@ import org.agrona.DirectBuffer;
 public final class OutboxReader {
     /** Told what the engine wants. */
     public interface Listener {
+        /** Precedes {@link #onLease}, with the log's time of the grant. */
+        default void onGranted(long grantedNs) {}
+
         /** This gateway acts for the account from now on; what is on the book must be reconciled first. */
         void onLease(long epoch, List<VenueShard> shards, List<AttemptId> onBook);
 
@@ -221,6 +225,7 @@ public final class OutboxReader {
         taken = 0;
         shards.clear();
         onBook.clear();
+        listener.onGranted(message.expiresNs() - Leases.DURATION_NS);
         shardsToCome = message.shardCount();
         ordersToCome = message.orderCount();
         renewedNs = nowNs;

@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SendJournal implements SentAttempts, AutoCloseable {
     private static final long MAGIC = 0x4C4F434B53454E44L;
+    private static final long NO_LEASE = Long.MAX_VALUE;
     private static final int HEADER = 2 * Long.BYTES;
     private static final int RECORD = 3 * Long.BYTES;
 
@@ -44,7 +45,14 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
     private final FileChannel lock;
     private final Set<AttemptId> sent = new HashSet<>();
     private final ByteBuffer record = ByteBuffer.allocate(RECORD);
-    private final long firstOpenSinceBootNs;
+    private final Path bootMarker;
+
+    /** Identifies this boot of the machine and this journal; empty if the system has no boot id. */
+    private final String incarnation;
+
+    /** The log's time of the first lease since the boot. The machine's own clock can be far behind after a power cut. */
+    private long firstLeaseNs = NO_LEASE;
+
     private FileChannel channel;
     private long knowsSinceNs;
     private long highestOrderId;
@@ -58,9 +66,13 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
         this(directory, gatewayId, ProcessClock::epochNs, BootId.read(), FileChannel::write);
     }
 
-    /** For a simulated machine, which never reboots. Its clock is in nanoseconds since the epoch. */
+    /** For a simulated machine. Its clock is in nanoseconds since the epoch. */
     public SendJournal(Path directory, int gatewayId, LongSupplier clock) throws IOException {
-        this(directory, gatewayId, clock, "simulated", FileChannel::write);
+        this(directory, gatewayId, clock, "simulated");
+    }
+
+    public SendJournal(Path directory, int gatewayId, LongSupplier clock, String bootId) throws IOException {
+        this(directory, gatewayId, clock, bootId, FileChannel::write);
     }
 
     SendJournal(Path directory, int gatewayId, LongSupplier clock, String bootId, Disk disk) throws IOException {
@@ -74,23 +86,32 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
         read(previous);
         channel = open();
         read(file);
-        firstOpenSinceBootNs =
-                firstOpenSinceBoot(directory.resolve("sent-" + gatewayId + ".boot"), bootId, clock.getAsLong());
+        bootMarker = directory.resolve("sent-" + gatewayId + ".boot");
+        incarnation = bootId.isEmpty() ? "" : " " + bootId + " " + knowsSinceNs;
     }
 
-    /** The marker holds that time and the boot id. It needs no fsync: one that is missing or incomplete counts as a reboot. */
-    private static long firstOpenSinceBoot(Path marker, String bootId, long nowNs) {
+    /** The marker needs no fsync: one that is missing or incomplete counts as a reboot. */
+    @Override
+    public void onLease(long grantedNs) {
+        if (firstLeaseNs != NO_LEASE) {
+            return;
+        }
+        firstLeaseNs = grantedNs;
         try {
-            final String stored = Files.exists(marker) ? Files.readString(marker, StandardCharsets.ISO_8859_1) : "";
-            if (!bootId.isEmpty() && stored.endsWith(" " + bootId)) {
-                return Long.parseLong(stored.substring(0, stored.indexOf(' ')));
+            final String stored =
+                    Files.exists(bootMarker) ? Files.readString(bootMarker, StandardCharsets.ISO_8859_1) : "";
+            if (!incarnation.isEmpty() && stored.endsWith(incarnation)) {
+                firstLeaseNs = Long.parseLong(stored.substring(0, stored.indexOf(' ')));
+            } else {
+                Files.writeString(bootMarker, grantedNs + incarnation);
             }
-            Files.writeString(marker, nowNs + " " + bootId);
         } catch (IOException | NumberFormatException e) {
             LoggerFactory.getLogger(SendJournal.class)
-                    .warn("cannot use {}, so the venue is queried for all earlier attempts: {}", marker, e.toString());
+                    .warn(
+                            "cannot use {}, so the venue is queried for all earlier attempts: {}",
+                            bootMarker,
+                            e.toString());
         }
-        return nowNs;
     }
 
     private static FileChannel lock(Path lockFile) throws IOException {
@@ -184,7 +205,11 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
 
     @Override
     public boolean provesNotSent(AttemptId id, long committedTimeNs) {
-        return committedTimeNs > Math.max(knowsSinceNs, firstOpenSinceBootNs) && !sent.contains(id);
+        return isCompleteSince(committedTimeNs) && !sent.contains(id);
+    }
+
+    private boolean isCompleteSince(long timeNs) {
+        return timeNs > Math.max(knowsSinceNs, firstLeaseNs);
     }
 
     @Override

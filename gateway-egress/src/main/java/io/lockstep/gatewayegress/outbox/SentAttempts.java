@@ -21,6 +21,9 @@ public interface SentAttempts {
         }
     };
 
+    /** @param grantedNs on the log's clock */
+    default void onLease(long grantedNs) {}
+
     /** Writes down that an attempt is about to be sent; the send must not happen where this throws. */
     void beforeSend(AttemptId id) throws IOException;
 

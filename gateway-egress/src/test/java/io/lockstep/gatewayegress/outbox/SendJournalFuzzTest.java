@@ -34,7 +34,9 @@ final class SendJournalFuzzTest {
     }
 
     private static SendJournal open(long nowNs) throws IOException {
-        return new SendJournal(directory, 1, () -> nowNs);
+        final SendJournal journal = new SendJournal(directory, 1, () -> nowNs);
+        journal.onLease(nowNs);
+        return journal;
     }
 
     @MethodSource("journals")

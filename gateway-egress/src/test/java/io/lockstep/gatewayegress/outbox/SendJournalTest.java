@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,9 +28,13 @@ final class SendJournalTest {
     private int room = Integer.MAX_VALUE;
 
     private String bootId = "first";
+    private long clockLagNs;
 
     private SendJournal open() throws IOException {
-        return new SendJournal(directory, 1, ProcessClock::epochNs, bootId, this::write);
+        final SendJournal journal =
+                new SendJournal(directory, 1, () -> ProcessClock.epochNs() - clockLagNs, bootId, this::write);
+        journal.onLease(ProcessClock.epochNs());
+        return journal;
     }
 
     private int write(FileChannel journal, ByteBuffer bytes, long position) throws IOException {
@@ -78,6 +83,7 @@ final class SendJournalTest {
             Files.delete(directory.resolve("sent-1.boot"));
         }
         bootId = after;
+        clockLagNs = TimeUnit.DAYS.toNanos(365);
         for (int start = 0; start < 2; start++) {
             try (SendJournal journal = open()) {
                 assertThat(journal.provesNotSent(id(1), committedNs)).isFalse();

@@ -39,6 +39,7 @@ final class StoredFilesTest {
     void shouldKnowWhatAGatewayHadSent() throws IOException {
         copy("sent-1.journal");
         try (SendJournal journal = new SendJournal(directory, 1)) {
+            journal.onLease(1);
             final long laterNs = Long.MAX_VALUE;
             for (int order = 1; order <= 5; order++) {
                 final int shard = order == 3 || order == 4 ? 1 : 0;

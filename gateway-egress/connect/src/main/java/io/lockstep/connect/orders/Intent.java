@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -28,6 +29,9 @@ record Intent(String id, Instant expiresAt, OperatorCommand command) {
     static final int MAX_BYTES = 16_384;
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
+
+    /** Without a type, these imply it. */
+    private static final List<String> TYPE_FIELDS = List.of("price", "stop", "takeProfit", "trailingDistance");
 
     /** The fields that all intents have. */
     record Envelope(String intentId, Action action, String expiresAt) {}
@@ -57,12 +61,29 @@ record Intent(String id, Instant expiresAt, OperatorCommand command) {
                     id(envelope),
                     expiry(envelope, now, maxLifetime),
                     switch (envelope.action()) {
-                        case PLACE -> RecordBinder.read(PlaceOrder.class, fields, Map.of());
+                        case PLACE -> order(fields);
                         case CANCEL -> RecordBinder.read(CancelOrder.class, fields, Map.of());
                     });
         } catch (InvalidCommandException e) {
             throw InvalidIntentException.malformed(e.explanation());
         }
+    }
+
+    /** A price that the producer failed to calculate must not turn a limit order into a market order. */
+    private static PlaceOrder order(Map<String, JsonField> fields) throws InvalidIntentException {
+        final PlaceOrder order = RecordBinder.read(PlaceOrder.class, fields, Map.of());
+        for (final String name : TYPE_FIELDS) {
+            final JsonField field = fields.get(name);
+            if (field != null && field.isNull() && order.type() == null && isAtMarket(fields)) {
+                throw InvalidIntentException.malformed(
+                        "type is required if " + name + " is null: for a market order, add \"type\": \"MARKET\"");
+            }
+        }
+        return order;
+    }
+
+    private static boolean isAtMarket(Map<String, JsonField> fields) {
+        return TYPE_FIELDS.stream().map(fields::get).allMatch(field -> field == null || field.isNull());
     }
 
     private static String id(Envelope envelope) throws InvalidIntentException {

@@ -1,13 +1,14 @@
 package io.lockstep.connect.postgres;
 
 import io.lockstep.connect.runtime.Connector;
-import io.lockstep.connect.runtime.EventSink;
 import io.lockstep.connect.runtime.EventSource;
+import io.lockstep.connect.runtime.HistorySink;
 import io.lockstep.connect.runtime.SinkConnector;
 import io.lockstep.connect.runtime.StoredCursor;
 import io.lockstep.events.Cursor;
 import io.lockstep.events.EventKind;
 import io.lockstep.events.stream.EventPoller;
+import io.lockstep.events.stream.Fork;
 import io.lockstep.events.stream.StreamStart;
 import java.io.IOException;
 import java.sql.Connection;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * Copies events into tables, and updates their cursor in the same transaction. An advisory lock elects one instance, and ends with its
  * session. The cursor is also compared and set, so a writer that has lost the lock cannot commit.
  */
-public final class PostgresSink implements EventSink {
+public final class PostgresSink implements HistorySink {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresSink.class);
 
     /** The first half of the advisory lock's key: "LOCK" in ASCII. The second is derived from the schema. */
@@ -143,6 +144,32 @@ public final class PostgresSink implements EventSink {
             isRebuildDue.set(false);
             LOG.info("emptied the schema {}: refilling it from the beginning of the log", schema);
         }
+    }
+
+    /** The search for the fork follows, which can outlast the timeouts of an idle session. */
+    @Override
+    public @Nullable Fork lastFork() throws SQLException {
+        execute("SET LOCAL idle_in_transaction_session_timeout = 0");
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(
+                        "SELECT log_position, entry_time_ns, restart_time_ns FROM log_resets ORDER BY id DESC LIMIT 1")) {
+            return row.next() ? new Fork(row.getLong(1), row.getLong(2), row.getLong(3)) : null;
+        }
+    }
+
+    @Override
+    public void reset(StreamStart lost, Fork fork) throws SQLException {
+        moveCursor(StoredCursor.of(lost.cell(), Cursor.endOf(fork.position()), fork.timeNs()));
+        execute(
+                "INSERT INTO log_resets (log_position, lost_position, entry_time_ns, restart_time_ns) VALUES (%s, %s, %s, %s)"
+                        .formatted(fork.position(), lost.after().position(), fork.timeNs(), fork.restartNs()));
+        for (final Table table : Table.values()) {
+            execute("""
+                    WITH lost AS (DELETE FROM %1$s WHERE log_position > %2$s RETURNING *)
+                    INSERT INTO lost_rows SELECT (SELECT max(id) FROM log_resets), '%1$s', to_jsonb(lost) FROM lost
+                    """.formatted(table.sqlName(), fork.position()));
+        }
+        connection.commit();
     }
 
     private void moveCursor(StoredCursor next) throws SQLException {

@@ -5,16 +5,22 @@ import io.lockstep.archivetools.history.FileEventStream;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.commands.session.CommandSender;
 import io.lockstep.events.stream.EventStream;
+import io.lockstep.events.stream.Fork;
 import io.lockstep.events.stream.StreamStart;
+import io.lockstep.gatewayegress.observer.ForkSearch;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
 import io.lockstep.gatewayegress.observer.ObservedLog;
+import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.log.DurableLog;
 import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -31,7 +37,10 @@ public final class CellLog implements EventSource, AutoCloseable {
 
     private static final long MAX_DRIVER_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
+    private static final Duration FSYNC_TIMEOUT = Duration.ofSeconds(10);
+
     private final LogSettings settings;
+    private final DurableLog durable;
     private final StrategyFactory strategies;
     private final RuntimeDirectory runtime;
     private final MediaDriver driver;
@@ -41,6 +50,7 @@ public final class CellLog implements EventSource, AutoCloseable {
         ObservedLog.of(settings.cluster(), settings.principals()); // rejects an invalid principals file at the start
         strategies = new StrategyFolder(
                 settings.strategies(), new KeptStrategies(settings.dataDir().resolve("strategies")), LOG::warn);
+        durable = new DurableLog(settings.cluster(), FSYNC_TIMEOUT);
         runtime = new RuntimeDirectory("connect");
         driver = MediaDriver.launch(EmbeddedDriver.context(runtime)
                 .sharedIdleStrategy(new BackoffIdleStrategy(1, 1, MIN_DRIVER_PAUSE_NS, MAX_DRIVER_PAUSE_NS)));
@@ -49,6 +59,27 @@ public final class CellLog implements EventSource, AutoCloseable {
     @Override
     public EventStream open(StreamStart start, @Nullable String readerName) throws IOException {
         return withArchive(openLive(start, readerName), start);
+    }
+
+    @Override
+    public void awaitDurable(long position) throws IOException, InterruptedException {
+        durable.await(position);
+    }
+
+    @Override
+    public Optional<Fork> findFork(StreamStart cursor, @Nullable Fork previous)
+            throws IOException, InterruptedException {
+        final ObservedLog log = ObservedLog.of(settings.cluster(), settings.principals());
+        return ForkSearch.run(
+                cursor,
+                previous,
+                (position, search) -> new Observer(
+                        new ObservedLog(log.cluster(), log.principal(), position),
+                        driver.aeronDirectoryName(),
+                        strategies,
+                        (_, _, _, _) -> {},
+                        (_, _, _) -> {},
+                        search));
     }
 
     /** Reads the principals file again, so that a reconnect picks up a rotated secret. */
@@ -77,6 +108,6 @@ public final class CellLog implements EventSource, AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(driver, runtime);
+        CloseHelper.quietCloseAll(durable, driver, runtime);
     }
 }

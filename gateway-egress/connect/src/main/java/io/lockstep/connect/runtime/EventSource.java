@@ -1,8 +1,10 @@
 package io.lockstep.connect.runtime;
 
 import io.lockstep.events.stream.EventStream;
+import io.lockstep.events.stream.Fork;
 import io.lockstep.events.stream.StreamStart;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Opens streams of one log. */
@@ -10,4 +12,13 @@ import org.jspecify.annotations.Nullable;
 public interface EventSource {
     /** @param readerName the name in the members' setting {@code retain.readers}; null does not hold back retention */
     EventStream open(StreamStart start, @Nullable String readerName) throws IOException;
+
+    /** Returns when no power failure can lose the log up to this position. Files are durable already. */
+    default void awaitDurable(long position) throws IOException, InterruptedException {}
+
+    /** Where the log leaves the history of a cursor; empty if it does not, or that cannot be determined. */
+    default Optional<Fork> findFork(StreamStart cursor, @Nullable Fork previous)
+            throws IOException, InterruptedException {
+        return Optional.empty();
+    }
 }

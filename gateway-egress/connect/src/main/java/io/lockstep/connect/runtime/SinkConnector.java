@@ -4,6 +4,7 @@ import io.lockstep.events.EventKind;
 import io.lockstep.events.stream.EventPoller;
 import io.lockstep.events.stream.EventStream;
 import io.lockstep.events.stream.EventStreamException;
+import io.lockstep.events.stream.Fork;
 import io.lockstep.events.stream.StreamStart;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,6 +15,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies events from the log to a sink, exactly once. Each run starts from the cursor on the server, so it does not matter whether the
@@ -25,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 public record SinkConnector(
         String name, @Nullable String readerName, Set<EventKind> kinds, EventSource source, Callable<EventSink> sinks)
         implements Connector {
+    private static final Logger LOG = LoggerFactory.getLogger(SinkConnector.class);
+
     /** The most events in one transaction. */
     public static final int MAX_BATCH = 5_000;
 
@@ -57,6 +62,7 @@ public record SinkConnector(
 
     /** During catch-up, the next batch is encoded while the server stores the current one. */
     private void copy(StreamStart start, EventSink sink, ConnectorState state) throws Exception {
+        StreamStart stored = start;
         final EventStream stream = source.open(start, readerName);
         try (ExecutorService encoder = Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().name(name + "-encoder").daemon().factory());
@@ -67,7 +73,11 @@ public record SinkConnector(
                 final EventPoller.Batch batch = current.batch();
                 final long startNs = System.nanoTime();
                 next = batch.events().size() == MAX_BATCH ? encoder.submit(() -> encodeNext(poller, sink)) : null;
+                if (sink instanceof HistorySink && !batch.cursor().equals(stored.after())) {
+                    source.awaitDurable(batch.cursor().position());
+                }
                 current.transaction().commit();
+                stored = StoredCursor.of(batch).resumeOr(start);
                 poller.acknowledge(batch.cursor());
                 if (!batch.cursor().equals(start.after()) && batch.timeNs() > 0) {
                     state.onProgress(
@@ -86,9 +96,29 @@ public record SinkConnector(
                 }
             }
         } catch (EventStreamException e) {
-            sink.onUnusableCursor();
-            throw e;
+            if (!(EventStreamException.isLostHistory(e)
+                    && sink instanceof HistorySink history
+                    && reset(history, stored))) {
+                sink.onUnusableCursor();
+                throw e;
+            }
         }
+    }
+
+    /** Returns whether the next run can continue in the restored log. */
+    private boolean reset(HistorySink sink, StreamStart stored) throws Exception {
+        final Fork fork = stored.timeNs() == 0
+                ? null
+                : source.findFork(stored, sink.lastFork()).orElse(null);
+        if (fork != null) {
+            sink.reset(stored, fork);
+            LOG.warn(
+                    "{}: the log was restored, so the events after position {} up to {} are marked as lost",
+                    name,
+                    fork.position(),
+                    stored.after());
+        }
+        return fork != null;
     }
 
     private static Encoded encodeNext(EventPoller poller, EventSink sink) throws IOException, InterruptedException {

@@ -42,7 +42,7 @@ final class KafkaSchemasTest {
         final Map<String, List<Class<?>>> topics =
                 new TreeMap<>(Map.of("evt.trading.intent.v1", List.of(IntentResult.class)));
         for (final EventKind kind : EventKind.values()) {
-            topics.computeIfAbsent(EventTopic.of(kind).topicName(), _ -> new ArrayList<>())
+            topics.computeIfAbsent(EventTopic.of(kind).topicName(), _ -> new ArrayList<>(List.of(LogReset.class)))
                     .add(kind.type());
         }
         return topics;

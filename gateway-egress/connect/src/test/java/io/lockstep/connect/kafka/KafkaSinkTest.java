@@ -13,6 +13,7 @@ import io.lockstep.connect.runtime.ConnectorThread;
 import io.lockstep.events.Event;
 import io.lockstep.events.EventJson;
 import io.lockstep.events.EventKind;
+import io.lockstep.events.stream.Fork;
 import io.lockstep.services.Await;
 import io.lockstep.services.KafkaServer;
 import io.lockstep.services.Kcat;
@@ -143,5 +144,49 @@ final class KafkaSinkTest {
                 .isEqualTo(log.events().stream()
                         .collect(Collectors.groupingBy(
                                 EventTopic::key, Collectors.mapping(KafkaSinkTest::json, Collectors.toList()))));
+    }
+
+    @Test
+    void shouldContinueAReleasedCursorAndMarkAResetInEveryPartition() throws Exception {
+        final KafkaEventSettings settings = settings(SharedKafka.config("reset."), EventKind.FILL);
+        final List<Event> fills = IntStream.range(0, 4)
+                .<Event>mapToObj(id -> sample.fill(id, "0", "0"))
+                .toList();
+        try (KafkaTransactions released = new KafkaTransactions(settings.kafka(), "lockstep.events", List.of())) {
+            Await.until("the election", released::acquire);
+            released.commit(
+                    List.of(),
+                    Map.of(
+                            "cell",
+                            SampleEvents.CELL,
+                            "position",
+                            fills.getFirst().position(),
+                            "index",
+                            Integer.MAX_VALUE));
+        }
+        log.append(fills.subList(0, 3));
+        try (ConnectorThread connector = start(settings)) {
+            log.awaitCopy(connector);
+        }
+        final Fork fork = log.restore(2);
+        log.append(fills.getLast());
+        try (ConnectorThread connector = start(settings)) {
+            log.awaitCopy(connector);
+        }
+
+        final List<String> records = values("reset.evt.trading.fill.v1");
+        final List<String> markers = records.stream()
+                .filter(each -> each.startsWith("{\"event\":\"LogReset\""))
+                .toList();
+        assertThat(markers)
+                .hasSize(settings.kafka().partitions())
+                .allMatch(each -> each.contains("\"position\":" + fork.position() + ","));
+        assertThat(records)
+                .hasSize(markers.size() + 3)
+                .containsSubsequence(json(fills.get(1)), json(fills.get(2)), markers.getFirst(), json(fills.get(3)));
+        try (KafkaSink sink = new KafkaSink(settings)) {
+            Await.until("the election", () -> sink.acquire() != null);
+            assertThat(sink.lastFork()).isEqualTo(fork);
+        }
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lockstep.commands.PlaceOrder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -80,5 +81,23 @@ final class IntentTest {
         } catch (InvalidIntentException e) {
             assertThat(e.getMessage()).isNotBlank();
         }
+    }
+
+    @Test
+    void shouldNotTakeANullPriceForAMarketOrder() throws InvalidIntentException {
+        for (final String field : List.of("price", "stop", "takeProfit", "trailingDistance")) {
+            assertThatThrownBy(() -> placeWith("'" + field + "': null"))
+                    .hasMessageContaining("type is required if " + field);
+        }
+        assertThat(placeWith("'price': null, 'type': 'MARKET'").price()).isNull();
+        assertThat(placeWith("'price': 5, 'stop': null").price()).isEqualTo("5");
+    }
+
+    private static PlaceOrder placeWith(String fields) throws InvalidIntentException {
+        final String json =
+                "{'intentId': 'a', 'expiresAt': '1970-01-01T00:00:05Z', 'action': 'place', 'shard': 0, 'side': 'BUY', 'quantity': 1, "
+                        + fields + "}";
+        return (PlaceOrder) Intent.parse(json.replace('\'', '"').getBytes(UTF_8), Instant.EPOCH, Duration.ofHours(1))
+                .command();
     }
 }

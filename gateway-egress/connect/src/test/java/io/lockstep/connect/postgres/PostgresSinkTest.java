@@ -2,6 +2,7 @@ package io.lockstep.connect.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.connect.ConnectConfig;
 import io.lockstep.connect.SampleEvents;
@@ -10,12 +11,14 @@ import io.lockstep.connect.runtime.ConnectorStatus;
 import io.lockstep.connect.runtime.ConnectorThread;
 import io.lockstep.events.Cursor;
 import io.lockstep.events.stream.EventPoller;
+import io.lockstep.events.stream.Fork;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.services.Await;
 import io.lockstep.services.PostgresServer;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -23,6 +26,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,11 +35,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 final class PostgresSinkTest {
@@ -250,5 +256,58 @@ final class PostgresSinkTest {
         assertThat(query("SELECT name FROM hypertables"))
                 .isEqualTo(Stream.of(Table.values()).map(Table::sqlName).toList());
         assertThat(query("SELECT tableoid::regclass FROM fills")).containsExactly("fills");
+    }
+
+    @Test
+    void shouldStoreOnlyDurableEventsAndSetAsideThoseThatARestoreUndid() throws Exception {
+        log.append(sample.fill(1, "0", "0"), sample.fill(2, "0", "0"));
+        log.setDurablePosition(0);
+        try (ConnectorThread connector = start(log, false)) {
+            Await.until(
+                    "the timeout", () -> "not fsynced".equals(connector.status().error()));
+            assertThat(query("SELECT 1 FROM fills")).isEmpty();
+            log.setDurablePosition(Long.MAX_VALUE);
+            log.awaitCopy(connector);
+        }
+        final Fork fork = log.restore(1);
+        log.append(sample.fill(3, "0", "0"));
+        copyAll(false);
+        assertThat(query("SELECT trade_id FROM fills WHERE venue_time = '2026-01-01Z' ORDER BY 1"))
+                .containsExactly("1", "3");
+        assertThat(
+                        query(
+                                "SELECT log_position, table_name, content->>'trade_id' FROM lost_rows JOIN log_resets ON id = reset_id"))
+                .containsExactly(fork.position() + " fills 2");
+    }
+
+    @Test
+    void shouldContinueInTheTablesOfRelease030(@TempDir Path directory) throws Exception {
+        final Path dump = Path.of(
+                Objects.requireNonNullElse(
+                        System.getenv("LOCKSTEP_STORED"), System.getProperty("lockstep.root") + "/../shared/compat"),
+                "c04bf2de/postgres.sql.gz");
+        assumeTrue(Files.exists(dump), "there is no " + dump + ": set LOCKSTEP_STORED to the folder of stored cells");
+        final Path script = directory.resolve("dump.sql");
+        try (InputStream sql = new GZIPInputStream(Files.newInputStream(dump))) {
+            Files.copy(sql, script);
+        }
+        final Process psql = new ProcessBuilder(
+                        "psql", "-v", "ON_ERROR_STOP=1", "-f", script.toString(), url.substring("jdbc:".length()))
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        assertThat(psql.waitFor(Duration.ofMinutes(1))).isTrue();
+        assertThat(psql.errorReader().lines()).isEmpty();
+        final String fills = "SELECT log_position, trade_id, price, quantity, fee FROM fills";
+        final List<String> stored = query(fills);
+
+        try (PostgresSink sink = new PostgresSink(settings(), new AtomicBoolean())) {
+            assertThat(sink.acquire()).isEqualTo(StreamStart.resume("4027ba0e532727a9", Cursor.endOf(22_313_632)));
+            sink.prepare(new EventPoller.Batch(
+                            sample.oneOfEach(), "4027ba0e532727a9", Cursor.endOf(22_313_664), 7, true, false))
+                    .commit();
+        }
+        assertThat(query(fills + " WHERE venue_time IS NULL")).isNotEmpty().containsExactlyInAnyOrderElementsOf(stored);
+        assertThat(query(fills)).hasSize(stored.size() + 1);
+        assertThat(query("SELECT entry_time_ns FROM log_cursor")).containsExactly("7");
     }
 }

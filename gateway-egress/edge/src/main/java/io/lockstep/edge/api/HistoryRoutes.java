@@ -18,9 +18,10 @@ import io.lockstep.edge.model.Page;
 import io.lockstep.edge.model.Rejection;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.CellHistory;
-import io.lockstep.edge.view.Cursor;
 import io.lockstep.edge.view.EventLog;
 import io.lockstep.edge.view.Replica;
+import io.lockstep.edge.view.ResumeToken;
+import io.lockstep.events.Cursor;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -150,7 +151,8 @@ public final class HistoryRoutes {
 
     private <T> Page<Entry<T>> page(Call call, EventLog<T> log, Predicate<T> filter) {
         final String before = call.parameter(BEFORE.name());
-        final Cursor cursor = before == null ? null : Cursor.parse(before);
+        final ResumeToken token = before == null ? null : ResumeToken.parse(before);
+        final Cursor cursor = token == null ? null : token.cursor();
         if (before != null && cursor == null) {
             throw Problem.invalid(
                     "before", "must be an event cursor such as 1234.0, but is \"" + before + '"', PAGING_REMEDY);
@@ -158,7 +160,8 @@ public final class HistoryRoutes {
         final int limit = call.limit(DEFAULT_ROWS, MAX_ROWS);
         return replica.ask(host -> {
             final List<Entry<T>> rows = log.newest(cursor, filter, limit).stream()
-                    .map(event -> new Entry<>(event.at().toString(), event.data()))
+                    .map(event ->
+                            new Entry<>(new ResumeToken(event.at(), history.historyId()).toString(), event.data()))
                     .toList();
             return new Page<>(
                     LogPoint.of(host),

@@ -39,7 +39,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpHandler.class);
     private static final String BEARER = "Bearer ";
     private static final String STREAM = "/v1/stream";
-    private static final Pattern DYNAMIC = Pattern.compile("/(?:v1|oidc|\\.well-known)(?:/.*)?");
+    private static final Pattern DYNAMIC = Pattern.compile("/health|/(?:v1|oidc|\\.well-known)(?:/.*)?");
     private static final int FRAME_LENGTH = 16 * 1024;
     private static final Pattern GZIP =
             Pattern.compile("(?i)(?:^|,)\\s*gzip\\s*(?:;\\s*q=(?!0(?:\\.0*)?\\s*(?:,|$))[0-9.]+\\s*)?(?:,|$)");

@@ -1,6 +1,6 @@
 package io.lockstep.edge.stream;
 
-import io.lockstep.edge.view.Cursor;
+import io.lockstep.edge.view.ResumeToken;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,4 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param last the cursor from which the client continues
  * @param hasMore whether further events may already exist
  */
-record Delivery(@Nullable Message message, Cursor last, boolean hasMore) {}
+record Delivery(@Nullable Message message, ResumeToken last, boolean hasMore) {}

@@ -34,7 +34,7 @@ public final class Messages {
             @Doc("Cursor of the last event that the snapshot includes")
             String at,
 
-            @Doc("Whether it replaces events that the edge no longer has")
+            @Doc("Whether it replaces events that the edge no longer has, or that a recovery may have undone")
             boolean hasMissed,
 
             List<T> snapshot) {}

@@ -8,7 +8,8 @@ import io.lockstep.edge.http.RequestBody;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.people.Session;
 import io.lockstep.edge.view.Channel;
-import io.lockstep.edge.view.Cursor;
+import io.lockstep.edge.view.ResumeToken;
+import io.lockstep.process.ProcessClock;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -55,9 +56,10 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
     private final StreamHub hub;
     private final Supplier<@Nullable Session> session;
     private final @Nullable PerMessageDeflate deflate;
-    private final Map<Channel, Cursor> events = new EnumMap<>(Channel.class);
+    private final Map<Channel, ResumeToken> events = new EnumMap<>(Channel.class);
     private final Map<String, StateSubscription> states = new HashMap<>();
     private @Nullable ChannelHandlerContext client;
+    private long subscribedNs = ProcessClock.epochNs();
     private long sinceBeatMs;
     private int stalledBeats;
 
@@ -167,7 +169,7 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
         }
         final String after = request.after();
         requireAbsent("everyMillis", request.everyMillis(), "an event channel");
-        final Cursor cursor = after == null ? null : Cursor.parse(after);
+        final ResumeToken cursor = after == null ? null : ResumeToken.parse(after);
         if (after != null && cursor == null) {
             throw Problem.invalid(
                     "after",
@@ -177,6 +179,7 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
         if (cursor == null) {
             begin(channel, false);
         } else {
+            subscribedNs = ProcessClock.epochNs();
             events.put(channel, cursor);
             sendEvents();
         }
@@ -225,14 +228,14 @@ public final class StreamConnection extends SimpleChannelInboundHandler<WebSocke
         for (final Channel channel : List.copyOf(events.keySet())) {
             boolean hasMore = true;
             while (hasMore && isWritable()) {
-                hasMore = sendEvents(channel, events.getOrDefault(channel, Cursor.START));
+                hasMore = sendEvents(channel, Objects.requireNonNull(events.get(channel)));
             }
         }
     }
 
     /** @return whether there may be more */
-    private boolean sendEvents(Channel channel, Cursor after) {
-        final Delivery delivery = hub.events(channel, after);
+    private boolean sendEvents(Channel channel, ResumeToken after) {
+        final Delivery delivery = hub.events(channel, after, subscribedNs);
         if (delivery == null) {
             begin(channel, true);
             return false;

@@ -5,10 +5,10 @@ import io.lockstep.edge.model.LogPoint;
 import io.lockstep.edge.people.Session;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Channel;
-import io.lockstep.edge.view.Cursor;
 import io.lockstep.edge.view.EventLog.Event;
 import io.lockstep.edge.view.Quotes;
 import io.lockstep.edge.view.Replica;
+import io.lockstep.edge.view.ResumeToken;
 import io.lockstep.edge.view.Section;
 import io.lockstep.edge.view.Sections;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -124,43 +124,51 @@ public final class StreamHub {
         connections.remove(connection);
     }
 
-    private record DeliveryKey(Channel channel, Cursor after) {}
-
-    /** Cache keys of snapshots, which no event has as its cursor. */
-    private static final Cursor NOTHING = new Cursor(-1, 0);
-
-    private static final Cursor MISSED = new Cursor(-1, 1);
+    /** @param after null for a snapshot */
+    private record DeliveryKey(Channel channel, @Nullable ResumeToken after, boolean hasMissed) {}
 
     /**
      * The events after a cursor, as one message. It is cached, because most clients are at the same cursor.
      *
-     * @return null if some of the events are no longer retained
+     * @param subscribedNs when the client presented its cursor
+     * @return null if some of the events are no longer retained, or the cursor belongs to another history
      */
     @Nullable
-    Delivery events(Channel channel, Cursor after) {
-        final DeliveryKey key = new DeliveryKey(channel, after);
+    Delivery events(Channel channel, ResumeToken after, long subscribedNs) {
+        final long historyId = history.historyId();
+        if ((after.historyId() < historyId && after.cursor().position() > 0)
+                || history.isUnreachable(after, subscribedNs)) {
+            return null;
+        } else if (after.historyId() > historyId) {
+            return new Delivery(null, after, false); // this edge has not replayed that recovery yet
+        }
+        final DeliveryKey key = new DeliveryKey(channel, after, false);
         final Delivery known = deliveries.get(key);
         if (known != null) {
             return known;
         }
-        final List<? extends Event<?>> events = history.channel(channel).after(after, EVENTS_PER_MESSAGE);
+        final List<? extends Event<?>> events = history.channel(channel).after(after.cursor(), EVENTS_PER_MESSAGE);
         if (events == null) {
             return null;
         }
         final Delivery delivery = events.isEmpty()
                 ? new Delivery(null, after, false)
                 : new Delivery(
-                        Message.of(batch(channel, events)), events.getLast().at(), events.size() == EVENTS_PER_MESSAGE);
+                        Message.of(batch(channel, events, historyId)),
+                        new ResumeToken(events.getLast().at(), historyId),
+                        events.size() == EVENTS_PER_MESSAGE);
         deliveries.put(key, delivery);
         return delivery;
     }
 
-    private static Messages.Batch<Object> batch(Channel channel, List<? extends Event<?>> events) {
+    private static Messages.Batch<Object> batch(Channel channel, List<? extends Event<?>> events, long historyId) {
         return new Messages.Batch<>(
                 channel.text(),
                 events.stream()
                         .map(event -> new Messages.Event<Object>(
-                                event.at().toString(), event.before().toString(), event.data()))
+                                new ResumeToken(event.at(), historyId).toString(),
+                                new ResumeToken(event.before(), historyId).toString(),
+                                event.data()))
                         .toList());
     }
 
@@ -191,8 +199,7 @@ public final class StreamHub {
 
     /** The snapshot for a new subscriber. It is cached, because many clients reconnect at once after a restart. */
     Delivery begin(Channel channel, boolean hasMissed) {
-        return deliveries.computeIfAbsent(
-                new DeliveryKey(channel, hasMissed ? MISSED : NOTHING), _ -> snapshot(channel, hasMissed));
+        return deliveries.computeIfAbsent(new DeliveryKey(channel, null, hasMissed), _ -> snapshot(channel, hasMissed));
     }
 
     private Delivery snapshot(Channel channel, boolean hasMissed) {
@@ -200,7 +207,7 @@ public final class StreamHub {
             final List<?> rows = channel == Channel.ORDERS
                     ? history.orders().snapshot(ENDED_ORDERS)
                     : history.channel(channel).latest(LATEST);
-            final Cursor last = history.channel(channel).last();
+            final ResumeToken last = new ResumeToken(history.channel(channel).last(), history.historyId());
             return new Delivery(
                     Message.of(new Messages.Snapshot<>(
                             channel.text(), LogPoint.of(host), last.toString(), hasMissed, rows)),

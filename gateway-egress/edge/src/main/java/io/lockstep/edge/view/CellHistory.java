@@ -15,6 +15,7 @@ import io.lockstep.events.NewTerm;
 import io.lockstep.events.pnl.PnlAttribution;
 import io.lockstep.events.stream.EventContext;
 import io.lockstep.events.stream.EventListener;
+import io.lockstep.events.stream.StreamStart;
 import io.lockstep.statemachine.engine.session.Sources;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,9 @@ public final class CellHistory implements EventListener {
     private final List<Event> entryEvents = new ArrayList<>();
     private @Nullable EventContext context;
     private volatile int leader = -1;
+    private volatile long historyId;
+    private volatile long position;
+    private volatile long timeNs;
     private volatile Runnable onNews = () -> {};
 
     /** @param firstSource the first source ID under which edges write to the log */
@@ -75,6 +79,7 @@ public final class CellHistory implements EventListener {
     @Override
     public void onStart(EventContext started) {
         context = started;
+        historyId = started.state().orders().firstSafeId();
         entryEvents.clear();
         attribution.onStart(started);
         inbox.onStart(started);
@@ -128,6 +133,9 @@ public final class CellHistory implements EventListener {
     @Override
     public void onEntryEnd(long position, long timeNs) {
         final EventContext current = Objects.requireNonNull(context);
+        historyId = current.state().orders().firstSafeId();
+        this.position = position;
+        this.timeNs = timeNs;
         if (!entryEvents.isEmpty()) {
             project(current, projector -> projector.apply(entryEvents));
             entryEvents.clear();
@@ -161,6 +169,17 @@ public final class CellHistory implements EventListener {
             case JOURNAL -> journal;
             case EVENTS -> events;
         };
+    }
+
+    /** 0 at first, and higher after each recovery, also if the same backup is restored again: the first order ID after it. */
+    public long historyId() {
+        return historyId;
+    }
+
+    /** Whether a cursor that a client presented at this time should have been reached by now, and so belongs to another log. */
+    public boolean isUnreachable(ResumeToken token, long presentedNs) {
+        return timeNs > presentedNs + StreamStart.CLOCK_TOLERANCE_NS
+                && (token.historyId() > historyId || token.cursor().position() > position);
     }
 
     /** The member that was elected last; -1 before the first election. */

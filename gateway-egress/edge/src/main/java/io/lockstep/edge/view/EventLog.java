@@ -1,5 +1,6 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.events.Cursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -11,11 +12,14 @@ public final class EventLog<T> {
     /** @param before the channel's previous event, so that a reader can detect a gap */
     public record Event<T>(Cursor at, Cursor before, T data) {}
 
+    /** Precedes all events of a channel. */
+    public static final Cursor START = new Cursor(0, 0);
+
     private final List<Event<T>> ring = new ArrayList<>();
     private final int capacity;
     private long count;
-    private Cursor last = Cursor.START;
-    private Cursor lastEvicted = Cursor.START;
+    private Cursor last = START;
+    private Cursor lastEvicted = START;
 
     EventLog(int capacity) {
         this.capacity = capacity;
@@ -37,7 +41,7 @@ public final class EventLog<T> {
     synchronized void reset(long position) {
         ring.clear();
         count = 0;
-        last = new Cursor(position, Integer.MAX_VALUE);
+        last = Cursor.endOf(position);
         lastEvicted = last;
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.edge.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.edge.view.EventLog.Event;
+import io.lockstep.events.Cursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -18,7 +19,7 @@ final class EventLogTest {
             final Random random = new Random(seed);
             final EventLog<Long> log = new EventLog<>(REMEMBERED);
             final List<Cursor> all = new ArrayList<>();
-            Cursor place = Cursor.START;
+            Cursor place = EventLog.START;
             int read = 0;
             long position = 0;
             for (int step = 0; step < 100; step++) {
@@ -36,7 +37,7 @@ final class EventLogTest {
                 }
                 for (final Event<Long> event : news) {
                     assertThat(event.at()).isEqualTo(all.get(read));
-                    assertThat(event.before()).isEqualTo(read == 0 ? Cursor.START : all.get(read - 1));
+                    assertThat(event.before()).isEqualTo(read == 0 ? EventLog.START : all.get(read - 1));
                     read++;
                     place = event.at();
                 }
@@ -59,10 +60,17 @@ final class EventLogTest {
 
     @Test
     void shouldReadPlaces() {
-        assertThat(Cursor.parse("128.3")).isEqualTo(new Cursor(128, 3));
-        assertThat(Cursor.parse("128")).isGreaterThan(new Cursor(128, 3)).isLessThan(new Cursor(129, 0));
-        for (final String text : List.of("", "-1", "1.", "1.2.3", "x", "9999999999999999999")) {
-            assertThat(Cursor.parse(text)).as(text).isNull();
+        assertThat(ResumeToken.parse("128.3")).isEqualTo(new ResumeToken(new Cursor(128, 3), 0));
+        assertThat(ResumeToken.parse("128")).isEqualTo(new ResumeToken(Cursor.endOf(128), 0));
+        final Random random = new Random(1);
+        for (int i = 0; i < 1_000; i++) {
+            final ResumeToken token = new ResumeToken(
+                    new Cursor(random.nextLong(1L << 59), random.nextBoolean() ? Cursor.END_OF_ENTRY : i),
+                    random.nextBoolean() ? 0 : random.nextLong(1L << 53));
+            assertThat(ResumeToken.parse(token.toString())).isEqualTo(token);
+        }
+        for (final String text : List.of("", "-1", "1.", "1.2.3.4", "1.9999999999", "x", "9999999999999999999")) {
+            assertThat(ResumeToken.parse(text)).as(text).isNull();
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.bots.run;
 
 import io.lockstep.codecs.log.DecisionEnd;
+import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.python.BotEvents;
@@ -197,6 +198,9 @@ final class BotFollower implements Observer.Listener {
 
     @Override
     public void onFailure(Throwable failure) {
-        host.stop(new BotStopped(BotStopped.LOST, "cannot replay the log: " + failure));
+        host.stop(
+                EventStreamException.isLostHistory(failure)
+                        ? BotStopped.byRestore()
+                        : new BotStopped(BotStopped.LOST, "cannot replay the log: " + failure));
     }
 }

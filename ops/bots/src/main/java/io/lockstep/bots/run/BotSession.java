@@ -154,7 +154,8 @@ final class BotSession implements BotFollower.Host {
         if (exitCode == BotStopped.ON_REQUEST || exitCode == BotStopped.CANNOT_START) {
             follower.end(DecisionEnd.RELEASE);
         }
-        final long deadlineNs = System.nanoTime() + (exitCode == BotStopped.FENCED ? 0 : DRAIN_NS);
+        final long deadlineNs =
+                System.nanoTime() + (exitCode == BotStopped.FENCED || end.join().isRestored() ? 0 : DRAIN_NS);
         while (!lease.isDrained() && System.nanoTime() - deadlineNs < 0) {
             LockSupport.parkNanos(POLL_NS);
         }

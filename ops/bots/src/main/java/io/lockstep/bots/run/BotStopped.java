@@ -13,10 +13,22 @@ final class BotStopped extends IOException {
     private static final long serialVersionUID = 1;
 
     private final int exitCode;
+    private boolean isRestored;
 
     BotStopped(int exitCode, String message) {
         super(message);
         this.exitCode = exitCode;
+    }
+
+    /** The bot's state belongs to a history that the log no longer has. */
+    static BotStopped byRestore() {
+        final BotStopped stopped = new BotStopped(LOST, "the cell's log has lost its end, or was restored");
+        stopped.isRestored = true;
+        return stopped;
+    }
+
+    boolean isRestored() {
+        return isRestored;
     }
 
     int exitCode() {

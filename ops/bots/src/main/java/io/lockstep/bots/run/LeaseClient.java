@@ -178,8 +178,7 @@ final class LeaseClient implements CellLink.Protocol {
                     "another copy of this bot has taken over in epoch " + info.epoch() + ", so this one is fenced"));
         } else if (info.epoch() < epoch || info.sequence() < acknowledged) {
             if (++regressions > MAX_REGRESSIONS) {
-                end.complete(new BotStopped(
-                        BotStopped.LOST, "the cell's log has lost decisions of this bot: start the bot again"));
+                end.complete(BotStopped.byRestore());
             }
         } else if (info.sequence() > acknowledged) {
             final int count = (int) Math.min(window.size(), info.sequence() - acknowledged);

@@ -125,9 +125,14 @@ public final class RunCommand implements Callable<Integer> {
     private int run(CompletableFuture<BotStopped> end) {
         try (BotProcess python = BotProcess.start(file, freqtradeConfig)) {
             final BotDefinition definition = BotDefinition.of(python.spec(), name, timeframe);
-            new BotSession(python, definition, options(python.spec()), this::print, end).run();
+            new BotSession(python, definition, options(python.spec()), this::print, end.copy()).run();
             return BotStopped.ON_REQUEST;
         } catch (BotStopped e) {
+            if (e.isRestored()) {
+                print(e.getMessage() + ": restarting the bot from its checkpoint in that log");
+                keepsStopped = true;
+                return run(end);
+            }
             return e.exitCode() == BotStopped.ON_REQUEST ? e.exitCode() : report(e.getMessage(), e.exitCode());
         } catch (IOException | IllegalArgumentException | ConfigException e) {
             return report(e.getMessage(), BotStopped.CANNOT_START);

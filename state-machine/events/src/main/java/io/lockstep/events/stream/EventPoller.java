@@ -91,7 +91,7 @@ public final class EventPoller implements AutoCloseable {
 
     /**
      * Returns as soon as an event is buffered, or with an empty batch after the timeout. A failure of the stream is thrown once all
-     * events before it have been returned.
+     * events before it have been returned, unless the log may have lost them.
      *
      * @throws EventStreamException if the log cannot continue from the cursor
      * @throws IOException for any other failure of the stream
@@ -102,7 +102,8 @@ public final class EventPoller implements AutoCloseable {
             while (buffer.isEmpty() && !hasEnded && deadlineNs - System.nanoTime() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(lock, deadlineNs - System.nanoTime());
             }
-            if (buffer.isEmpty() && failure instanceof EventStreamException refusal) {
+            if (failure instanceof EventStreamException refusal
+                    && (buffer.isEmpty() || EventStreamException.isLostHistory(refusal))) {
                 throw refusal;
             } else if (buffer.isEmpty() && failure != null) {
                 throw new IOException("the event stream failed: " + failure, failure);

@@ -1,6 +1,7 @@
 package io.lockstep.events.stream;
 
 import io.lockstep.events.Cursor;
+import org.jspecify.annotations.Nullable;
 
 /** The log cannot continue from a stream's cursor. A retry does not help: the consumer must be rebuilt or reconfigured. */
 public final class EventStreamException extends RuntimeException {
@@ -46,5 +47,10 @@ public final class EventStreamException extends RuntimeException {
                 Reason.CURSOR_NOT_IN_LOG,
                 "the log has no entry at position " + cursor.position()
                         + " that matches the last one read: the log lost its end, or was restored from a backup. Rebuild the consumer from the log");
+    }
+
+    /** Whether a reader has failed because the log lost its end, or was restored from a backup. */
+    public static boolean isLostHistory(@Nullable Throwable failure) {
+        return failure instanceof EventStreamException refusal && refusal.reason == Reason.CURSOR_NOT_IN_LOG;
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.cell.deploy.status;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
+import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
@@ -10,6 +11,7 @@ import io.lockstep.process.status.ProcessInfo;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
@@ -49,13 +51,26 @@ public final class ProcessProbe implements AutoCloseable {
 
     public Health health(DeployedProcess process) {
         if (process.kind() == ProcessKind.EDGE) {
-            return new Health(edgeState(process), List.of());
+            return edgeHealth(process);
         }
         return request(process, "/health")
                 .map(response -> new Health(
                         response.statusCode() == OK ? Health.State.READY : Health.State.NOT_READY,
                         response.body().lines().skip(1).toList()))
                 .orElseGet(() -> new Health(Health.State.DOWN, List.of()));
+    }
+
+    /** An edge of an older release has no health check, and the certificate of one with TLS may not be trusted here. */
+    private Health edgeHealth(DeployedProcess edge) {
+        final Health listening = new Health(edgeState(edge), List.of());
+        return !edge.isLocal() || hasEdgeCertificate()
+                ? listening
+                : http.tryGet(new HostPort("127.0.0.1", edge.address().port()), "/health")
+                        .filter(response -> response.statusCode() == HttpURLConnection.HTTP_UNAVAILABLE)
+                        .map(response -> new Health(
+                                Health.State.NOT_READY,
+                                response.body().lines().skip(1).toList()))
+                        .orElse(listening);
     }
 
     /** The edge has no status port, and without TLS it listens only on its own machine. */

@@ -1,0 +1,55 @@
+package io.lockstep.process.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class DurableLogTest {
+    @Test
+    void shouldWaitForAMajority() throws Exception {
+        final AtomicLong growing = new AtomicLong();
+        final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        serve(server, "/ahead", () -> 1_000);
+        serve(server, "/behind", () -> 32);
+        serve(server, "/growing", () -> growing.addAndGet(32));
+        server.createContext("/silent", _ -> {});
+        server.start();
+        try {
+            await(server, Duration.ofSeconds(30), "/silent", "/ahead", "/growing");
+            assertThat(growing.get()).isGreaterThanOrEqualTo(128);
+            await(server, Duration.ofSeconds(30), "/older-build", "/ahead", "/behind");
+            assertThatThrownBy(() -> await(server, Duration.ofMillis(200), "/ahead", "/behind", "/silent"))
+                    .hasMessageContainingAll("fsynced log position 128", "/behind");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private static void await(HttpServer server, Duration timeout, String... members) throws Exception {
+        final String base = "http://127.0.0.1:" + server.getAddress().getPort();
+        try (DurableLog log = new DurableLog(
+                Stream.of(members).map(path -> URI.create(base + path)).toList(), timeout)) {
+            log.await(128);
+        }
+    }
+
+    private static void serve(HttpServer server, String path, LongSupplier position) {
+        server.createContext(path, exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody()
+                        .write(Long.toString(position.getAsLong()).getBytes(StandardCharsets.UTF_8));
+            }
+        });
+    }
+}
