@@ -6,7 +6,7 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.4.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>venue-simulator</artifactId>
   <name>Lockstep venue simulator</name>
-  <description>The paper venue: a market and an exchange that speak the protocols of Binance and OKX.</description>
+  <description>The paper venue: a market and an exchange that speak the protocols of Binance, OKX and Bybit.</description>
 
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>

@@ -599,6 +599,13 @@
         <field name="feeAsset" id="17" type="Asset" description="Of a fill; empty is the instrument's settlement asset."/>
     </sbe:message>
 
+    <sbe:message name="FillIdsReport" id="67" sinceVersion="5" description="For audits: the venue's own ids of the preceding fill, if they are text. It changes no state.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="tradeId" id="2" type="TradeId"/>
+        <field name="venueTradeId" id="3" type="TextId"/>
+        <field name="venueOrderId" id="4" type="TextId"/>
+    </sbe:message>
+
     <sbe:message name="FundingReport" id="45" description="Funding that the venue booked for a position.">
         <field name="origin" id="1" type="origin"/>
         <field name="shardId" id="2" type="ShardId"/>

@@ -286,7 +286,7 @@
         <field name="priceExponent" id="5" type="Exponent"/>
         <field name="quantityExponent" id="6" type="Exponent"/>
         <field name="epoch" id="7" type="Epoch"/>
-        <field name="lastTradeId" id="8" type="TradeId" description="Its trades up to this one need not be read. Of those behind it some were applied, and will be known when they are told again."/>
+        <field name="lastTradeId" id="8" type="TradeId" description="Its trades up to this one need not be read. Of those behind it some were applied, and will be known when they are told again. At a venue whose trade ids do not rise, a venue time in nanoseconds."/>
         <field name="positionSide" id="9" type="PositionSide"/>
         <field name="symbol" id="10" type="Symbol"/>
         <field name="baseAsset" id="11" type="Asset"/>

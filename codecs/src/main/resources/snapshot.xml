@@ -179,7 +179,7 @@
         <field name="positionSide" id="4" type="PositionSide"/>
         <field name="marginMode" id="5" type="MarginMode"/>
         <field name="leverage" id="6" type="uint16" description="0 is not known."/>
-        <field name="lastTradeId" id="7" type="TradeId" description="The greatest that was applied and is not in its TradeIdsRows any more."/>
+        <field name="lastTradeId" id="7" type="TradeId" description="The greatest that was applied and is not in its TradeIdsRows any more. With TimedTradeIdsRows, its venue time."/>
     </sbe:message>
 
     <sbe:message name="AssetRow" id="16" description="An asset.">
@@ -310,6 +310,13 @@
     <sbe:message name="TradeIdsRow" id="10" description="Trades of the latest shard that were applied, oldest first.">
         <group name="trades" id="1" dimensionType="groupSizeEncoding">
             <field name="tradeId" id="1" type="TradeId"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="TimedTradeIdsRow" id="130" sinceVersion="4" description="Replaces TradeIdsRow at a venue whose trade ids do not rise.">
+        <group name="trades" id="1" dimensionType="groupSizeEncoding">
+            <field name="tradeId" id="1" type="TradeId"/>
+            <field name="venueTimeNs" id="2" type="TimeNs"/>
         </group>
     </sbe:message>
 

@@ -42,7 +42,7 @@
     <type name="ScopeId" primitiveType="uint16" description="Of an account, a strategy or a shard, as the scope says; 0 for TOTAL."/>
     <type name="ChangeId" primitiveType="int64" description="A change that waits, or waited, for a second person; counts from 1."/>
     <type name="VenueOrderId" primitiveType="int64" description="The venue's number of an order; 0 is not known."/>
-    <type name="TradeId" primitiveType="int64" description="The venue's number of a trade, rising per instrument; 0 is not known."/>
+    <type name="TradeId" primitiveType="int64" description="The venue's number of a trade, or a hash of its id if that is text; 0 is not known."/>
     <type name="TransactionId" primitiveType="int64" description="The venue's number of a booking, rising per account; 0 is not known."/>
     <type name="VenueCode" primitiveType="int32" description="The venue's own error code; 0 is none."/>
 
@@ -53,6 +53,7 @@
     <type name="Label" primitiveType="char" length="64" characterEncoding="UTF-8" description="The name of a signal, or a log line: UTF-8, padded with zero bytes."/>
     <type name="DoubleBits" primitiveType="int64" description="The bits of an IEEE 754 double."/>
     <type name="Wraps" primitiveType="int64" description="The upper part of a wallet balance, which is wraps x 2^64 + the signed units beside it; 0 up to 92 billion coins."/>
+    <type name="TextId" primitiveType="char" length="64" characterEncoding="US-ASCII" description="An id as the venue writes it, padded with zero bytes."/>
     <type name="Asset" primitiveType="char" length="12" characterEncoding="UTF-8" description="UTF-8, padded with zero bytes."/>
 
     <enum name="Side" encodingType="uint8" description="What the order does, or the taker of a trade did.">
@@ -126,6 +127,8 @@
         <validValue name="OKX_SPOT">3</validValue>
         <validValue name="OKX_SWAP" description="Perpetuals; quantities are contracts.">4</validValue>
         <validValue name="OKX_FUTURES" description="Contracts with an expiry; quantities are contracts.">5</validValue>
+        <validValue name="BYBIT_SPOT">6</validValue>
+        <validValue name="BYBIT_LINEAR" description="Linear perpetuals.">7</validValue>
     </enum>
     <enum name="BudgetKind" encodingType="uint8" description="What a line of a budget limits.">
         <validValue name="ASSET" description="Gross exposure in one base asset.">1</validValue>

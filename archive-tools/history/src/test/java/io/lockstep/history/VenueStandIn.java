@@ -90,7 +90,8 @@ public final class VenueStandIn implements Clock, AutoCloseable {
                                         "binance-archive",
                                         "live.binance.spot-rest",
                                         "live.binance.usdm-rest",
-                                        "live.okx.rest")
+                                        "live.okx.rest",
+                                        "live.bybit.rest")
                                 .map(path -> path + "=" + url),
                         Stream.of(
                                 "cache=" + folder.resolve("cache"),
@@ -159,6 +160,9 @@ public final class VenueStandIn implements Clock, AutoCloseable {
         for (final String pair :
                 Objects.requireNonNullElse(uri.getQuery(), "none=0").split("&")) {
             query.put(pair.split("=")[0], pair.split("=")[1]);
+        }
+        if (uri.getPath().startsWith("/v5/market/")) {
+            return bybit(uri.getPath(), query);
         }
         return uri.getPath().startsWith("/api/v5/")
                 ? okx(uri.getPath().substring(8), query)
@@ -293,6 +297,29 @@ public final class VenueStandIn implements Clock, AutoCloseable {
                 200,
                 rows.limit(Math.min(1_000, Long.parseLong(query.get("limit"))))
                         .collect(Collectors.joining(",", "[", "]")));
+    }
+
+    private Reply bybit(String path, Map<String, String> query) {
+        if (path.endsWith("/time")) {
+            return reply(200, "{\"retCode\":0,\"time\":" + serverMs() + "}");
+        }
+        if (!isListed(query.getOrDefault("symbol", ""))) {
+            return reply(200, "{\"retCode\":10001,\"retMsg\":\"Not supported symbols\"}");
+        }
+        final boolean isCandles = path.endsWith("/kline");
+        final TimeRange period = new TimeRange(
+                Long.parseLong(query.get(isCandles ? "start" : "startTime")),
+                Long.parseLong(query.get(isCandles ? "end" : "endTime")) + 1);
+        final long step = Long.parseLong(query.getOrDefault("interval", "480").replace("D", "1440")) * 60_000;
+        return reply(
+                200,
+                times(period, step).boxed().toList().reversed().stream()
+                        .limit(Long.parseLong(query.get("limit")))
+                        .map(t -> isCandles
+                                ? "[\"" + t + "\"," + ohlc(t, step, "\"") + ",\"2.5\",\"100000.5\"]"
+                                : "{\"fundingRate\":\"0.0001\",\"fundingRateTimestamp\":\"" + t + "\"}")
+                        .collect(Collectors.joining(
+                                ",", "{\"retCode\":0,\"retMsg\":\"OK\",\"result\":{\"list\":[", "]}}")));
     }
 
     private Reply okx(String path, Map<String, String> query) {

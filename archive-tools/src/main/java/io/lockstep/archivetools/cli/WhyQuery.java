@@ -4,6 +4,7 @@ import io.lockstep.archivetools.range.LogPoint;
 import io.lockstep.archivetools.range.LogPointParser;
 import io.lockstep.archivetools.why.Latest;
 import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.venue.TextIds;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -37,8 +38,8 @@ sealed interface WhyQuery {
     /** {@code last refusal}, {@code slowest}. */
     Pattern LATEST = Pattern.compile("(?:the )?(?:last )?(order|refusal|rejection|fill|doubt|slowest)(?: order)?");
 
-    /** {@code fill 601}, {@code trade BTCUSDT.spot#0 601}. */
-    Pattern TRADE = Pattern.compile("(?:fill|trade) (?:(\\S+)[ /])?(-?[0-9]{1,18})");
+    /** {@code fill 601}, {@code trade BTCUSDT.spot#0 601}, or with the venue's UUID. */
+    Pattern TRADE = Pattern.compile("(?:fill|trade) (?:(\\S+)[ /])?(?:(-[0-9]{1,18}|0)|([0-9a-f][0-9a-f-]*))");
 
     /** {@code position BTCUSDT.spot#0}, or the name alone. */
     Pattern SHARD = Pattern.compile("(?:position )?(\\S+\\.\\S+#[0-9]+)|position (\\S+)");
@@ -63,7 +64,9 @@ sealed interface WhyQuery {
         }
         final Matcher trade = TRADE.matcher(lower);
         if (trade.matches()) {
-            return new OfTrade(Long.parseLong(trade.group(2)), trade.group(1));
+            return new OfTrade(
+                    trade.group(2) == null ? TextIds.number(trade.group(3)) : Long.parseLong(trade.group(2)),
+                    trade.group(1));
         }
         final Matcher entry = ENTRY.matcher(lower);
         if (entry.matches()) {

@@ -38,10 +38,10 @@ final class Journals {
     private static final Pattern NAME =
             Pattern.compile("L[-X]([0-9a-z]{1,2})[-X]([0-9a-z]{1,5})[-X]([0-9a-z]{1,13})[-X]([0-9a-z]{1,5})\\b");
 
-    private static final Pattern REQUEST = Pattern.compile("^\\{\"id\":\"([^\"]+)\"");
-    /** When the venue did it, in milliseconds: Binance's answers, Binance's events, OKX. */
+    private static final Pattern REQUEST = Pattern.compile("^\\{\"(?:id|reqId)\":\"([^\"]+)\"");
+    /** When the venue did it, in milliseconds: Binance's answers, Binance's events, OKX, Bybit. */
     private static final Pattern VENUE_TIME =
-            Pattern.compile("\"(?:transactTime|updateTime|T|uTime|ts)\":\"?([0-9]{13})\\b");
+            Pattern.compile("\"(?:transactTime|updateTime|T|uTime|ts|creationTime)\":\"?([0-9]{13})\\b");
 
     private static final Pattern VENUE_ORDER = Pattern.compile("\\{[^{}]*\"orderId\":([0-9]{1,18})[^{}]*}");
     private static final Pattern SYMBOL = Pattern.compile("\"symbol\":\"([^\"]+)\"");

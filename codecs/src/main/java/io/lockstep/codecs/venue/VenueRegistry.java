@@ -31,7 +31,13 @@ public final class VenueRegistry {
                     List.of(
                             new VenueMarket(Venue.OKX_SPOT, SPOT, "okx").withQuoteChoice(),
                             new VenueMarket(Venue.OKX_SWAP, PERPETUAL, "okx").inContracts(),
-                            new VenueMarket(Venue.OKX_FUTURES, FUTURES, "okx").inContracts())));
+                            new VenueMarket(Venue.OKX_FUTURES, FUTURES, "okx").inContracts())),
+            new Exchange(
+                    "bybit",
+                    "Bybit",
+                    List.of(
+                            new VenueMarket(Venue.BYBIT_SPOT, SPOT, "bybit"),
+                            new VenueMarket(Venue.BYBIT_LINEAR, PERPETUAL, "linear"))));
 
     /** The exchange whose protocol and symbols the paper venue, the synthetic market and backtests on tables use. */
     public static final Exchange DEFAULT = EXCHANGES.getFirst();

@@ -292,7 +292,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     public void onTrade(VenueShard shard, VenueTrade trade) {
         final AttemptId id = tradeReader.attempt(shard, trade.clientOrderId());
         tradeReader.learn(trade.venueOrderId(), id, trade.origin());
-        tradeReader.onTold(shard.shardId(), trade.tradeId());
+        tradeReader.onTold(shard.shardId(), trade);
         sender.onTrade(id, shard, trade);
         report(id, trade);
     }

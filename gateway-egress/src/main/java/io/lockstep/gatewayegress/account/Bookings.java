@@ -44,7 +44,7 @@ final class Bookings {
     }
 
     void trade(AttemptId id, VenueTrade trade) {
-        if (fills.isNew(id.shardId(), trade.tradeId(), trade.venueTimeNs())) {
+        if (fills.isNew(id.shardId(), trade)) {
             statistics.filled();
         }
         hasTrades = true;

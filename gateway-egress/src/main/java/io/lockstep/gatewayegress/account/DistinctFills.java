@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.statemachine.engine.SeenIds;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,13 +18,18 @@ final class DistinctFills {
         sinceNs = Math.min(sinceNs, nowNs);
     }
 
-    boolean isNew(int shardId, long tradeId, long venueTimeNs) {
+    boolean isNew(int shardId, VenueTrade trade) {
+        final long tradeId = trade.tradeId();
         final SeenIds seen = byShard.computeIfAbsent(shardId, _ -> new SeenIds());
-        final boolean isForgotten = tradeId > 0 && tradeId <= seen.forgotten();
-        if (venueTimeNs < sinceNs || isForgotten || seen.contains(tradeId)) {
+        final boolean isForgotten = tradeId > 0 && trade.cursor() <= seen.forgotten();
+        if (trade.venueTimeNs() < sinceNs || isForgotten || seen.contains(tradeId)) {
             return false;
         }
-        seen.add(tradeId, REMEMBERED_PER_SHARD);
+        if (trade.originalIds() == null) {
+            seen.add(tradeId, REMEMBERED_PER_SHARD);
+        } else {
+            seen.addTimed(tradeId, trade.venueTimeNs(), REMEMBERED_PER_SHARD);
+        }
         return true;
     }
 }

@@ -4,6 +4,7 @@ import io.lockstep.codecs.WideUnits;
 import io.lockstep.codecs.log.BalanceReportEncoder;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
+import io.lockstep.codecs.log.FillIdsReportEncoder;
 import io.lockstep.codecs.log.FundingReportEncoder;
 import io.lockstep.codecs.log.GateClosedEncoder;
 import io.lockstep.codecs.log.HoldingsSampledEncoder;
@@ -80,6 +81,13 @@ final class ReportWriter {
 
     void trade(AttemptId id, VenueTrade trade) {
         add(under -> write(under, id, ExecutionKind.FILL, trade.venueOrderId(), 0, trade));
+        final VenueTrade.OriginalIds ids = trade.originalIds();
+        if (ids != null) {
+            add(_ -> writer.commit(writer.begin(new FillIdsReportEncoder())
+                    .tradeId(trade.tradeId())
+                    .venueTradeId(ids.trade())
+                    .venueOrderId(ids.order())));
+        }
     }
 
     /** Funding is of the shard that trades the symbol; where there is none the ledger cannot know it. */

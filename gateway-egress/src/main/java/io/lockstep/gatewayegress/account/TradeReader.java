@@ -8,7 +8,6 @@ import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,35 +40,23 @@ final class TradeReader {
     private final VenueSession session;
     private final Sink sink;
     private final Consumer<AttemptId> seen;
-    private final Map<Integer, Long> lastTradeIds = new HashMap<>();
+    private final Map<Integer, TradeCursor> cursors = new HashMap<>();
 
     /** Shards of which the engine knows few trades, and none of ours was read yet: their list begins before the cell. */
     private final Set<Integer> fromTheBeginning = new HashSet<>();
 
-    private final Map<Long, Long> unknownSinceNs = new HashMap<>();
-    private final Map<Long, Owner> owners = new LinkedHashMap<>() {
+    private final Map<OrderKey, Long> unknownSinceNs = new HashMap<>();
+    private final Map<OrderKey, Owner> owners = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Owner> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<OrderKey, Owner> eldest) {
             return size() > REMEMBERED;
         }
     };
 
-    /**
-     * What the venue told by itself since the shard was read, and what has a number apart from the others and was handed on:
-     * reading passes over it.
-     */
-    private final Set<Told> told = Collections.newSetFromMap(new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Told, Boolean> eldest) {
-            return size() > REMEMBERED;
-        }
-    });
-
-    private record Told(int shardId, long tradeId) {}
+    /** An order's number is unique only within its symbol. */
+    private record OrderKey(int shardId, long venueOrderId) {}
 
     /** Whose an order at the venue is: which attempt it is of, or that the venue made it. */
     private record Owner(AttemptId id, FillOrigin origin) {}
@@ -91,18 +78,21 @@ final class TradeReader {
 
     /** The shard's trades up to this one need not be read. */
     void startAt(int shardId, long lastTradeId) {
-        lastTradeIds.put(shardId, lastTradeId);
+        cursors.put(shardId, new TradeCursor(lastTradeId));
         if (lastTradeId == 0) {
             fromTheBeginning.add(shardId);
         } else {
             fromTheBeginning.remove(shardId);
         }
-        told.removeIf(each -> each.shardId == shardId);
     }
 
     /** A trade was handed on that the venue told by itself. */
-    void onTold(int shardId, long tradeId) {
-        told.add(new Told(shardId, tradeId));
+    void onTold(int shardId, VenueTrade trade) {
+        cursor(shardId).onReported(trade);
+    }
+
+    private TradeCursor cursor(int shardId) {
+        return cursors.computeIfAbsent(shardId, _ -> new TradeCursor(0));
     }
 
     /** The attempt that a name of an order stands for; order id 0 where it is none of ours. */
@@ -132,7 +122,7 @@ final class TradeReader {
 
     void learn(long venueOrderId, AttemptId id, FillOrigin origin) {
         if (venueOrderId != 0) {
-            owners.put(venueOrderId, new Owner(id, origin));
+            owners.put(new OrderKey(id.shardId(), venueOrderId), new Owner(id, origin));
         }
     }
 
@@ -146,7 +136,7 @@ final class TradeReader {
             return new Owner(foreign(shard), trade.origin());
         }
         return trade.clientOrderId().isEmpty()
-                ? owners.get(trade.venueOrderId())
+                ? owners.get(new OrderKey(shard.shardId(), trade.venueOrderId()))
                 : new Owner(attempt(shard, trade.clientOrderId()), trade.origin());
     }
 
@@ -157,10 +147,18 @@ final class TradeReader {
 
     /** @param failed is called instead if the trades could not all be read */
     void read(long nowNs, VenueShard shard, Runnable then, Runnable failed) {
-        final long from = lastTradeIds.getOrDefault(shard.shardId(), 0L) + 1;
-        session.trades(nowNs, shard, from, answer -> {
+        final TradeCursor cursor = cursor(shard.shardId());
+        session.trades(nowNs, shard, cursor.next(), answer -> {
             if (answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var trades)) {
-                learnAll(nowNs, shard, trades, () -> handOn(nowNs, shard, trades, 0, then, failed));
+                final Runnable advance = () -> {
+                    cursor.onRead(nowNs, shard, trades);
+                    if (trades.size() >= session.tradesAtOnce()) {
+                        read(nowNs, shard, then, failed);
+                    } else {
+                        then.run();
+                    }
+                };
+                learnAll(nowNs, shard, trades, () -> handOn(nowNs, shard, trades, 0, advance, failed));
             } else {
                 failed.run();
             }
@@ -170,7 +168,7 @@ final class TradeReader {
     /** Names that are not known, where they are many: one list has most of them. What it lacks is asked for one by one. */
     private void learnAll(long nowNs, VenueShard shard, List<VenueTrade> trades, Runnable then) {
         final long[] unknown = trades.stream()
-                .filter(trade -> !told.contains(new Told(shard.shardId(), trade.tradeId())))
+                .filter(trade -> !cursor(shard.shardId()).isReported(trade))
                 .filter(trade -> owner(shard, trade) == null)
                 .mapToLong(VenueTrade::venueOrderId)
                 .distinct()
@@ -192,10 +190,7 @@ final class TradeReader {
             long nowNs, VenueShard shard, List<VenueTrade> trades, int from, Runnable then, Runnable failed) {
         for (int i = from; i < trades.size(); i++) {
             final VenueTrade trade = trades.get(i);
-            final Told key = new Told(shard.shardId(), trade.tradeId());
-            final boolean isApart = trade.tradeId() < 0;
-            if (isApart ? told.contains(key) : told.remove(key)) {
-                lastTradeIds.merge(shard.shardId(), trade.tradeId(), Math::max);
+            if (cursor(shard.shardId()).isReported(trade)) {
                 continue;
             }
             final Owner owner = owner(shard, trade);
@@ -216,16 +211,9 @@ final class TradeReader {
             if (!isOfBefore(owner.id, trade)) {
                 sink.onTrade(owner.id, trade.madeBy(owner.origin));
             }
-            if (isApart) {
-                told.add(key);
-            }
-            lastTradeIds.merge(shard.shardId(), trade.tradeId(), Math::max);
+            cursor(shard.shardId()).onReported(trade);
         }
-        if (trades.size() >= session.tradesAtOnce()) {
-            read(nowNs, shard, then, failed);
-        } else {
-            then.run();
-        }
+        then.run();
     }
 
     private boolean isOfBefore(AttemptId id, VenueTrade trade) {
@@ -234,9 +222,10 @@ final class TradeReader {
 
     /** @return whether it is known now whose order it is */
     private boolean onOrder(long nowNs, VenueShard shard, long venueOrderId, VenueAnswer<VenueOrder> answer) {
+        final OrderKey key = new OrderKey(shard.shardId(), venueOrderId);
         return switch (answer) {
             case VenueAnswer.Ok<VenueOrder>(var order) -> {
-                unknownSinceNs.remove(venueOrderId);
+                unknownSinceNs.remove(key);
                 learn(venueOrderId, attempt(shard, order.clientOrderId()), order.origin());
                 yield true;
             }
@@ -244,10 +233,10 @@ final class TradeReader {
                 if (code != session.unknownOrderCode()) {
                     yield false; // not connected, told to wait: that says nothing about the order
                 }
-                if (nowNs - unknownSinceNs.computeIfAbsent(venueOrderId, _ -> nowNs) < UNKNOWN_NS) {
+                if (nowNs - unknownSinceNs.computeIfAbsent(key, _ -> nowNs) < UNKNOWN_NS) {
                     yield false; // the trades are read again
                 }
-                unknownSinceNs.remove(venueOrderId);
+                unknownSinceNs.remove(key);
                 learn(venueOrderId, foreign(shard));
                 yield true;
             }

@@ -42,6 +42,12 @@ public record VenueShard(
                 message.lastTradeId());
     }
 
+    /** Whether trade ids are unordered, so that fills are read by time: {@code lastTradeId} is then a venue time in nanoseconds. */
+    public boolean hasTextIds() {
+        return io.lockstep.statemachine.engine.market.Venue.valueOf(venue.name())
+                .hasTextIds();
+    }
+
     /** Whether its trades are exchanges of one asset for another; otherwise they change a position. */
     public boolean isSpot() {
         return VenueRegistry.isSpot(venue);

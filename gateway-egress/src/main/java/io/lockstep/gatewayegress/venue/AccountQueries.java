@@ -13,8 +13,8 @@ public interface AccountQueries {
         then.accept(new VenueAnswer.Ok<>(List.of()));
     }
 
-    /** The account's trades from a trade's number on, oldest first, as many as the venue gives at once. */
-    void trades(long nowNs, VenueShard shard, long fromTradeId, Consumer<VenueAnswer<List<VenueTrade>>> then);
+    /** The account's trades from a {@link VenueTrade#cursor} on, oldest first, as many as the venue gives at once. */
+    void trades(long nowNs, VenueShard shard, long fromCursor, Consumer<VenueAnswer<List<VenueTrade>>> then);
 
     /** The account's orders from the venue's number of one on, open or ended, oldest first, as many as it gives at once. */
     void orders(long nowNs, VenueShard shard, long fromVenueOrderId, Consumer<VenueAnswer<List<VenueOrder>>> then);

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.venue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** What came of a request to a venue: an answer, a refusal, or nothing that would settle it. */
 public sealed interface VenueAnswer<T> {
@@ -14,6 +15,11 @@ public sealed interface VenueAnswer<T> {
 
     /** Time-out, lost connection, or an error that leaves it open whether something was done. */
     record Unknown<T>(String why) implements VenueAnswer<T> {}
+
+    /** Converts a value, and passes it or the failure on. */
+    static <T, R> Consumer<VenueAnswer<T>> map(Function<T, R> convert, Consumer<VenueAnswer<R>> then) {
+        return onOk(value -> then.accept(new Ok<>(convert.apply(value))), then);
+    }
 
     /** Chains two requests: a value goes to the next step, and a failure straight to whoever awaits the second response. */
     static <T, R> Consumer<VenueAnswer<T>> onOk(Consumer<T> next, Consumer<VenueAnswer<R>> then) {

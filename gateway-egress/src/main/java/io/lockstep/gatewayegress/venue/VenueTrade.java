@@ -2,16 +2,18 @@ package io.lockstep.gatewayegress.venue;
 
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.Side;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A trade of the account.
+ * A fill of the account.
  *
- * @param clientOrderId the order's name; empty where the venue tells only its number, or where it has none
- * @param venueOrderId 0 where no order led to it: a block trade
- * @param tradeId rises from trade to trade; below zero are those that a venue numbers apart from the others
+ * @param clientOrderId empty if the venue reports only the order's number, or if the order has no name
+ * @param venueOrderId 0 for a block trade, which has no order
+ * @param tradeId rises, unless the venue has text ids; negative if the venue numbers the fill apart from the others
  * @param feeUnits in 10^-8 of the fee's asset
- * @param feeAsset empty where there is no fee
+ * @param feeAsset empty if there is no fee
  * @param origin whether the venue itself closed a position
+ * @param originalIds null unless the venue's ids are text
  */
 public record VenueTrade(
         String clientOrderId,
@@ -24,7 +26,39 @@ public record VenueTrade(
         String feeAsset,
         boolean isMaker,
         long venueTimeNs,
-        FillOrigin origin) {
+        FillOrigin origin,
+        @Nullable OriginalIds originalIds) {
+    /** The texts from which {@code tradeId} and {@code venueOrderId} are derived. */
+    public record OriginalIds(String trade, String order) {}
+
+    /** With numeric ids. */
+    public VenueTrade(
+            String clientOrderId,
+            long venueOrderId,
+            long tradeId,
+            Side side,
+            long priceTicks,
+            long quantityLots,
+            long feeUnits,
+            String feeAsset,
+            boolean isMaker,
+            long venueTimeNs,
+            FillOrigin origin) {
+        this(
+                clientOrderId,
+                venueOrderId,
+                tradeId,
+                side,
+                priceTicks,
+                quantityLots,
+                feeUnits,
+                feeAsset,
+                isMaker,
+                venueTimeNs,
+                origin,
+                null);
+    }
+
     /** Of an order that somebody placed. */
     public VenueTrade(
             String clientOrderId,
@@ -51,6 +85,11 @@ public record VenueTrade(
                 FillOrigin.ORDER);
     }
 
+    /** Its place in the venue's history, from which {@link AccountQueries#trades} reads. */
+    public long cursor() {
+        return originalIds == null ? tradeId : venueTimeNs;
+    }
+
     /** The same, now that it is known who made the order. */
     public VenueTrade madeBy(FillOrigin newOrigin) {
         return newOrigin == origin
@@ -66,6 +105,7 @@ public record VenueTrade(
                         feeAsset,
                         isMaker,
                         venueTimeNs,
-                        newOrigin);
+                        newOrigin,
+                        originalIds);
     }
 }

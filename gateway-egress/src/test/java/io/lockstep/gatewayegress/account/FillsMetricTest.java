@@ -2,6 +2,8 @@ package io.lockstep.gatewayegress.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.log.Side;
+import io.lockstep.gatewayegress.venue.VenueTrade;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -39,14 +41,18 @@ final class FillsMetricTest extends AccountFixture {
         fills.onLease(0);
 
         assertThat(LongStream.rangeClosed(1, 10_000)
-                        .filter(id -> fills.isNew(3, id, 1))
+                        .filter(id -> fills.isNew(3, trade(id)))
                         .count())
                 .isEqualTo(10_000);
-        assertThat(fills.isNew(3, 1, 1)).isFalse();
-        assertThat(fills.isNew(4, 1, 1)).isTrue();
-        assertThat(fills.isNew(3, -5, 1))
+        assertThat(fills.isNew(3, trade(1))).isFalse();
+        assertThat(fills.isNew(4, trade(1))).isTrue();
+        assertThat(fills.isNew(3, trade(-5)))
                 .as("OKX numbers liquidations below zero")
                 .isTrue();
-        assertThat(fills.isNew(3, -5, 1)).isFalse();
+        assertThat(fills.isNew(3, trade(-5))).isFalse();
+    }
+
+    private static VenueTrade trade(long id) {
+        return new VenueTrade("", 1, id, Side.BUY, 1, 1, 0, "", false, 1);
     }
 }

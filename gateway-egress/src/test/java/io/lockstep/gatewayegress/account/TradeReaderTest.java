@@ -11,6 +11,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Trades that no order of ours led to, as OKX lists them. */
@@ -54,5 +55,38 @@ final class TradeReaderTest {
     void shouldNotAskForAnOrderWhereThereIsNone() {
         venue.trades.add(trade("", 0, 5, FillOrigin.ORDER));
         assertThat(read()).as("a block trade").containsExactly("5 of 0 ORDER");
+    }
+
+    @Test
+    void shouldKeepEqualOrderNumbersOfTwoSymbolsApart() {
+        reader.learn(7, new AttemptId(3, 40, 1));
+        reader.learn(7, new AttemptId(4, 41, 1));
+        venue.trades.add(trade("", 7, 5, FillOrigin.ORDER));
+        assertThat(read()).containsExactly("5 of 40 ORDER");
+    }
+
+    @Test
+    void shouldReadUnorderedIdsByTimeAndFindOneThatWasListedLate() {
+        final VenueShard shard =
+                new VenueShard(3, 3, Venue.BYBIT_LINEAR, "BTCUSDT", -1, -2, PositionSide.NET, "BTC", "USDT", "USDT", 0);
+        final long nowNs = 1_800_000_000_000_000_000L;
+        for (final long id : List.of(900L, 20L, 500L)) {
+            final long timeNs = nowNs - TimeUnit.SECONDS.toNanos(venue.trades.size());
+            venue.trades.addFirst(new VenueTrade(
+                    "manual",
+                    7,
+                    id,
+                    Side.SELL,
+                    100,
+                    1,
+                    0,
+                    "",
+                    false,
+                    timeNs,
+                    FillOrigin.ORDER,
+                    new VenueTrade.OriginalIds("t" + id, "o")));
+            reader.read(nowNs, shard, () -> {});
+        }
+        assertThat(told).containsExactly("900 of 0 ORDER", "20 of 0 ORDER", "500 of 0 ORDER");
     }
 }

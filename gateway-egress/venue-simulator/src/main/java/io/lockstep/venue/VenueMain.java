@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         version = Release.NAME,
         subcommands = {TransferCommand.Deposit.class, TransferCommand.Withdraw.class},
         description = {
-            "Runs a paper venue with the protocols of Binance spot, Binance USD-M and OKX, until it is stopped"
+            "Runs a paper venue with the protocols of Binance spot, Binance USD-M, OKX and Bybit, until it is stopped"
                     + " (SIGTERM, Ctrl-C). Client libraries for these work with it when their addresses are changed to"
                     + " those that it prints. It plays a market, matches orders against it and keeps a ledger, from which"
                     + " it continues after a restart.",

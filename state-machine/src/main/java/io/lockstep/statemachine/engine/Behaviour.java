@@ -183,6 +183,10 @@ public enum Behaviour {
             8,
             "A spot order must fit into its wallet together with the open orders of all the account's shards, including fees. An order for which the gateway finds no funds ends with BALANCE.",
             "One unaffordable order halted the whole account."),
+    TEXT_IDS(
+            8,
+            "The log records the venue's own ids of a fill if they are text.",
+            "The trade id is then a hash, and an audit needs the original."),
     VISIBLE_PROTECTION(
             8,
             "Operators can cancel all orders except exits, and query each position's owner and stop. The engine remembers the stops that cancel-all removes.",

@@ -1,73 +1,76 @@
 package io.lockstep.statemachine.engine;
 
 /**
- * What was applied already, by the venue's numbers, to recognise what is told twice: the latest ids in the order they
- * came, and the greatest of those before, which are not known any more.
+ * The ids of the latest fills or bookings, in the order of their arrival, to recognise duplicates. Each has a <em>cursor</em>, from which
+ * the venue's history can be read: the id itself if the venue's ids rise, otherwise the venue's time.
  */
 public final class SeenIds {
-    /**
-     * So many of the latest are read again by a gateway that takes over. Its predecessor may have missed a trade, told a later
-     * one, and died before it found out; a gateway that lives finds out within some seconds.
-     */
+    /** A history that is read by time is read again from this long before its latest fill, because a venue can list a fill late. */
+    public static final long OVERLAP_NS = 30_000_000_000L;
+
+    /** A gateway that takes over reads this many again: its predecessor may have missed one, and died after it reported a later one. */
     private static final int READ_AGAIN = 256;
 
-    private long[] ring = new long[0];
-    private int next;
-    private int size;
-    private long forgotten;
+    private static final int MAX_IN_OVERLAP = 65_536;
 
-    /** Of all that ever came. Venues count upwards, so nearly every new one is above it. */
+    private long[] ids = new long[0];
+    private long[] cursors = new long[0];
+    private int first;
+    private int size;
+    private boolean isTimed;
+    private long forgotten;
     private long greatest = Long.MIN_VALUE;
 
-    /** What is told twice mostly came a moment ago, so the latest are looked at first. */
     public boolean contains(long id) {
-        if (id > greatest) {
+        if (!isTimed && id > greatest) {
             return false;
         }
-        for (int i = next - 1; i >= 0; i--) {
-            if (ring[i] == id) {
-                return true;
-            }
-        }
-        for (int i = size - 1; i >= next; i--) {
-            if (ring[i] == id) {
+        for (int age = size - 1; age >= 0; age--) { // most duplicates are recent
+            if (id(age) == id) {
                 return true;
             }
         }
         return false;
     }
 
+    /** Adds an id of a venue whose ids rise. */
     public void add(long id, int capacity) {
-        if (size == ring.length && ring.length < capacity) {
-            grow(capacity);
+        if (size == ids.length && size >= capacity) {
+            forgetOldest();
         }
-        if (size == ring.length) {
-            forgotten = Math.max(forgotten, ring[next]);
-        } else {
-            size++;
-        }
-        ring[next] = id;
-        next = next + 1 == ring.length ? 0 : next + 1;
-        greatest = Math.max(greatest, id);
+        append(id, id, capacity);
     }
 
-    /** Whether a greater id came before. */
-    public boolean isLate(long id) {
-        return id < Math.max(greatest, forgotten);
+    /** Adds an unordered id. Ids that a gateway may read again are kept beyond the capacity. */
+    public void addTimed(long id, long venueTimeNs, int capacity) {
+        while (size == MAX_IN_OVERLAP
+                || (size >= Math.max(capacity, READ_AGAIN) && cursor(0) < cursor(size - READ_AGAIN) - OVERLAP_NS)) {
+            forgetOldest();
+        }
+        restoreTimed(id, venueTimeNs);
     }
 
-    /** The greatest that is not known any more; 0 where all are. */
+    /** Whether a greater cursor came before. */
+    public boolean isLate(long cursor) {
+        return cursor < Math.max(greatest, forgotten);
+    }
+
+    public boolean isTimed() {
+        return isTimed;
+    }
+
+    /** The greatest cursor of a forgotten id; 0 if none was forgotten. */
     public long forgotten() {
         return forgotten;
     }
 
-    /** Behind this one a gateway reads again when it takes over: what it finds is new, or is still known here. */
+    /** The cursor after which a gateway reads when it takes over: what it finds is new, or is still known here. */
     public long pickUp() {
-        long greatest = forgotten;
+        long cursor = 0;
         for (int age = 0; age < size - READ_AGAIN; age++) {
-            greatest = Math.max(greatest, id(age));
+            cursor = Math.max(cursor, cursor(age));
         }
-        return greatest;
+        return Math.max(forgotten, isTimed ? Math.min(cursor, greatest - OVERLAP_NS) : cursor);
     }
 
     public int size() {
@@ -76,20 +79,52 @@ public final class SeenIds {
 
     /** @param age 0 is the oldest */
     public long id(int age) {
-        return ring[(next - size + age + ring.length) % ring.length];
+        return ids[index(age)];
     }
 
-    public void restoreForgotten(long id) {
-        forgotten = id;
+    /** @param age 0 is the oldest */
+    public long cursor(int age) {
+        return cursors[index(age)];
     }
 
-    /** To be called when full: so the oldest is at {@code next}. */
-    private void grow(int capacity) {
-        final long[] old = ring;
-        ring = new long[Math.min(capacity, Math.max(32, old.length * 2))];
-        for (int i = 0; i < old.length; i++) {
-            ring[i] = old[(next + i) % old.length];
+    public void restoreForgotten(long cursor) {
+        forgotten = cursor;
+    }
+
+    public void restoreTimed(long id, long venueTimeNs) {
+        isTimed = true;
+        append(id, venueTimeNs, MAX_IN_OVERLAP);
+    }
+
+    private int index(int age) {
+        return first + age < ids.length ? first + age : first + age - ids.length;
+    }
+
+    private void forgetOldest() {
+        forgotten = Math.max(forgotten, cursor(0));
+        first = index(1);
+        size--;
+    }
+
+    private void append(long id, long cursor, int capacity) {
+        if (size == ids.length) {
+            grow(Math.min(capacity, Math.max(32, size * 2)));
         }
-        next = old.length;
+        ids[index(size)] = id;
+        cursors[index(size)] = cursor;
+        size++;
+        greatest = Math.max(greatest, cursor);
+    }
+
+    private void grow(int length) {
+        final long[] newIds = new long[length];
+        final long[] newCursors = new long[length];
+        for (int age = 0; age < size; age++) {
+            newIds[age] = id(age);
+            newCursors[age] = cursor(age);
+        }
+        ids = newIds;
+        cursors = newCursors;
+        first = 0;
     }
 }

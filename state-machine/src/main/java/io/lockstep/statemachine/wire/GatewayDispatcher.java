@@ -2,6 +2,7 @@ package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
+import io.lockstep.codecs.log.FillIdsReportDecoder;
 import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.GateClosedDecoder;
 import io.lockstep.codecs.log.LeaseReleaseDecoder;
@@ -72,6 +73,8 @@ final class GatewayDispatcher {
     private RejectReason dispatchBooking(
             long sessionId, int templateId, DirectBuffer buffer, int body, int blockLength, int version) {
         return switch (templateId) {
+            case FillIdsReportDecoder.TEMPLATE_ID ->
+                blockLength < FillIdsReportDecoder.BLOCK_LENGTH ? RejectReason.MALFORMED : RejectReason.NONE;
             case FundingReportDecoder.TEMPLATE_ID ->
                 blockLength < FundingReportDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED

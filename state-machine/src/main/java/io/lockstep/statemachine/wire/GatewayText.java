@@ -6,6 +6,7 @@ import static io.lockstep.statemachine.wire.LogLine.units;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
+import io.lockstep.codecs.log.FillIdsReportDecoder;
 import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.GateClosedDecoder;
 import io.lockstep.codecs.log.LeaseReleaseDecoder;
@@ -38,6 +39,12 @@ final class GatewayText implements InputText.Family {
                         m.shardId(),
                         LogLine.NO_ORDER,
                         "funding of " + names.shard(m.shardId()) + " " + units(m.amountUnits()));
+            }
+            case FillIdsReportDecoder.TEMPLATE_ID -> {
+                final var m = new FillIdsReportDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield other(
+                        "FillIdsReport",
+                        "trade " + m.tradeId() + " is " + m.venueTradeId() + " of order " + m.venueOrderId());
             }
             case TransferReportDecoder.TEMPLATE_ID -> {
                 final var m = new TransferReportDecoder().wrapAndApplyHeader(buffer, offset, header);

@@ -27,6 +27,7 @@ import io.lockstep.codecs.log.DepthUpdateDecoder;
 import io.lockstep.codecs.log.DirectoryQueryDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FeedStatusDecoder;
+import io.lockstep.codecs.log.FillIdsReportDecoder;
 import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.FundsMovedDecoder;
 import io.lockstep.codecs.log.GateClosedDecoder;
@@ -154,6 +155,7 @@ final class InputTable {
         add(LeaseReleaseDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(OutboxResumeDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(ExecutionReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(FillIdsReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(FundingReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(TransferReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(BalanceReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
@@ -172,7 +174,7 @@ final class InputTable {
         reserve(CONFIGURATION, OPERATOR, 84, 85, 86, 87, 88, 89);
         reserve(COMMANDS, OPERATOR, 59);
         reserve(MARKET, FEED, 37, 38, 39, 70, 71, 73, 74, 75, 76, 77, 78, 79);
-        reserve(GATEWAYS, GATEWAY, 60, 61, 63, 64, 66, 67, 69);
+        reserve(GATEWAYS, GATEWAY, 60, 61, 63, 64, 66, 69);
     }
 
     private static void reserve(InputFamily family, Role sender, int... templateIds) {
@@ -204,6 +206,7 @@ final class InputTable {
                     PortfolioQueryDecoder.TEMPLATE_ID,
                     PortfolioDefinedDecoder.TEMPLATE_ID,
                     HistorySuppliedDecoder.TEMPLATE_ID -> Behaviour.PORTFOLIOS.level();
+            case FillIdsReportDecoder.TEMPLATE_ID -> Behaviour.TEXT_IDS.level();
             case SpotFundsReportDecoder.TEMPLATE_ID -> Behaviour.SHARED_WALLETS.level();
             case PositionAssignedDecoder.TEMPLATE_ID -> Behaviour.RECOVERED_OWNERS.level();
             case CancelEntriesDecoder.TEMPLATE_ID, PositionsQueryDecoder.TEMPLATE_ID ->

@@ -45,6 +45,7 @@ import io.lockstep.codecs.snapshot.SourceRowDecoder;
 import io.lockstep.codecs.snapshot.SpotFundsRowDecoder;
 import io.lockstep.codecs.snapshot.StateCauseRowDecoder;
 import io.lockstep.codecs.snapshot.StrategyRowDecoder;
+import io.lockstep.codecs.snapshot.TimedTradeIdsRowDecoder;
 import io.lockstep.codecs.snapshot.TimerRowDecoder;
 import io.lockstep.codecs.snapshot.TradeIdsRowDecoder;
 import io.lockstep.codecs.snapshot.TransactionIdsRowDecoder;
@@ -200,6 +201,8 @@ public final class SnapshotReader {
             case RateRowDecoder.TEMPLATE_ID -> scopes.rate(wrap(new RateRowDecoder(), buffer, at));
             case ChangeRowDecoder.TEMPLATE_ID -> scopes.change(wrap(new ChangeRowDecoder(), buffer, at));
             case TradeIdsRowDecoder.TEMPLATE_ID -> tradeIds(wrap(new TradeIdsRowDecoder(), buffer, at));
+            case TimedTradeIdsRowDecoder.TEMPLATE_ID ->
+                TimedTradeIdsTable.read(wrap(new TimedTradeIdsRowDecoder(), buffer, at), latest(shard));
             case TransactionIdsRowDecoder.TEMPLATE_ID ->
                 transactionIds(wrap(new TransactionIdsRowDecoder(), buffer, at));
             case AssetRowDecoder.TEMPLATE_ID -> LedgerTables.readAsset(wrap(new AssetRowDecoder(), buffer, at), state);

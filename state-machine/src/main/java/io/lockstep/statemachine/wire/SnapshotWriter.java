@@ -227,6 +227,10 @@ public final class SnapshotWriter {
 
     private void tradeIds(Shard shard) {
         final SeenIds seen = shard.tradeIds();
+        if (seen.isTimed()) {
+            TimedTradeIdsTable.write(rows, seen);
+            return;
+        }
         for (int age = 0; age < seen.size(); age += SnapshotRows.GROUP) {
             final TradeIdsRowEncoder encoder = rows.begin(new TradeIdsRowEncoder());
             final int count = Math.min(SnapshotRows.GROUP, seen.size() - age);

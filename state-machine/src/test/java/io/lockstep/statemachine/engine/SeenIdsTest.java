@@ -3,8 +3,12 @@ package io.lockstep.statemachine.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -64,5 +68,37 @@ final class SeenIdsTest {
             ids.add(id, 512);
         }
         assertThat(ids.pickUp()).isEqualTo(10_000);
+    }
+
+    /** Gateways die at random points of a history with bursts of up to 1,500 fills in one millisecond. */
+    @Test
+    void shouldBookUnorderedIdsOnceAcrossTakeovers() {
+        for (int seed = 0; seed < 10; seed++) {
+            final Random random = new Random(seed);
+            final SeenIds seen = new SeenIds();
+            final List<long[]> history = new ArrayList<>();
+            final List<Long> booked = new ArrayList<>();
+            long timeNs = 1_800_000_000_000_000_000L;
+            for (int burst = 0; burst < 12; burst++) {
+                timeNs += random.nextLong(3 * SeenIds.OVERLAP_NS);
+                for (int i = random.nextInt(random.nextBoolean() ? 5 : 1_500); i >= 0; i--) {
+                    history.add(new long[] {random.nextLong(1, Long.MAX_VALUE), timeNs});
+                }
+                Collections.shuffle(history, random);
+                history.sort(Comparator.comparingLong(fill -> fill[1]));
+                final long cursor = seen.pickUp();
+                for (final long[] fill :
+                        history.subList(0, burst == 11 ? history.size() : random.nextInt(history.size()))) {
+                    if (fill[1] > cursor && !seen.contains(fill[0])) {
+                        seen.addTimed(fill[0], fill[1], 512);
+                        booked.add(fill[0]);
+                    }
+                }
+            }
+            assertThat(booked.stream().sorted().toList())
+                    .as("seed %d", seed)
+                    .isEqualTo(history.stream().map(fill -> fill[0]).sorted().toList());
+            assertThat(seen.size()).isLessThan(history.size());
+        }
     }
 }

@@ -14,7 +14,7 @@ public final class UnavailableException extends IOException {
         this.isUnknownSymbol = isUnknownSymbol;
     }
 
-    UnavailableException(String message) {
+    public UnavailableException(String message) {
         this(message, false);
     }
 

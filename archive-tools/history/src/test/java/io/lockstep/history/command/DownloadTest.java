@@ -158,7 +158,7 @@ final class DownloadTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"binance", "okx"})
+    @ValueSource(strings = {"binance", "okx", "bybit"})
     void shouldNotStoreAnOpenCandleWhenTheLocalClockIsAhead(String name) throws IOException {
         venue.serverLagMs = HOUR * 3 / 4;
         succeed("--venue " + name + " --symbols BTCUSDT --from 0d");
@@ -298,6 +298,20 @@ final class DownloadTest {
         assertThat(output).contains("744 rows added", "missing: 2025-01-01 to 2025-02-01", "<html>Gateway");
         succeed(options);
         assertThat(rows("okx BTCUSDT.spot 1h candles")).isEqualTo(candles("2024-12-01", "2025-02-01", HOUR));
+    }
+
+    @Test
+    void shouldDownloadCandlesAndFundingOfBybit() throws IOException {
+        succeed("--venue bybit --symbols BTCUSDT.linear --interval 1m,1d --from 2025-02-08");
+        assertThat(rows("bybit BTCUSDT.usdm 1m candles")).isEqualTo(candles("2025-02-08", "2025-02-10T12:30", 60_000));
+        assertThat(rows("bybit BTCUSDT.usdm 1d candles")).isEqualTo(candles("2025-02-08", "2025-02-10", DAY));
+        assertThat(rows("bybit BTCUSDT.usdm funding")).hasSize(8);
+        assertThat(download("--venue bybit --symbols NONEUSDT --from 2025-02-08"))
+                .isOne();
+        assertThat(output).contains("bybit does not list NONEUSDT.spot");
+        assertThat(download("--venue bybit --symbols BTCUSDT --kind trades --from 2025-02-08"))
+                .isOne();
+        assertThat(output).contains("data import");
     }
 
     @Test

@@ -4,12 +4,13 @@ import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Median;
 import io.lockstep.benchmarks.workload.AcceptingLog;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.FrameSource;
 import io.lockstep.gatewayingress.feed.MarketDataWriter;
-import io.lockstep.gatewayingress.feed.binance.BinanceProtocol;
+import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.log.LogWriter;
@@ -20,7 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
-/** Frames of Binance through the feed's core up to what the cluster is offered, as fast as it goes. */
+/** An exchange's frames through the feed's core up to what the cluster is offered, as fast as it goes. */
 final class FeedBench {
     private static final double NS_PER_SECOND = 1e9;
     private static final int WINDOW_BYTES = 1 << 20;
@@ -33,11 +34,11 @@ final class FeedBench {
         final String symbol;
         final byte[] bytes;
 
-        private Frame(FrameSource source) {
-            kind = source.kind();
-            venue = source.venue();
-            symbol = source.symbol();
-            bytes = Arrays.copyOf(source.bytes(), source.length());
+        Frame(FrameKind kind, Venue venue, String symbol, byte[] bytes) {
+            this.kind = kind;
+            this.venue = venue;
+            this.symbol = symbol;
+            this.bytes = bytes;
         }
     }
 
@@ -50,13 +51,29 @@ final class FeedBench {
         try (FrameSource all = FeedFactory.frames(source, 1)) {
             while (frames.size() < most && all.next()) {
                 if (all.kind() != FrameKind.EXCHANGE_INFO) {
-                    frames.add(new Frame(all));
+                    frames.add(
+                            new Frame(all.kind(), all.venue(), all.symbol(), Arrays.copyOf(all.bytes(), all.length())));
                 }
             }
         }
     }
 
-    void run(Figures figures, int rounds) throws IOException {
+    private FeedBench(BybitFrames rewritten) {
+        instruments = List.copyOf(rewritten.instruments.values());
+        frames.addAll(rewritten.frames);
+    }
+
+    /** The same market in Bybit's messages. */
+    FeedBench asBybit() {
+        final BybitFrames rewritten = new BybitFrames(instruments);
+        final FeedProtocol<?> protocol = FeedAdapter.playback(instruments, FeedSettings.STANDARD, rewritten);
+        protocol.venues().forEach(venue -> protocol.onConnected(venue, 1));
+        frames.forEach(
+                frame -> protocol.onFrame(frame.kind, frame.venue, frame.symbol, frame.bytes, frame.bytes.length, 1));
+        return new FeedBench(rewritten);
+    }
+
+    void run(Figures figures, String name, int rounds) throws IOException {
         final double[] ours = new double[rounds];
         final double[] theirs = new double[rounds];
         final double[] bytes = new double[rounds];
@@ -76,13 +93,13 @@ final class FeedBench {
                 bytes[round] = (double) made / frames.size();
             }
         }
-        figures.add("feed.frames", Median.of(ours), "frames/s");
-        figures.add("feed.levels", Median.of(ours) * levels / frames.size(), "levels/s");
-        figures.add("feed.frameToOffer.p50", times.getValueAtPercentile(50) / 1e3, "us");
-        figures.add("feed.frameToOffer.p99", times.getValueAtPercentile(P99) / 1e3, "us");
-        figures.add("feed.allocatedPerFrame", Median.of(bytes), "bytes");
-        figures.add("feed.jackson.frames", Median.of(theirs), "frames/s");
-        figures.add("feed.timesAsFastAsJackson", Median.of(ours) / Median.of(theirs), "ratio");
+        figures.add(name + ".frames", Median.of(ours), "frames/s");
+        figures.add(name + ".levels", Median.of(ours) * levels / frames.size(), "levels/s");
+        figures.add(name + ".frameToOffer.p50", times.getValueAtPercentile(50) / 1e3, "us");
+        figures.add(name + ".frameToOffer.p99", times.getValueAtPercentile(P99) / 1e3, "us");
+        figures.add(name + ".allocatedPerFrame", Median.of(bytes), "bytes");
+        figures.add(name + ".jackson.frames", Median.of(theirs), "frames/s");
+        figures.add(name + ".timesAsFastAsJackson", Median.of(ours) / Median.of(theirs), "ratio");
     }
 
     /** What this thread has allocated. */
@@ -96,7 +113,7 @@ final class FeedBench {
         final MarketDataWriter market = new MarketDataWriter(writer);
         final AcceptingLog log = new AcceptingLog();
         final LogWriter.Ingress ingress = (buffer, offset, _) -> log.take(buffer, offset);
-        final BinanceProtocol protocol = new BinanceProtocol(instruments, FeedSettings.STANDARD, market, _ -> {});
+        final FeedProtocol<?> protocol = FeedAdapter.playback(instruments, FeedSettings.STANDARD, market);
         final long startNs = ProcessClock.epochNs();
         writer.onSessionOpened(startNs);
         while (!writer.isConnected()) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Throughput of decoding Binance's messages into cluster inputs.",
+            "Throughput of decoding Binance's messages into cluster inputs, and of the same market as Bybit's messages.",
             "The baseline is Jackson, which binds the same messages to objects and maintains order books."
         })
 public final class FeedCommand implements Callable<Integer> {
@@ -56,7 +56,9 @@ public final class FeedCommand implements Callable<Integer> {
         figures.say("machine", Machine.describe());
         figures.say(
                 "method", "One thread, with the messages in memory; both decoders alternate in one process; medians.");
-        new FeedBench(source, options.orDefault(frames, 300_000, 20_000)).run(figures, options.orDefault(rounds, 7, 1));
+        final FeedBench bench = new FeedBench(source, options.orDefault(frames, 300_000, 20_000));
+        bench.run(figures, "feed", options.orDefault(rounds, 7, 1));
+        bench.asBybit().run(figures, "feed.bybit", options.orDefault(rounds, 7, 1));
         figures.print();
         return 0;
     }

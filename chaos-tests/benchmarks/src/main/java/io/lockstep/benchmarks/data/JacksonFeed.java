@@ -3,6 +3,7 @@ package io.lockstep.benchmarks.data;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FrameKind;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -20,6 +21,11 @@ final class JacksonFeed {
     /** A message of a combined stream. */
     record Message(String stream, Event data) {}
 
+    /** An element of Bybit's data. */
+    record BybitEvent(String s, BigDecimal p, BigDecimal v, List<List<String>> b, List<List<String>> a) {}
+
+    record BybitMessage(String topic, String type, List<BybitEvent> data) {}
+
     /** The answer to a request for the depth. */
     record Snapshot(long lastUpdateId, List<List<BigDecimal>> bids, List<List<BigDecimal>> asks) {}
 
@@ -32,6 +38,8 @@ final class JacksonFeed {
             new ObjectMapper().configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
     private final ObjectReader messages = mapper.readerFor(Message.class);
     private final ObjectReader snapshots = mapper.readerFor(Snapshot.class);
+    private final ObjectReader bybit =
+            mapper.readerFor(BybitMessage.class).with(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY);
     private final Map<String, Book> books = new HashMap<>();
     private long levels;
 
@@ -45,6 +53,14 @@ final class JacksonFeed {
                 book.asks.clear();
                 apply(snapshot.bids, book.bids);
                 apply(snapshot.asks, book.asks);
+            } else if (frame.venue == Venue.BYBIT_SPOT || frame.venue == Venue.BYBIT_LINEAR) {
+                final BybitMessage message = bybit.readValue(frame.bytes);
+                if (message.topic.startsWith("orderbook.200")) {
+                    final BybitEvent event = message.data.getFirst();
+                    final Book book = book(frame.venue + event.s);
+                    apply(event.b, book.bids);
+                    apply(event.a, book.asks);
+                }
             } else {
                 final Message message = messages.readValue(frame.bytes);
                 if (message.data.b instanceof List<?> bids && message.data.a instanceof List<?> asks) {

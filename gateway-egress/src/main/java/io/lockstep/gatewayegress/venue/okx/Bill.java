@@ -4,6 +4,7 @@ import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueFunding;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -25,7 +26,7 @@ record Bill(String kind, long units, VenueBooking booking) {
 
     static Bill read(FlatJson json, String p) throws IOException {
         final String kind = json.text(p + "type");
-        final long units = OkxDialect.units(json.text(p + "balChg"));
+        final long units = VenueNumbers.units(json.text(p + "balChg"));
         final long id = json.number(p + "billId");
         final long timeNs = json.timeNs(p + "ts");
         return new Bill(

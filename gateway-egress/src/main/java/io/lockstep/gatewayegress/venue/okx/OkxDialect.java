@@ -16,9 +16,8 @@ import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Counted;
 import io.lockstep.gatewayegress.venue.protocol.TimeQuestions;
+import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -50,8 +49,6 @@ enum OkxDialect {
     static final TimeQuestions.Question TIME =
             new TimeQuestions.Question("/api/v5/public/time", "data.0.ts", OkxFields.TIME);
 
-    private static final int UNIT_EXPONENT = -8;
-    private static final int MOST_DIGITS = 40;
     private static final long NO_LIMIT = 1_000_000_000;
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int PER_INTERVAL = 60;
@@ -184,7 +181,7 @@ enum OkxDialect {
     private static VenueTrade trade(FlatJson json, String p, VenueShard shard, String fee, String feeAsset, String time)
             throws IOException {
         final String feeText = json.text(p + fee);
-        final long feeUnits = feeText.isEmpty() ? 0 : -units(feeText); // what is paid is negative there
+        final long feeUnits = feeText.isEmpty() ? 0 : -VenueNumbers.units(feeText); // what is paid is negative there
         final long tradeId = json.number(p + "tradeId");
         final FillOrigin origin = ForcedClose.origin(json.find(p + "subType"), tradeId);
         final String number = json.text(p + "ordId");
@@ -195,9 +192,9 @@ enum OkxDialect {
                 tradeId,
                 side(json.text(p + "side")),
                 origin == FillOrigin.ORDER
-                        ? positive(json.text(p + "fillPx"), shard.priceExponent())
-                        : calculated(json.text(p + "fillPx"), shard.priceExponent()),
-                positive(json.text(p + "fillSz"), shard.quantityExponent()),
+                        ? VenueNumbers.exact(json.text(p + "fillPx"), shard.priceExponent())
+                        : VenueNumbers.calculatedPrice(json.text(p + "fillPx"), shard.priceExponent()),
+                VenueNumbers.exact(json.text(p + "fillSz"), shard.quantityExponent()),
                 feeUnits,
                 feeUnits == 0 ? "" : asset(json.text(p + feeAsset)),
                 isMaker(json.text(p + "execType")),
@@ -232,41 +229,5 @@ enum OkxDialect {
 
     static String asset(String asset) throws IOException {
         return AssetNames.checked(asset);
-    }
-
-    private static long positive(String text, int exponent) throws IOException {
-        final long parsed = Decimals.parse(text, exponent);
-        if (parsed <= 0) {
-            throw new IOException("invalid price or quantity for this instrument: " + text);
-        }
-        return parsed;
-    }
-
-    /** A delivery price is a mean, and has up to sixteen decimals: the nearest tick counts. */
-    private static long calculated(String price, int exponent) throws IOException {
-        final long ticks = nearest(price, exponent);
-        if (ticks <= 0) {
-            throw new IOException("OKX sent an invalid price: " + price);
-        }
-        return ticks;
-    }
-
-    /** An amount of an asset in 10^-8 of it. The venue counts finer. */
-    static long units(String amount) throws IOException {
-        return nearest(amount, UNIT_EXPONENT);
-    }
-
-    private static long nearest(String amount, int exponent) throws IOException {
-        if (!amount.matches("-?[0-9]{1,18}(\\.[0-9]+)?") || amount.length() > MOST_DIGITS) {
-            throw new IOException("OKX sent an invalid amount: " + amount);
-        }
-        try {
-            return new BigDecimal(amount)
-                    .setScale(-exponent, RoundingMode.HALF_EVEN)
-                    .unscaledValue()
-                    .longValueExact();
-        } catch (ArithmeticException e) {
-            throw new IOException("amount out of range: " + amount, e);
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.venue.okx;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
 import java.util.List;
 
@@ -15,8 +16,7 @@ final class OkxHoldings {
      * available: the venue does not say by itself when it is free again.
      */
     static List<VenueBalance> balances(FlatJson body, boolean isSpot) throws IOException {
-        return OkxLists.read(
-                body,
+        return body.list(
                 "data.0.details",
                 (json, p) -> new VenueBalance(
                         json.text(p + "ccy"),
@@ -27,12 +27,12 @@ final class OkxHoldings {
 
     /** {@code GET /api/v5/account/positions}: in contracts. */
     static List<VenuePosition> positions(FlatJson body) throws IOException {
-        return OkxLists.read(body, "data", OkxHoldings::position);
+        return body.list("data", OkxHoldings::position);
     }
 
     private static VenuePosition position(FlatJson json, String p) throws IOException {
         final VenuePosition.Side side = side(json.text(p + "posSide"));
-        final long units = OkxDialect.units(json.text(p + "pos"));
+        final long units = VenueNumbers.units(json.text(p + "pos"));
         return new VenuePosition(
                 json.text(p + "instId"),
                 side,

@@ -63,8 +63,7 @@ final class OkxMargin {
     }
 
     static List<VenueMargin.Bracket> brackets(FlatJson body, VenueShard shard) throws IOException {
-        final List<Tier> tiers = OkxLists.read(
-                body,
+        final List<Tier> tiers = body.list(
                 "data",
                 (json, prefix) -> new Tier(
                         VenueMargin.number(json.text(prefix + "maxSz"), shard.quantityExponent(), RoundingMode.DOWN),

@@ -80,11 +80,6 @@ final class OkxProtocol implements VenueProtocol {
     }
 
     @Override
-    public String keepStream() {
-        throw new IllegalStateException("internal error: OKX has no separate connection for account events");
-    }
-
-    @Override
     public int weight() {
         return 0;
     }

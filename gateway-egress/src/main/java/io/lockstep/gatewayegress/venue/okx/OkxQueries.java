@@ -65,7 +65,7 @@ final class OkxQueries implements AccountQueries {
     }
 
     private static VenueOrder onlyOrder(FlatJson body) throws IOException {
-        final List<VenueOrder> orders = OkxLists.read(body, "data", OkxDialect::order);
+        final List<VenueOrder> orders = body.list("data", OkxDialect::order);
         if (orders.size() != 1) {
             throw new IOException(orders.size() + " orders in OKX's response to a query for one order");
         }
@@ -283,7 +283,7 @@ final class OkxQueries implements AccountQueries {
     }
 
     /** How a line of a list is read. */
-    private record Element<T>(@Nullable OkxFields fields, String id, OkxLists.Element<T> reader) {}
+    private record Element<T>(@Nullable OkxFields fields, String id, FlatJson.Element<T> reader) {}
 
     /**
      * Reads page by page, until one is not full or something in it was long enough ago. A venue whose pages lead nowhere has
@@ -300,8 +300,8 @@ final class OkxQueries implements AccountQueries {
             Predicate<T> isEnough,
             Map<String, T> found,
             Consumer<VenueAnswer<List<T>>> then) {
-        final OkxRequests.Reader<List<Line<T>>> reader = body -> OkxLists.read(
-                body, "data", (json, p) -> new Line<>(json.text(p + element.id), element.reader.read(json, p)));
+        final OkxRequests.Reader<List<Line<T>>> reader = body ->
+                body.list("data", (json, p) -> new Line<>(json.text(p + element.id), element.reader.read(json, p)));
         rest.get(
                 nowNs,
                 path,

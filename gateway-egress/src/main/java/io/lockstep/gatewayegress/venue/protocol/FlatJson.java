@@ -102,6 +102,28 @@ public final class FlatJson {
         }
     }
 
+    /** Reads one element of an array, whose paths start with {@code prefix}. */
+    public interface Element<T> {
+        T read(FlatJson json, String prefix) throws IOException;
+    }
+
+    /** @throws IOException if there is no array at the path */
+    public <T> List<T> list(String path, Element<T> element) throws IOException {
+        if (!sizes.containsKey(path)) {
+            throw new IOException("no array " + path);
+        }
+        final List<T> all = new ArrayList<>();
+        for (int i = 0; i < size(path); i++) {
+            all.add(element.read(this, path + "." + i + "."));
+        }
+        return all;
+    }
+
+    /** The text at a path; empty if there is none. */
+    public String optional(String path) {
+        return values.getOrDefault(path, "");
+    }
+
     public boolean has(String path) {
         return values.containsKey(path);
     }

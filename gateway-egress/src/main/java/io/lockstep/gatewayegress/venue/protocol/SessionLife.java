@@ -156,7 +156,11 @@ public final class SessionLife {
         }
         if (isSilent(nowNs, Channel.ORDERS, SILENT_NS)) {
             end(nowNs, "heartbeat timeout on the order connection");
-        } else if (hasStream && isSilent(nowNs, Channel.USER, STREAM_SILENT_NS)) {
+        } else if (hasStream
+                && isSilent(
+                        nowNs,
+                        Channel.USER,
+                        protocol.authenticatedStreamPath() == null ? STREAM_SILENT_NS : SILENT_NS)) {
             renewStream(nowNs, "heartbeat timeout on the user data stream");
         }
     }
@@ -185,7 +189,7 @@ public final class SessionLife {
     void onOpened(long nowNs, Channel channel) {
         onHeard(nowNs, channel);
         if (channel == Channel.USER && state == State.OPENING_STREAM) {
-            up(nowNs);
+            onStreamOpened(nowNs);
         } else if (channel == Channel.ORDERS && state == State.OPENING) {
             openedNs = nowNs;
             leaveByNs = Long.MAX_VALUE;
@@ -196,6 +200,15 @@ public final class SessionLife {
                 enter(nowNs, State.LOGGING_ON, "logging on");
                 send(nowNs, logon);
             }
+        }
+    }
+
+    private void onStreamOpened(long nowNs) {
+        final String logon = protocol.authenticatedStreamPath() == null ? null : protocol.logOn(clock.venueMs(nowNs));
+        if (logon == null) {
+            up(nowNs);
+        } else {
+            wire.send(Channel.USER, logon);
         }
     }
 
@@ -242,7 +255,15 @@ public final class SessionLife {
         subscribe(nowNs);
     }
 
-    /** The account's events come over the connection of the orders. */
+    /** The venue has accepted the logon of an authenticated stream. */
+    public void onStreamLogon(long nowNs) {
+        if (state == State.OPENING_STREAM) {
+            enter(nowNs, State.SUBSCRIBING, "subscribing");
+            wire.send(Channel.USER, protocol.subscribe(clock.venueMs(nowNs), true));
+        }
+    }
+
+    /** The account's events come over the connection that subscribed. */
     public void onSubscribed(long nowNs) {
         if (state == State.SUBSCRIBING) {
             up(nowNs);
@@ -294,7 +315,12 @@ public final class SessionLife {
 
     private void subscribe(long nowNs) {
         enter(nowNs, State.SUBSCRIBING, "subscribing");
-        send(nowNs, protocol.subscribe(clock.venueMs(nowNs), isLoggedOn));
+        final String streamPath = protocol.authenticatedStreamPath();
+        if (streamPath == null) {
+            send(nowNs, protocol.subscribe(clock.venueMs(nowNs), isLoggedOn));
+        } else {
+            onSubscribed(nowNs, streamPath);
+        }
     }
 
     private void up(long nowNs) {

@@ -34,6 +34,11 @@ public interface VenueProtocol {
     @Nullable
     String logOn(long venueMs);
 
+    /** The path of a separate web socket for the account's events, on which the session logs on and subscribes; null if there is none. */
+    default @Nullable String authenticatedStreamPath() {
+        return null;
+    }
+
     /** Asks for the account's events. */
     String subscribe(long venueMs, boolean isLoggedOn);
 
@@ -45,8 +50,10 @@ public interface VenueProtocol {
         return false;
     }
 
-    /** Keeps the account's stream from expiring, where it has a socket of its own. */
-    String keepStream();
+    /** Keeps the account's stream from expiring, if the subscription's response named its path. */
+    default String keepStream() {
+        return ping(Channel.ORDERS);
+    }
 
     /** Of each of these messages on the orders' channel; 0 where the venue does not count them. */
     int weight();

@@ -12,6 +12,9 @@ public final class WireSecrets {
     private static final Pattern IN_QUERY = Pattern.compile("\\b" + NAMES + "=[^&\\s\"]*");
     private static final String HIDDEN = "hidden";
 
+    /** A logon whose arguments have no names. */
+    private static final String AUTH = "{\"op\":\"auth\",\"args\":[";
+
     /** A shorter key is a name, "paper" say, and may stand in other words. */
     private static final int SHORTEST_KEY = 16;
 
@@ -44,6 +47,9 @@ public final class WireSecrets {
     CharSequence hideInBuffer(CharSequence text) {
         withoutKeys.setLength(0);
         withoutKeys.append(text);
+        if (withoutKeys.lastIndexOf(AUTH, 0) == 0) {
+            return AUTH + "\"" + HIDDEN + "\"]}";
+        }
         for (int i = 0; i < apiKeys.size(); i++) {
             final String key = apiKeys.get(i);
             for (int at = withoutKeys.indexOf(key); at >= 0; at = withoutKeys.indexOf(key, at + HIDDEN.length())) {

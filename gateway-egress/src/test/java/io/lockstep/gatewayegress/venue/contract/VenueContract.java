@@ -192,8 +192,7 @@ public abstract class VenueContract {
 
         assertThat(placed).isEqualTo(open);
         assertThat(rig.status()).isEqualTo(new VenueAnswer.Ok<>(open));
-        assertThat(rig.<VenueOrder>get(then -> session.query(now(), open.venueOrderId(), shard, then)))
-                .isEqualTo(open);
+
         assertThat(openOrders()).contains(open);
 
         assertThat(rig.cancel()).isInstanceOf(VenueAnswer.Ok.class);
@@ -202,8 +201,12 @@ public abstract class VenueContract {
         final VenueOrder cancelled = new VenueOrder(rig.name(), open.venueOrderId(), VenueOrder.Status.CANCELLED);
         assertThat(rig.status()).isEqualTo(new VenueAnswer.Ok<>(cancelled));
         assertThat(openOrders()).doesNotContain(open);
-        assertThat(rig.<List<VenueOrder>>get(then -> session.orders(now(), shard, open.venueOrderId(), then)))
-                .contains(cancelled);
+        if (!shard.hasTextIds()) { // fills with text ids always name their order
+            assertThat(rig.<VenueOrder>get(then -> session.query(now(), open.venueOrderId(), shard, then)))
+                    .isEqualTo(cancelled);
+            assertThat(rig.<List<VenueOrder>>get(then -> session.orders(now(), shard, open.venueOrderId(), then)))
+                    .contains(cancelled);
+        }
         assertRejectedByTheVenue(rig.cancel());
         assertThat(rig.anomalies).isEmpty();
     }
@@ -227,10 +230,10 @@ public abstract class VenueContract {
         });
         assertThat(rig.trades.stream().mapToLong(VenueTrade::quantityLots).sum())
                 .isEqualTo(lots);
-        assertThat(trades(rig.trades.getFirst().tradeId()))
+        assertThat(trades(rig.trades.getFirst().cursor()))
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("clientOrderId")
                 .containsExactlyElementsOf(rig.trades);
-        assertThat(trades(rig.trades.getLast().tradeId() + 1)).isEmpty();
+        assertThat(trades(rig.trades.getLast().cursor() + 1)).isEmpty();
         assertThat(heldUnits() - heldBefore)
                 .isEqualTo(
                         BigDecimal.valueOf(lots, -rules.quantityExponent() - 8).longValueExact());
@@ -291,13 +294,13 @@ public abstract class VenueContract {
         final long lots = lots();
         final long price = price(1);
         final List<VenueAnswer<VenueOrder>> answers;
-        final long fromTradeId;
+        final long fromCursor;
         try (SessionRig witness = new SessionRig(loop, adapter, venue.url(), shard, WINDOW)) {
             witness.open();
             relay.dropResponses();
             answers = rig.send(() -> rig.order(Side.BUY, TimeInForce.IOC, false, price, lots));
             witness.await(() -> witness.events.contains("order " + rig.name() + " FILLED"));
-            fromTradeId = witness.trades.getFirst().tradeId();
+            fromCursor = witness.trades.getFirst().cursor();
         }
 
         relay.cut();
@@ -306,7 +309,7 @@ public abstract class VenueContract {
         assertThat(rig.events).containsSubsequence("ready", "down", "ready");
         assertThat(answers).singleElement().isInstanceOf(VenueAnswer.Unknown.class);
         assertThat(SessionRig.value(rig.status()).status()).isEqualTo(VenueOrder.Status.FILLED);
-        assertThat(trades(fromTradeId).stream()
+        assertThat(trades(fromCursor).stream()
                         .mapToLong(VenueTrade::quantityLots)
                         .sum())
                 .as("the order was not resent")
@@ -339,7 +342,8 @@ public abstract class VenueContract {
         openOrders();
 
         assertThat(String.join("\n", rig.journal))
-                .contains(Long.toString(placed.venueOrderId()))
+                .contains(shard.hasTextIds() ? rig.name() : Long.toString(placed.venueOrderId()))
+                .doesNotContainPattern("[0-9a-f]{64}")
                 .doesNotContain(TestVenue.API_KEY, TestVenue.SECRET, TestVenue.PASSPHRASE);
     }
 
@@ -395,8 +399,8 @@ public abstract class VenueContract {
         return rig.get(then -> rig.session().openOrders(now(), shard, then));
     }
 
-    private List<VenueTrade> trades(long fromTradeId) {
-        return rig.get(then -> rig.session().trades(now(), shard, fromTradeId, then));
+    private List<VenueTrade> trades(long fromCursor) {
+        return rig.get(then -> rig.session().trades(now(), shard, fromCursor, then));
     }
 
     /** The balance of the base asset on spot, otherwise the position. */

@@ -86,7 +86,11 @@ public final class PaperVenue implements AutoCloseable {
         margins = new MarginControl(table, funding, new Liquidation(table, recorder, market, funding));
         path = new RequestPipeline(time, latency, table, recorder);
         final GoodTillDateExpiry goodTill = new GoodTillDateExpiry(time, path, market, recorder);
-        final StopOrders stops = new StopOrders(market, recorder, goodTill);
+        final StopOrders stops = new StopOrders(
+                market,
+                recorder,
+                goodTill,
+                order -> funds.covers(account(order.account()), order, market.book(order.listing())));
         entry = new OrderEntry(time, listings, table, recorder, market, margins, stops, funds);
         final OrderChanges changes = new OrderChanges(time, listings, recorder, market, entry);
         algos = new AlgoOrders(time, listings, table, recorder, entry, market);

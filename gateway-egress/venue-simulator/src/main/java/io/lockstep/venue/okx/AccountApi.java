@@ -12,6 +12,8 @@ import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Parameters;
 import io.lockstep.venue.exchange.service.Outcome;
+import io.lockstep.venue.face.Args;
+import io.lockstep.venue.face.Row;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -132,7 +134,7 @@ final class AccountApi {
         final List<Instrument> listed = instruments.wanted(args);
         for (int i = 0; i < rows.size(); i++) {
             if (listed.get(i).isSpot()) {
-                rows.get(i).object("tradeQuoteCcyList", MarketRows.texts(modes.quoteCurrencies(listed.get(i))));
+                rows.get(i).object("tradeQuoteCcyList", Row.texts(modes.quoteCurrencies(listed.get(i))));
             }
         }
         return rows;

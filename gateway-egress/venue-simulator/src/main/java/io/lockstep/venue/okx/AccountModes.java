@@ -3,6 +3,7 @@ package io.lockstep.venue.okx;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.face.Args;
 import io.lockstep.venue.server.Restrictions;
 import java.util.HashMap;
 import java.util.List;

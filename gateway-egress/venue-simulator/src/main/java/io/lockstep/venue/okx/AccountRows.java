@@ -8,6 +8,8 @@ import io.lockstep.venue.exchange.account.Position;
 import io.lockstep.venue.exchange.book.MarketTape;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.margin.Margin;
+import io.lockstep.venue.face.Args;
+import io.lockstep.venue.face.Row;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

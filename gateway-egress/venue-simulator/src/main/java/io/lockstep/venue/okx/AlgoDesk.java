@@ -8,6 +8,9 @@ import io.lockstep.venue.exchange.entry.AlgoRequest;
 import io.lockstep.venue.exchange.order.AlgoOrder;
 import io.lockstep.venue.exchange.request.Parameters;
 import io.lockstep.venue.exchange.service.Outcome;
+import io.lockstep.venue.face.Args;
+import io.lockstep.venue.face.Row;
+import io.lockstep.venue.face.TradeFaults;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +40,7 @@ final class AlgoDesk {
         if (orders.isEmpty()) {
             throw new Refusal(OkxErrors.empty("instId"));
         }
-        faults.ask(asker, kind == AlgoRequest.PLACE, reply, answer -> {
+        faults.ask(kind == AlgoRequest.PLACE, reply, answer -> {
             final Results results = new Results(
                     orders.size(), (code, all) -> answer.send(Outcome.OK, reply.bytes(code, "", Row.array(all))));
             for (int i = 0; i < orders.size(); i++) {
@@ -154,7 +157,7 @@ final class AlgoDesk {
                         instrument.price(order.stop().ticks()))
                 .put(isTrigger ? "ordPx" : "slOrdPx", "-1")
                 .put("state", state)
-                .object("ordIdList", MarketRows.texts(orderIds))
+                .object("ordIdList", Row.texts(orderIds))
                 .put("cTime", order.createdMs())
                 .put("uTime", order.updatedMs());
     }

@@ -7,6 +7,7 @@ import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.request.Caller;
 import io.lockstep.venue.exchange.request.Parameters;
 import io.lockstep.venue.exchange.request.RequestSignature;
+import io.lockstep.venue.face.Args;
 import io.lockstep.venue.server.Connection;
 import io.lockstep.venue.server.Face;
 import java.time.DateTimeException;

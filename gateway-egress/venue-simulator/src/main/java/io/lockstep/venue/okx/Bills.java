@@ -10,6 +10,8 @@ import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.PaperTrade;
 import io.lockstep.venue.exchange.order.PositionSide;
+import io.lockstep.venue.face.Args;
+import io.lockstep.venue.face.Row;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package io.lockstep.venue.okx;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.face.Args;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

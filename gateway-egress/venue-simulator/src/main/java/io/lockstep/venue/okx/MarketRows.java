@@ -10,6 +10,7 @@ import io.lockstep.venue.exchange.book.PaperBook.Level;
 import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.order.OrderSide;
+import io.lockstep.venue.face.Row;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +61,7 @@ final class MarketRows {
                                 + " maxTwapSz openType optType preMktSwTime stk")
                 .object(
                         "tradeQuoteCcyList",
-                        texts(isSpot ? List.of(listing.rules().quoteAsset()) : List.of()))
+                        Row.texts(isSpot ? List.of(listing.rules().quoteAsset()) : List.of()))
                 .list("upcChg", List.of());
     }
 
@@ -156,21 +157,11 @@ final class MarketRows {
 
     private static List<Json.Body> levels(Instrument instrument, List<Level> levels) {
         return levels.stream()
-                .map(level -> texts(List.of(
+                .map(level -> Row.texts(List.of(
                         instrument.price(level.priceTicks()),
                         instrument.size(level.lots()),
                         "0",
                         level.lots() == 0 ? "0" : "1")))
                 .toList();
-    }
-
-    static Json.Body texts(List<String> values) {
-        return json -> {
-            json.writeStartArray();
-            for (final String value : values) {
-                json.writeString(value);
-            }
-            json.writeEndArray();
-        };
     }
 }

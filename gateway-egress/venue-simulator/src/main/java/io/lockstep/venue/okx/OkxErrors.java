@@ -2,6 +2,7 @@ package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.service.Outcome;
+import io.lockstep.venue.face.Args;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -139,6 +140,8 @@ final class OkxErrors {
             return same;
         }
         return switch (error.code()) {
+            case Args.MISSING -> empty(error.message());
+            case Args.INVALID -> wrong(error.message());
             case -1013 -> ofFilter(error.message());
             case -1102 -> error.message().contains("signature") ? NO_SIGNATURE : wrong("args");
             case -4016, -4024 -> PRICE_LIMIT;

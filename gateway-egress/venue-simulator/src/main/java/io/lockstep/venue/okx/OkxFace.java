@@ -9,6 +9,9 @@ import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.entry.AlgoRequest;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.service.Outcome;
+import io.lockstep.venue.face.Args;
+import io.lockstep.venue.face.Row;
+import io.lockstep.venue.face.TradeFaults;
 import io.lockstep.venue.faults.FaultPlan;
 import io.lockstep.venue.server.Connection;
 import io.lockstep.venue.server.EventFaults;
@@ -59,9 +62,11 @@ final class OkxFace implements Face {
         final MarketRows market = new MarketRows(venue);
         sessions = new Sessions(venue, plan);
         publicApi = new PublicApi(venue, instruments, market);
-        algos = new AlgoDesk(venue, instruments, modes, new TradeFaults(venue, plan));
+        final TradeFaults faults =
+                new TradeFaults(venue, plan, OkxErrors.TIMED_OUT, OkxErrors.UNAVAILABLE, OkxErrors.BUSY);
+        algos = new AlgoDesk(venue, instruments, modes, faults);
         accountApi = new AccountApi(venue, instruments, modes, orders, accounts, publicApi, algos);
-        trades = new TradeDesk(venue, instruments, modes, orders, new TradeFaults(venue, plan));
+        trades = new TradeDesk(venue, instruments, modes, orders, faults);
         publicChannels = new PublicChannels(venue, instruments, market, onListener);
         privateChannels = new PrivateChannels(venue, instruments, orders, accounts, new EventFaults(venue, plan));
     }
@@ -78,11 +83,10 @@ final class OkxFace implements Face {
         final Reply reply = Reply.overHttp(venue, connection, request.method().equals("POST"));
         try {
             final QueryStringDecoder target = new QueryStringDecoder(request.target());
-            final Map<String, String> query = new LinkedHashMap<>();
-            target.parameters().forEach((name, values) -> query.put(name, values.getFirst()));
+
             final String path = target.path()
                     .substring(Math.min(REST.length(), target.path().length()));
-            ask(connection, request, path, new Args(query), reply);
+            ask(connection, request, path, Args.ofQuery(target), reply);
         } catch (Refusal refusal) {
             reply.refuse(OkxErrors.of(refusal.error()));
         } catch (IOException | IllegalArgumentException _) {

@@ -12,6 +12,7 @@ import io.lockstep.venue.exchange.order.OrderStatus;
 import io.lockstep.venue.exchange.order.OrderTerms;
 import io.lockstep.venue.exchange.order.PaperTrade;
 import io.lockstep.venue.exchange.order.PositionSide;
+import io.lockstep.venue.face.Row;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;

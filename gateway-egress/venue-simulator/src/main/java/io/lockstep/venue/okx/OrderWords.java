@@ -3,6 +3,7 @@ package io.lockstep.venue.okx;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.face.Args;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;

@@ -2,6 +2,8 @@ package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.common.VenueTime;
+import io.lockstep.venue.face.Args;
+import io.lockstep.venue.face.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

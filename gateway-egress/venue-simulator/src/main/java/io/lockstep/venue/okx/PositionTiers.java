@@ -6,6 +6,8 @@ import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.margin.MarginBracket;
 import io.lockstep.venue.exchange.order.OrderSide;
+import io.lockstep.venue.face.Args;
+import io.lockstep.venue.face.Row;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;

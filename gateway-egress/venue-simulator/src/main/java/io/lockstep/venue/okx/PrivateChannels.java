@@ -8,6 +8,8 @@ import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.PaperIncome;
 import io.lockstep.venue.exchange.account.Position;
 import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.face.Args;
+import io.lockstep.venue.face.Row;
 import io.lockstep.venue.server.EventFaults;
 import java.util.ArrayList;
 import java.util.List;

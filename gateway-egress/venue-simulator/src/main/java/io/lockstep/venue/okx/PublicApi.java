@@ -7,6 +7,8 @@ import io.lockstep.venue.exchange.book.PaperBook;
 import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.face.Args;
+import io.lockstep.venue.face.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -136,6 +138,6 @@ final class PublicApi {
                 OrderRows.money(listing.baseUnits(candle.lots())),
                 OrderRows.money(candle.quoteUnits()),
                 isOver ? "1" : "0");
-        return MarketRows.texts(values);
+        return Row.texts(values);
     }
 }

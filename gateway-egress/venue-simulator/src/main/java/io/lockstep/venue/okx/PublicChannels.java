@@ -6,6 +6,9 @@ import io.lockstep.venue.exchange.book.PaperBook;
 import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.order.OrderSide;
+import io.lockstep.venue.face.Args;
+import io.lockstep.venue.face.BookChannel;
+import io.lockstep.venue.face.Row;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -98,8 +101,8 @@ final class PublicChannels implements MarketTape.Listener {
     private void begin(Channel channel, Subscription subscription) {
         final int[] book = BOOKS.get(channel.name);
         if (book != null) {
-            books.computeIfAbsent(channel, _ -> new BookChannel(venue, channel.instrument, book[0]))
-                    .begin(data -> tell(subscription, "snapshot", data));
+            books.computeIfAbsent(channel, _ -> new BookChannel(venue, channel.instrument.listing(), book[0]))
+                    .begin(message -> tellBook(channel, List.of(subscription), message));
         } else if (!channel.name.equals(TRADES) && isKnown(channel)) {
             final Row row = row(channel);
             told.putIfAbsent(channel, values(row));
@@ -148,11 +151,21 @@ final class PublicChannels implements MarketTape.Listener {
             final int[] book = BOOKS.get(channel.name);
             if (book != null && rounds % book[1] == 0) {
                 Objects.requireNonNull(books.get(channel))
-                        .advance((action, data) -> each.getValue().forEach(listener -> tell(listener, action, data)));
+                        .advance(message -> tellBook(channel, each.getValue(), message));
             } else if (book == null && (!told.containsKey(channel) || isTime(channel))) {
                 advance(channel, each.getValue());
             }
         }
+    }
+
+    /** OKX no longer computes the checksum. */
+    private void tellBook(Channel channel, List<Subscription> listeners, BookChannel.Message message) {
+        final Row row = MarketRows.sides(channel.instrument, message.asks(), message.bids())
+                .put("ts", venue.time().epochMs())
+                .number("checksum", 0)
+                .number("prevSeqId", message.isSnapshot() ? -1 : message.number() - 1)
+                .number("seqId", message.number());
+        listeners.forEach(listener -> tell(listener, message.isSnapshot() ? "snapshot" : "update", row));
     }
 
     private boolean isTime(Channel channel) {

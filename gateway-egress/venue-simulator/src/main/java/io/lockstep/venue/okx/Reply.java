@@ -3,6 +3,8 @@ package io.lockstep.venue.okx;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.face.Row;
+import io.lockstep.venue.face.TradeFaults;
 import io.lockstep.venue.server.Connection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +15,8 @@ import java.util.concurrent.TimeUnit;
  * @param op empty over HTTP
  * @param isTimed whether it tells how long it took, as answers about orders do
  */
-record Reply(PaperVenue venue, Connection connection, String id, String op, boolean isTimed, long receivedNs) {
+record Reply(PaperVenue venue, Connection connection, String id, String op, boolean isTimed, long receivedNs)
+        implements TradeFaults.Reply {
     private static final int OK = 200;
 
     static Reply overHttp(PaperVenue venue, Connection connection, boolean isTimed) {
@@ -28,7 +31,8 @@ record Reply(PaperVenue venue, Connection connection, String id, String op, bool
         send(OK, bytes(0, "", Row.array(data)));
     }
 
-    void refuse(VenueError error) {
+    @Override
+    public void refuse(VenueError error) {
         send(error.httpStatus(), bytes(error.code(), error.message(), Row.array(List.of())));
     }
 
@@ -43,7 +47,8 @@ record Reply(PaperVenue venue, Connection connection, String id, String op, bool
         return row.bytes();
     }
 
-    void send(int status, byte[] json) {
+    @Override
+    public void send(int status, byte[] json) {
         if (isHttp()) {
             connection.answer(status, json);
         } else {

@@ -1,6 +1,7 @@
 package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.face.Row;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -2,6 +2,7 @@ package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.request.RequestSignature;
+import io.lockstep.venue.face.Row;
 import io.lockstep.venue.server.Connection;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,6 +1,7 @@
 package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.face.Row;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
 import io.lockstep.venue.server.Connection;

@@ -7,6 +7,9 @@ import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.request.Parameters;
 import io.lockstep.venue.exchange.service.Outcome;
+import io.lockstep.venue.face.Args;
+import io.lockstep.venue.face.Row;
+import io.lockstep.venue.face.TradeFaults;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +87,7 @@ final class TradeDesk {
                             : new VenueError(51111, "Maximum 20 orders can be placed in bulk.", Outcome.OK));
             return true;
         }
-        faults.ask(asker, kind == Kind.PLACE, reply, answer -> {
+        faults.ask(kind == Kind.PLACE, reply, answer -> {
             final Results results = new Results(
                     orders.size(), (code, all) -> answer.send(Outcome.OK, reply.bytes(code, "", Row.array(all))));
             for (int i = 0; i < orders.size(); i++) {
@@ -110,7 +113,7 @@ final class TradeDesk {
             final Market market =
                     instrument == null ? Market.SPOT : instrument.listing().market();
             if (kind == Kind.PLACE) {
-                venue.orderRequests().refuseOrder(asker.on(market), parameters, refusal.error());
+                venue.orderRequests().refuseOrder(asker.on(market), parameters, OkxErrors.of(refusal.error()));
             }
             venue.deliver(asker.connection().lane(), results.failed(index, named(order), kind.of(refusal.error())));
             return;

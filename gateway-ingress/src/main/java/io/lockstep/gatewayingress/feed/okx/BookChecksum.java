@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.feed.okx;
 
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.protocol.BookSide;
 import java.util.zip.CRC32;
 
 /**

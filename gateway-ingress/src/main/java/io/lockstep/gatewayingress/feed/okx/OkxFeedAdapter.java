@@ -11,6 +11,7 @@ import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.gatewayingress.feed.file.RecordingFormat;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.gatewayingress.feed.live.LiveStream;
+import io.lockstep.gatewayingress.feed.live.SubscribedFeed;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import java.io.IOException;
@@ -38,17 +39,7 @@ public final class OkxFeedAdapter implements FeedAdapter {
     @Override
     public FeedFactory.Opened open(LiveFeeds.Plan plan, LiveSettings settings, LiveStream.Place place)
             throws IOException {
-        final List<FeedInstrument> instruments = OkxFeed.rules(place.venues(), settings, plan.keys());
-        final List<FeedInstrument> scaled = plan.scaled(instruments);
-        final OkxFeed feed = new OkxFeed(
-                place,
-                settings,
-                plan.keys(),
-                scaled,
-                plan.settings(),
-                plan.target().open(scaled),
-                plan.listener());
-        return new FeedFactory.Opened(feed, instruments, feed.protocol(), place.group());
+        return SubscribedFeed.open(new OkxFeed(), plan, settings, place);
     }
 
     @Override

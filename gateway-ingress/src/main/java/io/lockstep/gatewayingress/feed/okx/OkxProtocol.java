@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.gatewayingress.feed.SnapshotRequests;
+import io.lockstep.gatewayingress.feed.live.Resubscriptions;
 import io.lockstep.gatewayingress.feed.protocol.Connection;
 import io.lockstep.gatewayingress.feed.protocol.DropReason;
 import io.lockstep.gatewayingress.feed.protocol.FeedCounters;

@@ -7,7 +7,7 @@ import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.protocol.Decimals;
 import io.lockstep.gatewayingress.feed.protocol.FeedLimits;
-import io.lockstep.gatewayingress.feed.protocol.JsonValues;
+import io.lockstep.gatewayingress.feed.protocol.RuleFields;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -23,21 +23,21 @@ final class SymbolRules {
     private static final int UNITS_EXPONENT = -8;
     private static final long UNIT = 100_000_000;
 
-    private final Map<String, String> entry;
+    private final RuleFields fields;
 
     /** @param entry its fields that are texts */
     SymbolRules(Map<String, String> entry) {
-        this.entry = entry;
+        fields = new RuleFields(entry.getOrDefault("instId", ""), entry);
     }
 
     FeedInstrument toInstrument(InstrumentKey key) throws RulesException {
-        if (!text("instType").equals(Dialect.instType(key.venue()))) {
-            throw failure("is " + text("instType") + ", not of " + key.venue());
+        if (!fields.text("instType").equals(Dialect.instType(key.venue()))) {
+            throw fields.failure("is " + fields.text("instType") + ", not of " + key.venue());
         }
         final InstrumentKind kind = kind(key);
         final String quoteAsset = key.quoteAsset().isEmpty() ? asset(kind, false) : key.quoteAsset();
-        final int priceExponent = exponent("tickSz");
-        final int quantityExponent = exponent("lotSz");
+        final int priceExponent = fields.exponent("tickSz");
+        final int quantityExponent = fields.exponent("lotSz");
         return new FeedInstrument(
                 key.instrumentId(),
                 key.venue(),
@@ -47,9 +47,9 @@ final class SymbolRules {
                 quoteAsset,
                 priceExponent,
                 quantityExponent,
-                positive("tickSz", priceExponent),
-                positive("lotSz", quantityExponent),
-                positive("minSz", quantityExponent),
+                fields.positive("tickSz", priceExponent),
+                fields.positive("lotSz", quantityExponent),
+                fields.positive("minSz", quantityExponent),
                 maxLots(quantityExponent),
                 0,
                 terms(kind, quoteAsset));
@@ -64,21 +64,21 @@ final class SymbolRules {
     }
 
     private boolean isInverse() throws RulesException {
-        return switch (text("ctType")) {
+        return switch (fields.text("ctType")) {
             case "inverse" -> true;
             case "linear" -> false;
-            default -> throw failure("is neither linear nor inverse: " + text("ctType"));
+            default -> throw fields.failure("is neither linear nor inverse: " + fields.text("ctType"));
         };
     }
 
     /** Derivatives name their underlying, base and quote with a hyphen between. */
     private String asset(InstrumentKind kind, boolean isBase) throws RulesException {
         if (kind == InstrumentKind.SPOT) {
-            return text(isBase ? "baseCcy" : "quoteCcy");
+            return fields.text(isBase ? "baseCcy" : "quoteCcy");
         }
-        final String[] assets = text("uly").split("-", -1);
+        final String[] assets = fields.text("uly").split("-", -1);
         if (assets.length != 2 || assets[0].isEmpty() || assets[1].isEmpty()) {
-            throw failure("has a bad uly: " + text("uly"));
+            throw fields.failure("has a bad uly: " + fields.text("uly"));
         }
         return assets[isBase ? 0 : 1];
     }
@@ -86,16 +86,17 @@ final class SymbolRules {
     private FeedTerms terms(InstrumentKind kind, String quoteAsset) throws RulesException {
         final boolean isSpot = kind == InstrumentKind.SPOT;
         final boolean isFuture = kind == InstrumentKind.LINEAR_FUTURE || kind == InstrumentKind.INVERSE_FUTURE;
-        final String settled = isSpot ? quoteAsset : text("settleCcy");
+        final String settled = isSpot ? quoteAsset : fields.text("settleCcy");
         final boolean isInverse = !isSpot && isInverse();
         if (!isSpot && !settled.equals(asset(kind, isInverse))) {
-            throw failure("is settled in " + settled + ", which is not the settlement asset of its contract type");
+            throw fields.failure(
+                    "is settled in " + settled + ", which is not the settlement asset of its contract type");
         }
-        if (!isSpot && !text("ctValCcy").equals(asset(kind, !isInverse))) {
-            throw failure("has contracts of " + text("ctValCcy"));
+        if (!isSpot && !fields.text("ctValCcy").equals(asset(kind, !isInverse))) {
+            throw fields.failure("has contracts of " + fields.text("ctValCcy"));
         }
         return new FeedTerms(
-                text("state").equals("live") ? InstrumentStatus.TRADING : InstrumentStatus.CLOSED,
+                fields.text("state").equals("live") ? InstrumentStatus.TRADING : InstrumentStatus.CLOSED,
                 settled,
                 0,
                 isSpot ? FeedTerms.AMOUNTS : contractUnits(),
@@ -108,63 +109,30 @@ final class SymbolRules {
     }
 
     private long contractUnits() throws RulesException {
-        final long value = positive("ctVal", UNITS_EXPONENT);
-        final long multiplier = positive("ctMult", UNITS_EXPONENT);
+        final long value = fields.positive("ctVal", UNITS_EXPONENT);
+        final long multiplier = fields.positive("ctMult", UNITS_EXPONENT);
         final long high = Math.multiplyHigh(value, multiplier);
         final long product = value * multiplier;
         if (high != 0 || product < 0 || product % UNIT != 0) {
-            throw failure("has an unsupported contract size: " + text("ctVal") + " times " + text("ctMult"));
+            throw fields.failure(
+                    "has an unsupported contract size: " + fields.text("ctVal") + " times " + fields.text("ctMult"));
         }
         return product / UNIT;
     }
 
     private long expiryMs() throws RulesException {
-        final long ms = number("expTime", 0);
+        final long ms = fields.number("expTime", 0);
         if (ms == 0 || ms > FeedLimits.TIME_MS) {
-            throw failure("has a bad expTime: " + ms);
+            throw fields.failure("has a bad expTime: " + ms);
         }
         return ms;
     }
 
     /** Some are said to be larger than any number: they bind nobody. */
     private long maxLots(int exponent) throws RulesException {
-        if (Decimals.parse(text("maxLmtSz"), exponent) == Decimals.TOO_BIG) {
+        if (Decimals.parse(fields.text("maxLmtSz"), exponent) == Decimals.TOO_BIG) {
             return FeedLimits.TICKS_OR_LOTS;
         }
-        return Math.min(positive("maxLmtSz", exponent), FeedLimits.TICKS_OR_LOTS);
-    }
-
-    private int exponent(String name) throws RulesException {
-        final String step = text(name);
-        number(name, Decimals.EXPONENT_MIN); // that it is a number at all, with no more decimals than there may be
-        return -Decimals.decimalsOf(step);
-    }
-
-    private long positive(String name, int exponent) throws RulesException {
-        final long number = number(name, exponent);
-        if (number == 0) {
-            throw failure("has a " + name + " of zero");
-        }
-        return number;
-    }
-
-    private long number(String name, int exponent) throws RulesException {
-        final long number = Decimals.parse(text(name), exponent);
-        if (number < 0) {
-            throw failure("has a bad " + name + ", " + JsonValues.reasonOf(number) + ": " + text(name));
-        }
-        return number;
-    }
-
-    private String text(String name) throws RulesException {
-        final String value = entry.get(name);
-        if (value == null || value.isEmpty()) {
-            throw failure("has no " + name);
-        }
-        return value;
-    }
-
-    private RulesException failure(String what) {
-        return new RulesException(entry.get("instId") + " " + what);
+        return Math.min(fields.positive("maxLmtSz", exponent), FeedLimits.TICKS_OR_LOTS);
     }
 }

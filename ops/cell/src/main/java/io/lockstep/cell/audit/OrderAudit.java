@@ -30,8 +30,8 @@ public final class OrderAudit {
     private static final Set<OrderState> FINAL = Set.of(
             OrderState.FILLED, OrderState.CANCELLED, OrderState.REJECTED, OrderState.EXPIRED, OrderState.NOT_SENT);
 
-    /** With these Binance turns an order away before it reaches the book, so the ledger has none: -1001, -1008, -1016. */
-    private static final Set<Integer> TURNED_AWAY = Set.of(-1001, -1008, -1016);
+    /** With these an overloaded venue turns an order away before it reaches the book, so the ledger has none. */
+    private static final Set<Integer> TURNED_AWAY = Set.of(-1001, -1008, -1016, -50013, -10429);
 
     private final Set<String> lost = new TreeSet<>();
     private final Set<String> invented = new TreeSet<>();
@@ -114,7 +114,7 @@ public final class OrderAudit {
             left.remove(order.orderId());
         } else if (line.isFill()) {
             final long lots = line.quantity(quantityExponent(name));
-            venueFills.put(new CommittedOrders.Fill(name, line.tradeId()), lots);
+            venueFills.put(new CommittedOrders.Fill(name, line.loggedTradeId(order)), lots);
             left.computeIfPresent(
                     order.orderId(), (_, before) -> Progress.ifOpen(before.orderedLots, before.filledLots + lots));
         }

@@ -39,7 +39,8 @@ public final class StoryAudit {
                 names.put(line.orderId(), line.clientOrderId());
                 orders.put(line.clientOrderId(), line);
             } else if (line.isFill() && names.containsKey(line.orderId())) {
-                fills.put(names.get(line.orderId()) + " " + line.tradeId(), line);
+                final String name = names.get(line.orderId());
+                fills.put(name + " " + line.loggedTradeId(Objects.requireNonNull(orders.get(name))), line);
             } else if (line.text("fact").equals("rejected") && names.containsKey(line.orderId())) {
                 refused.put(names.get(line.orderId()), line.text("code"));
             }

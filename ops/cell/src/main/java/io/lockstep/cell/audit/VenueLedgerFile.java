@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.venue.TextIds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +77,14 @@ public final class VenueLedgerFile {
         /** Of a fill. */
         public long tradeId() {
             return number("tradeId");
+        }
+
+        /** A fill's id in the log. A protocol with text ids reports the name-based UUID of the number. */
+        long loggedTradeId(Line order) {
+            return order.text("ids").equals("uuid")
+                    ? TextIds.number(UUID.nameUUIDFromBytes(text("tradeId").getBytes(StandardCharsets.US_ASCII))
+                            .toString())
+                    : tradeId();
         }
 
         /**

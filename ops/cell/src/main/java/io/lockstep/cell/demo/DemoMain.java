@@ -60,7 +60,7 @@ public final class DemoMain implements Callable<Integer> {
             paramLabel = "SOURCE",
             defaultValue = "synthetic",
             description = {
-                "Market data: synthetic; binance or okx for live prices; or file:PATH[,PATH…] for raw"
+                "Market data: synthetic; binance, okx or bybit for live prices; or file:PATH[,PATH…] for raw"
                         + " recordings (default: ${DEFAULT-VALUE})."
             })
     @SuppressWarnings("NullAway.Init")
@@ -70,7 +70,7 @@ public final class DemoMain implements Callable<Integer> {
             names = "--venue",
             paramLabel = "NAME",
             description = {
-                "Protocol of the paper venue: binance or okx (default: okx with --source okx, otherwise binance)."
+                "Protocol of the paper venue: binance, okx or bybit (default: that of --source, otherwise binance)."
             })
     private @Nullable String venue;
 

@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.SeenIds;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
@@ -133,7 +134,7 @@ public final class Executions implements Leases.Listener {
         }
 
         // From here on the fill must succeed.
-        shard.tradeIds().add(fill.tradeId(), limits.of(Limit.TRADE_IDS));
+        final boolean isLate = remember(shard, fill);
         final int ownerId = order == null ? recovered.attribute(shard, fill, sharedBefore) : order.strategyId;
         shard.owners()
                 .onTrade(
@@ -143,7 +144,7 @@ public final class Executions implements Leases.Listener {
                         unitsBefore,
                         shard.position().feesUnits() - feesBefore,
                         order != null && levels.has(Behaviour.PROTECTED_POSITIONS));
-        bookkeeper.rememberFill(shard, signedLots, fill, shard.tradeIds().isLate(fill.tradeId()));
+        bookkeeper.rememberFill(shard, signedLots, fill, isLate);
         out.fillApplied(shard, side, feeAssetId, fill);
         out.positionChanged(shard);
         if (order != null) {
@@ -160,6 +161,17 @@ public final class Executions implements Leases.Listener {
         desk.trimReduceOnly(shard);
         desk.endExits(shard, netBefore, sharedBefore);
         return RejectReason.NONE;
+    }
+
+    /** Returns whether the fill arrived after one that follows it at the venue. */
+    private boolean remember(Shard shard, ExecutionReport fill) {
+        final SeenIds seen = shard.tradeIds();
+        if (shard.instrument().venue().hasTextIds()) {
+            seen.addTimed(fill.tradeId(), fill.venueTimeNs(), limits.of(Limit.TRADE_IDS));
+            return seen.isLate(fill.venueTimeNs());
+        }
+        seen.add(fill.tradeId(), limits.of(Limit.TRADE_IDS));
+        return seen.isLate(fill.tradeId());
     }
 
     /** The venue itself traded our position: what we believed of it is no longer what strategies planned for. */

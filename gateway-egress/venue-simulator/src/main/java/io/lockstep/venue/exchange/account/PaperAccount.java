@@ -156,6 +156,7 @@ public final class PaperAccount {
         final Listing listing = order.listing();
         final boolean isBuy = order.terms().side() == OrderSide.BUY;
         if (order.isPending()
+                || order.isDormant()
                 || !asset.equals(
                         isBuy ? listing.rules().quoteAsset() : listing.rules().baseAsset())) {
             return 0;

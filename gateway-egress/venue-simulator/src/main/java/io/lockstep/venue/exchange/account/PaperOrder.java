@@ -22,6 +22,7 @@ public final class PaperOrder {
     private final long acceptedNs;
 
     private final @Nullable OrderList list;
+    private final boolean isConditional;
     private boolean isPending;
     private boolean isWorking;
     private long workingNs;
@@ -39,6 +40,7 @@ public final class PaperOrder {
         this.clientOrderId = request.clientOrderId();
         this.holding = holding;
         this.more = request.more();
+        this.isConditional = request.isConditional();
         this.terms = terms;
         this.acceptedNs = acceptedNs;
         this.updatedNs = acceptedNs;
@@ -192,6 +194,11 @@ public final class PaperOrder {
     /** Whether it waits for the first order of its list to fill. */
     public boolean isPending() {
         return isPending;
+    }
+
+    /** Whether it waits for its trigger without reserving funds or a position. */
+    public boolean isDormant() {
+        return isConditional && !isWorking;
     }
 
     /** Whether it waits for nothing, or no more. */

@@ -194,7 +194,9 @@ public final class OrderEntry {
         }
         if (isSpot) {
             Filters.checkPosition(account, holding, terms);
-            funds.check(account, listing, terms, book);
+            if (!request.isConditional()) {
+                funds.check(account, listing, terms, book);
+            }
         } else {
             ReduceOnlyRules.check(account, holding, terms);
             margins.check(account, holding, terms, book.referenceTicks(terms.side()), null);

@@ -52,7 +52,11 @@ public final class ReduceOnlyRules implements OrderRecorder.Settling {
         long lots = holding.position(terms.positionSide()).closableLots(terms.side());
         for (final PaperOrder order : holding.open()) {
             final OrderTerms other = order.terms();
-            if (other.mustReduce() && other.side() == terms.side() && other.positionSide() == terms.positionSide()) {
+            if (terms.stop() == null
+                    && !order.isDormant()
+                    && other.mustReduce()
+                    && other.side() == terms.side()
+                    && other.positionSide() == terms.positionSide()) {
                 lots -= order.leavesLots();
             }
         }

@@ -1,6 +1,7 @@
 package io.lockstep.venue.exchange.entry;
 
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.book.PaperBook;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.common.VenueError;
@@ -17,6 +18,18 @@ public final class SpotBalanceCheck {
     /** From here on orders must be covered. */
     public void check() {
         isChecked = true;
+    }
+
+    /** Whether the balance covers a conditional order that triggers now. */
+    public boolean covers(PaperAccount account, PaperOrder order, PaperBook book) {
+        try {
+            if (order.listing().market() == Market.SPOT) {
+                check(account, order.listing(), order.terms(), book);
+            }
+            return true;
+        } catch (Refusal _) {
+            return false;
+        }
     }
 
     /** An order that is not on the book yet. */

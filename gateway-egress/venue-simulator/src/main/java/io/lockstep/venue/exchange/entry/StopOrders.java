@@ -16,20 +16,24 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
- * Spot stop orders: open and in the ledger, but not in the book until a market trade triggers them. A trailing stop's best
+ * Stop orders: open and in the ledger, but not in the book until a market trade triggers them. A trailing stop's best
  * price is not in the ledger, so after a restart it trails from the next trade.
  */
 public final class StopOrders implements MarketTape.Listener {
     private final PaperMarket market;
     private final OrderRecorder recorder;
     private final GoodTillDateExpiry goodTill;
+    private final Predicate<PaperOrder> isCovered;
 
     /** By listing and in the order of arrival. */
     private final Map<Listing, Map<PaperOrder, StopTrigger>> waiting = new HashMap<>();
 
-    public StopOrders(PaperMarket market, OrderRecorder recorder, GoodTillDateExpiry goodTill) {
+    public StopOrders(
+            PaperMarket market, OrderRecorder recorder, GoodTillDateExpiry goodTill, Predicate<PaperOrder> isCovered) {
+        this.isCovered = isCovered;
         this.market = market;
         this.recorder = recorder;
         this.goodTill = goodTill;
@@ -83,7 +87,9 @@ public final class StopOrders implements MarketTape.Listener {
     }
 
     private void trigger(PaperOrder order) {
-        if (order.status().isOpen()) {
+        if (order.status().isOpen() && order.isDormant() && !isCovered.test(order)) {
+            recorder.expire(order, "NO_FUNDS");
+        } else if (order.status().isOpen()) {
             recorder.trigger(order);
             recorder.settle(); // the other of its pair goes first
             work(order);

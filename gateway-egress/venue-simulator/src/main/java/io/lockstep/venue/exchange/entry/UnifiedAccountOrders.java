@@ -102,4 +102,11 @@ public final class UnifiedAccountOrders {
         }
         recorder.commit();
     }
+
+    /** Cancels an open order from within a {@link Question}. */
+    public void cancel(PaperOrder order) {
+        if (order.status().isOpen()) {
+            entry.cancel(order, null);
+        }
+    }
 }

@@ -76,7 +76,14 @@ public sealed interface Fact {
                 "strategyType",
                 "priceMatch",
                 "goodTillDate",
-                "tag");
+                "tag",
+                "triggerBy",
+                "ids");
+
+        /** Whether it is a stop order that reserves nothing until it triggers, which both markets accept. */
+        public boolean isConditional() {
+            return !more("triggerBy").isEmpty();
+        }
 
         /** Empty where it was not sent. */
         public String more(String name) {

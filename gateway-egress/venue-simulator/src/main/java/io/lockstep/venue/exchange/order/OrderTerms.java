@@ -66,7 +66,8 @@ public record OrderTerms(
     /** Reads an order request: words and decimals. Whether the numbers please the filters is another question. */
     public static OrderTerms parse(Listing listing, Fact.Received order) throws Refusal {
         final OrderSide side = side(required("side", order.side()));
-        final OrderType type = type(listing.market(), required("type", order.type()));
+        final OrderType type =
+                type(order.isConditional() ? Market.SPOT : listing.market(), required("type", order.type()));
         if (type.isMarket()) {
             forbidden("price", order.price());
         }

@@ -17,7 +17,7 @@ public enum Operation {
                     + " activationPrice callbackRate"),
     /** By an account with one wallet. */
     PLACE_UNIFIED(
-            "symbol side type timeInForce quantity price newClientOrderId tag",
+            "symbol side type timeInForce quantity price newClientOrderId tag stopPrice triggerBy ids",
             "quoteOrderQty",
             "positionSide reduceOnly"),
     BATCH("", "", "batchOrders symbol orderIdList origClientOrderIdList"),

@@ -1,9 +1,9 @@
-package io.lockstep.gatewayingress.feed.okx;
+package io.lockstep.gatewayingress.feed.protocol;
 
 import java.util.Arrays;
 
 /** One side of a book, the best level first: some hundred levels, most changes near the top. */
-final class BookSide {
+public final class BookSide {
     private static final int INITIAL_CAPACITY = 512;
 
     private final boolean isBids;
@@ -11,28 +11,28 @@ final class BookSide {
     private long[] quantityLots = new long[INITIAL_CAPACITY];
     private int size;
 
-    BookSide(boolean isBids) {
+    public BookSide(boolean isBids) {
         this.isBids = isBids;
     }
 
-    void clear() {
+    public void clear() {
         size = 0;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    long priceTicks(int index) {
+    public long priceTicks(int index) {
         return priceTicks[index];
     }
 
-    long quantityLots(int index) {
+    public long quantityLots(int index) {
         return quantityLots[index];
     }
 
     /** @param newQuantityLots absolute; 0 removes the level */
-    void set(long newPriceTicks, long newQuantityLots) {
+    public void set(long newPriceTicks, long newQuantityLots) {
         final int at = find(newPriceTicks);
         final boolean isThere = at < size && priceTicks[at] == newPriceTicks;
         if (newQuantityLots == 0) {

@@ -1,6 +1,5 @@
-package io.lockstep.gatewayingress.feed.okx;
+package io.lockstep.gatewayingress.feed.live;
 
-import io.lockstep.gatewayingress.feed.live.ConnectPace;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
@@ -10,13 +9,13 @@ import java.util.concurrent.TimeUnit;
  * hour, and a resubscription takes two; at most 200 an hour pass here. Books that stay invalid, as before a market opens, take
  * turns at their own share, so they cannot delay the repair of another book.
  */
-final class Resubscriptions {
+public final class Resubscriptions {
     private final ConnectPace firstTries = new ConnectPace(40, TimeUnit.MINUTES.toNanos(30));
     private final ConnectPace retries = new ConnectPace(4, TimeUnit.MINUTES.toNanos(2));
     private final SequencedSet<Integer> waiting = new LinkedHashSet<>();
 
     /** Whether the book may be subscribed again now; if so, that is counted. If not, ask again or {@link #withdraw}. */
-    boolean allow(int instrumentId, boolean isFirstTry, long nowNs) {
+    public boolean allow(int instrumentId, boolean isFirstTry, long nowNs) {
         if (isFirstTry && !waiting.contains(instrumentId) && firstTries.ask(nowNs)) {
             return true;
         }
@@ -25,7 +24,7 @@ final class Resubscriptions {
     }
 
     /** The book no longer needs a snapshot. */
-    void withdraw(int instrumentId) {
+    public void withdraw(int instrumentId) {
         waiting.remove(instrumentId);
     }
 }

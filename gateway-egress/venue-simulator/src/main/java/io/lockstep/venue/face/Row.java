@@ -1,4 +1,4 @@
-package io.lockstep.venue.okx;
+package io.lockstep.venue.face;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.venue.exchange.common.Json;
@@ -9,47 +9,47 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** An object of an answer. OKX writes nearly all of its values as text, and what there is not as an empty one. */
-final class Row implements Json.Body {
+/** An object of an answer. Exchanges write most values as text, and a missing one as empty text. */
+public final class Row implements Json.Body {
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
-    Row put(String name, String value) {
+    public Row put(String name, String value) {
         fields.put(name, value);
         return this;
     }
 
     /** As text. */
-    Row put(String name, long value) {
+    public Row put(String name, long value) {
         return put(name, Long.toString(value));
     }
 
     /** As a number. */
-    Row number(String name, long value) {
+    public Row number(String name, long value) {
         fields.put(name, value);
         return this;
     }
 
-    Row flag(String name, boolean value) {
+    public Row flag(String name, boolean value) {
         fields.put(name, value);
         return this;
     }
 
-    Row list(String name, List<? extends Json.Body> rows) {
+    public Row list(String name, List<? extends Json.Body> rows) {
         return object(name, array(rows));
     }
 
-    Row object(String name, Json.Body row) {
+    public Row object(String name, Json.Body row) {
         fields.put(name, row);
         return this;
     }
 
     /** Empty where it has none. */
-    String text(String name) {
+    public String text(String name) {
         return fields.get(name) instanceof String text ? text : "";
     }
 
     /** All it says but for some fields, to see whether something changed. */
-    List<String> values(Set<String> without) {
+    public List<String> values(Set<String> without) {
         final Map<String, Object> others = new LinkedHashMap<>(fields);
         others.keySet().removeAll(without);
         return others.values().stream()
@@ -60,7 +60,7 @@ final class Row implements Json.Body {
     }
 
     /** Fields that are always there, and say nothing here. */
-    Row empty(String names) {
+    public Row empty(String names) {
         for (final String name : names.split(" ")) {
             fields.put(name, "");
         }
@@ -68,7 +68,7 @@ final class Row implements Json.Body {
     }
 
     /** The same with all that another has. */
-    Row and(Row other) {
+    public Row and(Row other) {
         fields.putAll(other.fields);
         return this;
     }
@@ -89,7 +89,7 @@ final class Row implements Json.Body {
         json.writeEndObject();
     }
 
-    static Json.Body array(List<? extends Json.Body> rows) {
+    public static Json.Body array(List<? extends Json.Body> rows) {
         return json -> {
             json.writeStartArray();
             for (final Json.Body row : rows) {
@@ -99,7 +99,13 @@ final class Row implements Json.Body {
         };
     }
 
-    byte[] bytes() {
+    public static Json.Body texts(List<String> values) {
+        return array(values.stream()
+                .<Json.Body>map(value -> json -> json.writeString(value))
+                .toList());
+    }
+
+    public byte[] bytes() {
         return Json.bytes(this);
     }
 }

@@ -1,29 +1,33 @@
-package io.lockstep.venue.okx;
+package io.lockstep.venue.face;
 
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.book.PaperBook;
 import io.lockstep.venue.exchange.book.PaperBook.Level;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.order.OrderSide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * A book of so many levels a side that is told by what changed. All who listen are told the same from one state to the next;
  * whoever comes later begins with the state that was told last.
  */
-final class BookChannel {
+public final class BookChannel {
+    /** @param number rises by one with each message; an update's level has no lots if it is gone */
+    public record Message(boolean isSnapshot, long number, List<Level> asks, List<Level> bids) {}
+
     private final PaperVenue venue;
-    private final Instrument instrument;
+    private final Listing listing;
     private final int levels;
     private List<Level> asks = List.of();
     private List<Level> bids = List.of();
     private long number;
 
-    BookChannel(PaperVenue venue, Instrument instrument, int levels) {
+    public BookChannel(PaperVenue venue, Listing listing, int levels) {
         this.venue = venue;
-        this.instrument = instrument;
+        this.listing = listing;
         this.levels = levels;
     }
 
@@ -32,33 +36,33 @@ final class BookChannel {
     }
 
     /** Tells somebody all there is; where nothing is known yet, the first that is known is told to everybody. */
-    void begin(Consumer<Row> listener) {
+    public void begin(Consumer<Message> listener) {
         if (!isTold()) {
-            advance((_, _) -> {}); // nobody else listens
+            advance(_ -> {}); // nobody else listens
         }
         if (isTold()) {
-            listener.accept(row(asks, bids, -1));
+            listener.accept(new Message(true, number, asks, bids));
         }
     }
 
     /** Tells everybody what changed, as an update; all there is, as a snapshot, where nobody knows anything yet. */
-    void advance(BiConsumer<String, Row> listeners) {
-        final PaperBook book = venue.book(instrument.listing());
+    public void advance(Consumer<Message> listeners) {
+        final PaperBook book = venue.book(listing);
         if (book.depthSequence() == 0) {
             return; // the market is not known now
         }
-        final List<Level> newAsks = MarketRows.asks(book, levels);
-        final List<Level> newBids = MarketRows.bids(book, levels);
+        final List<Level> newAsks = book.levels(OrderSide.SELL, levels);
+        final List<Level> newBids = book.levels(OrderSide.BUY, levels);
         final List<Level> changedAsks = changes(asks, newAsks);
         final List<Level> changedBids = changes(bids, newBids);
         if (changedAsks.isEmpty() && changedBids.isEmpty()) {
             return;
         }
-        final long before = isTold() ? number : -1;
+
         asks = newAsks;
         bids = newBids;
         number++;
-        listeners.accept(before < 0 ? "snapshot" : "update", row(changedAsks, changedBids, before));
+        listeners.accept(new Message(number == 1, number, changedAsks, changedBids));
     }
 
     /** Levels that are new or have another quantity, and with nothing those that are gone. */
@@ -74,14 +78,5 @@ final class BookChannel {
         }
         before.keySet().forEach(priceTicks -> changes.add(new Level(priceTicks, 0)));
         return changes;
-    }
-
-    /** The checksum is a thing of the past: OKX always says 0. */
-    private Row row(List<Level> someAsks, List<Level> someBids, long before) {
-        return MarketRows.sides(instrument, someAsks, someBids)
-                .put("ts", venue.time().epochMs())
-                .number("checksum", 0)
-                .number("prevSeqId", before)
-                .number("seqId", number);
     }
 }

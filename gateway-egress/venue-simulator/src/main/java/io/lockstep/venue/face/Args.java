@@ -1,10 +1,12 @@
-package io.lockstep.venue.okx;
+package io.lockstep.venue.face;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.common.VenueLimits;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,54 +16,66 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** What a request says, by name, as text; of what is nested only that it is there. */
-record Args(Map<String, String> values) {
-    static final Args NONE = new Args(Map.of());
+public record Args(Map<String, String> values) {
+    public static final Args NONE = new Args(Map.of());
 
+    /** The codes of refusals whose message is a parameter's name. Each front end translates them. */
+    public static final int MISSING = -9001;
+
+    public static final int INVALID = -9002;
+
+    private static final int BAD_REQUEST = 400;
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final String NESTED = "{}";
     private static final int OBJECTS = 100;
 
     /** @return null where it was not sent or is empty */
     @Nullable
-    String find(String name) {
+    public String find(String name) {
         final String value = values.get(name);
         return value == null || value.isEmpty() ? null : value;
     }
 
     /** Empty where it was not sent. */
-    String text(String name) {
+    public String text(String name) {
         return values.getOrDefault(name, "");
     }
 
-    String require(String name) throws Refusal {
+    public String require(String name) throws Refusal {
         final String value = find(name);
         if (value == null) {
-            throw new Refusal(OkxErrors.empty(name));
+            throw new Refusal(new VenueError(MISSING, name, BAD_REQUEST));
         }
         return value;
     }
 
-    boolean isTrue(String name) {
+    public boolean isTrue(String name) {
         return text(name).equals("true");
     }
 
-    long number(String name, long otherwise) throws Refusal {
+    public long number(String name, long otherwise) throws Refusal {
         final String value = find(name);
         if (value != null && !NUMBER.matcher(value).matches()) {
-            throw new Refusal(OkxErrors.wrong(name));
+            throw new Refusal(new VenueError(INVALID, name, BAD_REQUEST));
         }
         return value == null ? otherwise : Long.parseLong(value);
     }
 
     /** The same with something else in it. */
-    Args with(String name, String value) {
+    public Args with(String name, String value) {
         final Map<String, String> more = new LinkedHashMap<>(values);
         more.put(name, value);
         return new Args(more);
     }
 
+    public static Args ofQuery(QueryStringDecoder target) {
+        final Map<String, String> query = new LinkedHashMap<>();
+        target.parameters().forEach((name, values) -> query.put(name, values.getFirst()));
+        return new Args(query);
+    }
+
     /** A body: one object, or an array of them. @throws IOException where it is neither */
-    static List<Args> parse(String body) throws IOException {
+    public static List<Args> parse(String body) throws IOException {
         try (JsonParser json = Json.FACTORY.createParser(body)) {
             final JsonToken first = json.nextToken();
             final List<Args> all;
@@ -77,7 +91,7 @@ record Args(Map<String, String> values) {
     }
 
     /** The objects of the array where the parser stands. */
-    static List<Args> array(JsonParser json) throws IOException {
+    public static List<Args> array(JsonParser json) throws IOException {
         final List<Args> all = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
             require(json.currentToken() == JsonToken.START_OBJECT && all.size() < OBJECTS);
@@ -86,7 +100,7 @@ record Args(Map<String, String> values) {
         return all;
     }
 
-    private static Args object(JsonParser json) throws IOException {
+    public static Args object(JsonParser json) throws IOException {
         final Map<String, String> values = new LinkedHashMap<>();
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             final String name = json.currentName();
@@ -112,7 +126,7 @@ record Args(Map<String, String> values) {
 
     private static void require(boolean isSo) throws IOException {
         if (!isSo) {
-            throw new IOException("the arguments do not have OKX's format");
+            throw new IOException("the arguments must be JSON objects within the venue's limits");
         }
     }
 }

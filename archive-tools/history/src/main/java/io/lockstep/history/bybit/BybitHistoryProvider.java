@@ -1,0 +1,31 @@
+package io.lockstep.history.bybit;
+
+import io.lockstep.history.HistoryProvider;
+import io.lockstep.history.cache.Interval;
+import io.lockstep.history.download.DownloadSource;
+import io.lockstep.history.download.HistorySettings;
+import io.lockstep.history.download.Http;
+import io.lockstep.history.download.RestSource;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Spot and linear perpetuals of Bybit. */
+public final class BybitHistoryProvider implements HistoryProvider {
+    @Override
+    public String venue() {
+        return "bybit";
+    }
+
+    @Override
+    public List<Interval> intervals() {
+        return Stream.of("1m", "3m", "5m", "15m", "30m", "1h", "2h", "4h", "6h", "12h", "1d")
+                .map(Interval::parse)
+                .toList();
+    }
+
+    @Override
+    public Session open(HistorySettings settings, Http http) {
+        final DownloadSource api = new RestSource(new BybitApi(http, settings.url("live.bybit.rest")));
+        return _ -> List.of(api);
+    }
+}

@@ -1,0 +1,78 @@
+package io.lockstep.gatewayegress.venue.bybit;
+
+import io.lockstep.codecs.venue.TextIds;
+import io.lockstep.gatewayegress.venue.VenueBalance;
+import io.lockstep.gatewayegress.venue.VenueBooking;
+import io.lockstep.gatewayegress.venue.VenueFunding;
+import io.lockstep.gatewayegress.venue.VenuePosition;
+import io.lockstep.gatewayegress.venue.VenueTransfer;
+import io.lockstep.gatewayegress.venue.protocol.AssetNames;
+import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the balances, positions and transaction log of a unified account. */
+final class BybitHoldings {
+    /** The execution list has these. */
+    private static final Set<String> FILL_TYPES = Set.of("TRADE", "LIQUIDATION", "ADL", "DELIVERY");
+
+    private BybitHoldings() {}
+
+    /** Borrowed coins do not count. On spot, locked funds count as available, because no event reports their release. */
+    static List<VenueBalance> balances(FlatJson body, BybitDialect dialect) throws IOException {
+        return body.list("result.list.0.coin", (json, p) -> {
+            final BigDecimal wallet = VenueNumbers.decimal(json.text(p + "walletBalance"))
+                    .subtract(BybitDialect.amount(json, p + "spotBorrow"));
+            BigDecimal available = wallet;
+            if (dialect == BybitDialect.LINEAR) {
+                available = available.add(BybitDialect.amount(json, p + "unrealisedPnl"));
+                for (final String used : List.of("totalPositionIM", "totalOrderIM", "locked")) {
+                    available = available.subtract(BybitDialect.amount(json, p + used));
+                }
+            }
+            return new VenueBalance(
+                    json.text(p + "coin"),
+                    VenueBalance.exactUnits(wallet.toPlainString()),
+                    VenueBalance.units(available.max(BigDecimal.ZERO).toPlainString()),
+                    0);
+        });
+    }
+
+    static Optional<VenuePosition> position(FlatJson json, String p) throws IOException {
+        final long units = VenueNumbers.units(json.text(p + "size"));
+        if (units == 0) {
+            return Optional.empty();
+        }
+        final VenuePosition.Side side = switch (json.text(p + "positionIdx")) {
+            case "0" -> VenuePosition.Side.BOTH;
+            case "1" -> VenuePosition.Side.LONG;
+            case "2" -> VenuePosition.Side.SHORT;
+            default -> throw new IOException("unknown positionIdx " + json.text(p + "positionIdx"));
+        };
+        return Optional.of(new VenuePosition(
+                json.text(p + "symbol"),
+                side,
+                json.text(p + "side").equals("Sell") ? -units : units,
+                json.timeNs(p + "updatedTime")));
+    }
+
+    /** The key does not rely on the rows of one transaction having different ids. */
+    static Optional<VenueBooking> booking(FlatJson json, String p) throws IOException {
+        final String type = json.text(p + "type");
+        final long units = FILL_TYPES.contains(type) ? 0 : VenueNumbers.units(json.text(p + "change"));
+        if (units == 0) {
+            return Optional.empty();
+        }
+        final String asset = AssetNames.checked(json.text(p + "currency"));
+        final long timeNs = json.timeNs(p + "transactionTime");
+        final long id = TextIds.number(json.text(p + "id") + " " + asset + " " + units + " " + timeNs);
+        return Optional.of(
+                type.equals("SETTLEMENT")
+                        ? new VenueFunding(json.text(p + "symbol"), id, units, timeNs)
+                        : new VenueTransfer(asset, id, units, timeNs));
+    }
+}

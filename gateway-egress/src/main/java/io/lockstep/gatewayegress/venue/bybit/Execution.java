@@ -1,0 +1,95 @@
+package io.lockstep.gatewayegress.venue.bybit;
+
+import io.lockstep.codecs.log.FillOrigin;
+import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.outbox.PositionSide;
+import io.lockstep.codecs.venue.TextIds;
+import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.gatewayegress.venue.protocol.AssetNames;
+import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * A fill as Bybit reports it, on the stream and in the history.
+ *
+ * @param sequence shared by the fills of one match
+ * @param leaves the order's remaining quantity
+ */
+record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
+    /** The history's own order is arbitrary within a millisecond. */
+    static final Comparator<Execution> OLDEST_FIRST = Comparator.<Execution>comparingLong(
+                    each -> each.trade.venueTimeNs())
+            .thenComparingLong(Execution::sequence)
+            .thenComparing(Execution::leaves, Comparator.reverseOrder());
+
+    /** Funding and session settlement are listed as executions, but change no position. */
+    static boolean isFill(FlatJson json, String p) throws IOException {
+        return !List.of("Funding", "Settle").contains(json.text(p + "execType"));
+    }
+
+    /** An execution has no position index, so in hedge mode its side and whether it closes something identify the position. */
+    static boolean isOf(VenueShard shard, FlatJson json, String p) throws IOException {
+        if (!shard.symbol().equals(json.text(p + "symbol"))) {
+            return false;
+        }
+        final boolean closes = BybitDialect.amount(json, p + "closedSize").signum() > 0;
+        final boolean isLong = (side(json, p) == Side.BUY) != closes;
+        return shard.positionSide() != (isLong ? PositionSide.SHORT : PositionSide.LONG);
+    }
+
+    /** An order without a client id goes by the venue's id, so that nobody has to query whose it is. */
+    static Execution read(FlatJson json, String p, VenueShard shard) throws IOException {
+        final VenueTrade.OriginalIds ids =
+                new VenueTrade.OriginalIds(BybitDialect.id(json, p + "execId"), BybitDialect.id(json, p + "orderId"));
+        final FillOrigin origin = switch (json.text(p + "execType")) {
+            case "BustTrade" -> FillOrigin.LIQUIDATION;
+            case "AdlTrade" -> FillOrigin.DELEVERAGING;
+            case "Delivery" -> FillOrigin.SETTLEMENT;
+            default -> FillOrigin.ORDER;
+        };
+        final String name = json.text(p + "orderLinkId");
+        final String price = json.text(p + "execPrice");
+        final long feeUnits = VenueNumbers.units(json.text(p + "execFee"));
+        final VenueTrade trade = new VenueTrade(
+                name.isEmpty() ? ids.order() : name,
+                TextIds.number(ids.order()),
+                TextIds.number(ids.trade()),
+                side(json, p),
+                origin == FillOrigin.ORDER
+                        ? VenueNumbers.exact(price, shard.priceExponent())
+                        : VenueNumbers.calculatedPrice(price, shard.priceExponent()),
+                VenueNumbers.exact(json.text(p + "execQty"), shard.quantityExponent()),
+                feeUnits,
+                feeUnits == 0 ? "" : feeAsset(json, p, shard, feeUnits),
+                json.flag(p + "isMaker"),
+                json.timeNs(p + "execTime"),
+                origin,
+                ids);
+        return new Execution(
+                trade, BybitDialect.amount(json, p + "seq").longValue(), BybitDialect.amount(json, p + "leavesQty"));
+    }
+
+    /** Unless it is named, a spot fee is in the asset received, and a rebate in the asset paid. */
+    private static String feeAsset(FlatJson json, String p, VenueShard shard, long feeUnits) throws IOException {
+        final String named = json.optional(p + "feeCurrency");
+        if (!named.isEmpty()) {
+            return AssetNames.checked(named);
+        }
+        return shard.isSpot() && (side(json, p) == Side.BUY) == (feeUnits > 0)
+                ? shard.baseAsset()
+                : shard.settleAsset();
+    }
+
+    private static Side side(FlatJson json, String p) throws IOException {
+        return switch (json.text(p + "side")) {
+            case "Buy" -> Side.BUY;
+            case "Sell" -> Side.SELL;
+            default -> throw new IOException("unknown side " + json.text(p + "side"));
+        };
+    }
+}

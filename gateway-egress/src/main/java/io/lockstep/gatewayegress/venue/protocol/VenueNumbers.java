@@ -1,0 +1,56 @@
+package io.lockstep.gatewayegress.venue.protocol;
+
+import io.lockstep.codecs.Decimals;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.regex.Pattern;
+
+/** Converts the decimal numbers in a venue's account messages. */
+public final class VenueNumbers {
+    private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,18}(\\.[0-9]{1,30})?");
+    private static final int UNIT_EXPONENT = -8;
+
+    private VenueNumbers() {}
+
+    /** The price or quantity of a fill, in ticks or lots. */
+    public static long exact(String text, int exponent) throws IOException {
+        final long parsed = Decimals.parse(text, exponent);
+        if (parsed <= 0) {
+            throw new IOException("invalid price or quantity for this instrument: " + text);
+        }
+        return parsed;
+    }
+
+    /** A price that the venue calculated, as for a liquidation, rounded to the nearest tick. */
+    public static long calculatedPrice(String price, int exponent) throws IOException {
+        final long ticks = nearest(price, exponent);
+        if (ticks <= 0) {
+            throw new IOException("the venue sent an invalid price: " + price);
+        }
+        return ticks;
+    }
+
+    /** An amount of either sign, rounded to 10^-8 of its asset. */
+    public static long units(String amount) throws IOException {
+        return nearest(amount, UNIT_EXPONENT);
+    }
+
+    public static BigDecimal decimal(String text) throws IOException {
+        if (!DECIMAL.matcher(text).matches()) {
+            throw new IOException("the venue sent an invalid amount: " + text);
+        }
+        return new BigDecimal(text);
+    }
+
+    private static long nearest(String amount, int exponent) throws IOException {
+        try {
+            return decimal(amount)
+                    .setScale(-exponent, RoundingMode.HALF_EVEN)
+                    .unscaledValue()
+                    .longValueExact();
+        } catch (ArithmeticException e) {
+            throw new IOException("amount out of range: " + amount, e);
+        }
+    }
+}
