@@ -45,8 +45,6 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
-import org.agrona.ErrorHandler;
-import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.slf4j.Logger;
@@ -82,7 +80,7 @@ public final class Node implements AutoCloseable {
     private final PrincipalsFile principals;
     private final MemberAccess access;
     private final PeerMonitor peers;
-    private final ErrorHandler errors;
+    private final NodeErrors errors;
     private final RuntimeDirectory runtime;
     private final DataDirectory data;
     private final LogEndMarkers marks;
@@ -122,7 +120,7 @@ public final class Node implements AutoCloseable {
         this.config = config;
         environment = surroundings;
 
-        errors = error -> onError(error, surroundings, onTermination);
+        errors = new NodeErrors(surroundings, bell, onTermination);
         final Deque<AutoCloseable> opened = new ArrayDeque<>();
         try {
             principals = new PrincipalsFile(config.principals(), config.id());
@@ -148,11 +146,13 @@ public final class Node implements AutoCloseable {
                     surroundings.network(driverContext(), logEnd),
                     access.protect(archiveContext()));
             opened.push(driver);
-            consensusModule = ConsensusModule.launch(guards.withJoinTimeout(driver.driveWith(
-                    access.protect(consensusContext(surroundings.clock(), onTermination))
-                            .random(guards.nominationOrder(config)),
-                    engineBell)));
-            guards.watch(consensusModule.context());
+            consensusModule = ConsensusModule.launch(guards.withTimeouts(
+                    driver.driveWith(
+                            access.protect(consensusContext(surroundings.clock(), onTermination))
+                                    .random(guards.nominationOrder(config)),
+                            engineBell),
+                    config));
+            guards.watch(consensusModule);
             container =
                     ClusteredServiceContainer.launch(serviceContext(service.apply(principals), state, onTermination));
             counters = new NodeCounters(aeronDirectory());
@@ -167,23 +167,6 @@ public final class Node implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietCloseAll(opened);
             throw e;
-        }
-    }
-
-    /**
-     * A part calls no hook where it ends while it starts, or by an error, which ends its thread: a member whose snapshot is spoiled, or
-     * that has no memory left, would be there and do nothing.
-     */
-    private void onError(Throwable error, NodeEnvironment surroundings, Runnable onTermination) {
-        if (error instanceof SupersededSnapshots.SkippedException) {
-            bell.ring(); // the consensus module waits for the engine's response
-            LOG.info("{}", error.getMessage());
-            return;
-        }
-        final Throwable explained = ElectionGuards.explain(error);
-        surroundings.onError(explained);
-        if (explained instanceof AgentTerminationException || explained instanceof Error) {
-            onTermination.run();
         }
     }
 
@@ -388,6 +371,12 @@ public final class Node implements AutoCloseable {
             CloseHelper.quietClose(() -> logEnd.send(bell));
         }
         CloseHelper.quietCloseAll(
-                container, driver, () -> marks.onStop(data), runtime, peers, data, principals, logSync, counters);
+                container, driver, this::markLogDurable, runtime, peers, data, principals, logSync, counters);
+    }
+
+    private void markLogDurable() throws IOException {
+        if (!errors.hasFsyncFailed()) {
+            marks.onStop(data);
+        }
     }
 }

@@ -40,6 +40,7 @@ public record NodeConfig(
         long leaderHeartbeatIntervalNs,
         long electionTimeoutNs,
         long electionStatusIntervalNs,
+        int maxTimeoutFactor,
         long startupCanvassTimeoutNs,
         long sessionTimeoutNs,
         int maxSessions,
@@ -86,6 +87,8 @@ public record NodeConfig(
         check(
                 leaderHeartbeatTimeoutNs >= 2 * leaderHeartbeatIntervalNs,
                 "leader-heartbeat-timeout must be at least twice leader-heartbeat-interval");
+        check(electionTimeoutNs > 0, "election-timeout must be positive");
+        check(maxTimeoutFactor >= 1, "max-timeout-factor must be at least 1, but is " + maxTimeoutFactor);
         check(maxReaders >= 0, "max-readers must not be negative");
         check(
                 mtu >= 1_024 && mtu <= 8_192 && mtu % 32 == 0,
@@ -139,6 +142,7 @@ public record NodeConfig(
                 nanos(config, "leader-heartbeat-interval"),
                 nanos(config, "election-timeout"),
                 nanos(config, "election-status-interval"),
+                config.getInt("max-timeout-factor"),
                 nanos(config, "startup-canvass-timeout"),
                 nanos(config, "session-timeout"),
                 config.getInt("max-sessions"),

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.ShutdownSignalBarrier;
@@ -40,6 +41,9 @@ public final class NodeMain implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMain.class);
     private static final Duration REPLACEMENT_TIMEOUT = Duration.ofSeconds(60);
 
+    /** An engine in an endless loop, or a thread in a hung fsync, never stops. */
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+
     @Mixin
     private final SettingsOptions settings = new SettingsOptions();
 
@@ -60,6 +64,8 @@ public final class NodeMain implements Callable<Integer> {
             description = "If the member has lost its data, first fetch a verified copy from the other members, as"
                     + " replace --fetch does. Use it only where a volume cannot be left unmounted, as on Kubernetes.")
     private boolean replacesIfEmpty;
+
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     public static void main(String[] args) {
         System.exit(new CommandLine(new NodeMain()).execute(args));
@@ -112,6 +118,8 @@ public final class NodeMain implements Callable<Integer> {
         } catch (RuntimeException e) {
             LOG.error("the member cannot start", e);
             return 3;
+        } finally {
+            closed.countDown();
         }
     }
 
@@ -127,11 +135,15 @@ public final class NodeMain implements Callable<Integer> {
         }
     }
 
-    private static void signalWhenStopped(Member member, ShutdownSignalBarrier barrier) {
+    private void signalWhenStopped(Member member, ShutdownSignalBarrier barrier) {
         try {
             if (member.awaitStop(TimeUnit.DAYS.toNanos(36_500))) {
                 sayWhy(member.failure());
                 barrier.signalAll();
+                if (!closed.await(SHUTDOWN_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                    LOG.error("a thread did not stop within {} s: exiting without it", SHUTDOWN_TIMEOUT.toSeconds());
+                    Runtime.getRuntime().halt(3);
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

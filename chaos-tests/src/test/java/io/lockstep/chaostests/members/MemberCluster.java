@@ -77,6 +77,7 @@ final class MemberCluster implements AutoCloseable {
                 "leader-heartbeat-timeout=" + TimeUnit.NANOSECONDS.toMillis(HEARTBEAT_TIMEOUT_NS) + "ms",
                 "leader-heartbeat-interval=80ms",
                 "election-timeout=300ms",
+                "max-timeout-factor=1", // scenarios steer elections by these timeouts
                 "election-status-interval=20ms",
                 "startup-canvass-timeout=1600ms",
                 "session-timeout=" + TimeUnit.NANOSECONDS.toMillis(SESSION_TIMEOUT_NS) + "ms",

@@ -8,6 +8,7 @@ import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.process.driver.PacketCheck;
 import java.io.File;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Random;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
@@ -19,12 +20,13 @@ public final class ElectionGuards {
     private final ConsensusMessages messages;
     private final JoinTimeout joinTimeout;
     private volatile @Nullable Counter role;
+    private @Nullable AdaptiveTimeouts timeouts;
 
     /** @param clusterDir the member's directory for Raft state */
     public ElectionGuards(File clusterDir, long electionTimeoutNs) throws IOException {
         oldTails = new OldTails(clusterDir);
-        messages = new ConsensusMessages(oldTails, new KeptVotes(new VoteFile(clusterDir), electionTimeoutNs), phase);
-        joinTimeout = new JoinTimeout(electionTimeoutNs);
+        messages = new ConsensusMessages(oldTails, new KeptVotes(new VoteFile(clusterDir)), phase);
+        joinTimeout = new JoinTimeout(() -> electionTimeoutNs * (timeouts == null ? 1 : timeouts.factor()));
     }
 
     /** Must see every packet of the member's media driver. */
@@ -33,8 +35,9 @@ public final class ElectionGuards {
     }
 
     /** Must be applied after the idle strategy is set. */
-    public ConsensusModule.Context withJoinTimeout(ConsensusModule.Context consensus) {
-        final IdleStrategy idle = joinTimeout.forConsensusModule(consensus.idleStrategy());
+    public ConsensusModule.Context withTimeouts(ConsensusModule.Context consensus, NodeConfig config) {
+        timeouts = new AdaptiveTimeouts(consensus.idleStrategy(), phase, config);
+        final IdleStrategy idle = joinTimeout.forConsensusModule(timeouts);
         return consensus.idleStrategySupplier(() -> idle);
     }
 
@@ -44,7 +47,9 @@ public final class ElectionGuards {
     }
 
     /** Connects the guards to the counters of the launched consensus module. */
-    public void watch(ConsensusModule.Context consensus) {
+    public void watch(ConsensusModule module) {
+        final ConsensusModule.Context consensus = module.context();
+        Objects.requireNonNull(timeouts).watch(module);
         oldTails.watch(consensus.leadershipTermIdCounter());
         phase.watch(consensus.electionStateCounter());
         role = consensus.clusterNodeRoleCounter();

@@ -2,6 +2,7 @@ package io.lockstep.clusternode.aeron;
 
 import io.aeron.cluster.client.ClusterEvent;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -12,10 +13,10 @@ import org.agrona.concurrent.IdleStrategy;
  * both sides still agree on the id of the next acknowledgement.
  */
 final class JoinTimeout {
-    private final long timeoutNs;
+    private final LongSupplier timeoutNs;
     private volatile boolean hasEngineGivenUp;
 
-    JoinTimeout(long timeoutNs) {
+    JoinTimeout(LongSupplier timeoutNs) {
         this.timeoutNs = timeoutNs;
     }
 
@@ -51,7 +52,7 @@ final class JoinTimeout {
         @Override
         public void idle() {
             final long nowNs = System.nanoTime();
-            if (nowNs - waitStartNs > timeoutNs) {
+            if (nowNs - waitStartNs > timeoutNs.getAsLong()) {
                 waitStartNs = nowNs;
                 if (isCalledFrom("joinActiveLog", "awaitImage")) {
                     hasEngineGivenUp = true;

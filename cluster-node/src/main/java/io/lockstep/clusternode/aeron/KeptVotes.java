@@ -14,7 +14,8 @@ import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.VoteDecoder;
 import io.aeron.cluster.codecs.VoteEncoder;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
+import java.io.SyncFailedException;
+import java.io.UncheckedIOException;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,9 +31,6 @@ final class KeptVotes {
     private static final Logger LOG = LoggerFactory.getLogger(KeptVotes.class);
     private static final short CATCHUP_FLAG = 1;
 
-    /** The candidate's term, the voter's term, and the vote. */
-    private static final int FSYNCS_PER_BALLOT = 3;
-
     private final VoteDecoder vote = new VoteDecoder();
     private final VoteEncoder refusal = new VoteEncoder();
     private final NewLeadershipTermDecoder leader = new NewLeadershipTermDecoder();
@@ -43,14 +41,14 @@ final class KeptVotes {
     private final AppendPositionDecoder acknowledgement = new AppendPositionDecoder();
     private final AppendPositionEncoder ignored = new AppendPositionEncoder();
     private final VoteFile file;
-    private final long electionTimeoutNs;
+
     private long newestTerm;
     private long newestLeaderTerm = VoteFile.NONE;
 
     /** Makes the file where there is none: a member must be able to vote when its disk is full. */
-    KeptVotes(VoteFile file, long electionTimeoutNs) throws IOException {
+    KeptVotes(VoteFile file) throws IOException {
         this.file = file;
-        this.electionTimeoutNs = electionTimeoutNs;
+
         newestTerm = file.read();
         if (newestTerm == VoteFile.NONE) {
             file.write(VoteFile.NONE);
@@ -64,23 +62,15 @@ final class KeptVotes {
         final long term = vote.candidateTermId();
         if (vote.vote() == BooleanType.TRUE && term > newestTerm) {
             try {
-                store(term);
+                file.write(term);
                 newestTerm = term;
             } catch (IOException e) {
                 LOG.warn("not voting in term {}, because the vote cannot be stored: {}", term, e.toString());
                 refusal.wrap(packet, body).vote(BooleanType.FALSE);
+                if (e instanceof SyncFailedException) {
+                    throw new UncheckedIOException(e); // stops the member
+                }
             }
-        }
-    }
-
-    private void store(long term) throws IOException {
-        final long startNs = System.nanoTime();
-        file.write(term);
-        final long tookNs = System.nanoTime() - startNs;
-        if (tookNs > electionTimeoutNs / FSYNCS_PER_BALLOT) {
-            LOG.warn(
-                    "an fsync took {} ms, and a ballot needs three within election-timeout. If elections repeat, raise election-timeout and leader-heartbeat-timeout, or use a faster disk",
-                    TimeUnit.NANOSECONDS.toMillis(tookNs));
         }
     }
 

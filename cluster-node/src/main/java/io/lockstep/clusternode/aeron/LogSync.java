@@ -29,6 +29,10 @@ import org.slf4j.LoggerFactory;
  * archive writes with {@code FileChannel.write}, so another channel can fsync the same file.
  */
 public final class LogSync extends Collector implements AutoCloseable {
+    /** The log line of a member that stops, with a placeholder for the error. */
+    public static final String FAILURE =
+            "an fsync failed ({}). The member stops, because the disk may have lost writes: see ops/runbooks/damaged-log.md";
+
     private static final Logger LOG = LoggerFactory.getLogger(LogSync.class);
 
     private final File archive;
@@ -78,19 +82,13 @@ public final class LogSync extends Collector implements AutoCloseable {
             }
             sync();
         } catch (SyncFailedException e) {
-            onFatalError.onError(new AgentTerminationException(failure(e), e));
+            onFatalError.onError(new AgentTerminationException(e.getMessage(), e));
         }
     }
 
     /** The log is committed and fsynced up to here. Without passes, a reader has no fsync to wait for. */
     public long durablePosition() {
         return intervalNs == 0 ? commitPosition.getAsLong() : durablePosition;
-    }
-
-    /** Why the member stops, with the remedy. */
-    public static String failure(SyncFailedException error) {
-        return error.getMessage()
-                + ". The member stops, because the disk may have lost writes: see ops/runbooks/damaged-log.md";
     }
 
     private void sync() throws SyncFailedException {

@@ -1,5 +1,6 @@
 package io.lockstep.clusternode.aeron;
 
+import io.lockstep.codecs.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,7 +40,7 @@ public final class VoteFile {
     public void write(long term) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.write(ByteBuffer.allocate(Long.BYTES).putLong(0, term), 0);
-            channel.force(false);
         }
+        DurableFiles.forceData(path);
     }
 }

@@ -131,7 +131,7 @@ public final class Maintenance implements AutoCloseable {
                 step.take();
             }
         } catch (SyncFailedException e) {
-            LOG.error("{}", LogSync.failure(e));
+            LOG.error(LogSync.FAILURE, e.getMessage());
             running = false;
             stopMember.run();
         } catch (IOException | RuntimeException e) {

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops a member whose engine stalls while the log advances. Aeron's heartbeats come from the consensus module, so a hung
- * engine would otherwise remain leader forever.
+ * Stops a member whose engine stalls while the log advances, or that leads a log which has stalled. Aeron's heartbeats continue in
+ * both cases, so the member would otherwise remain leader forever.
  */
 public final class EngineWatchdog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EngineWatchdog.class);
@@ -23,7 +23,6 @@ public final class EngineWatchdog implements AutoCloseable {
     private final Thread thread;
     private volatile boolean running = true;
     private volatile boolean stalled;
-    private volatile boolean isLogStalled;
 
     public EngineWatchdog(NodeState state, NodeCounters counters, long stallTimeoutNs, Runnable onStall) {
         this.state = state;
@@ -37,7 +36,7 @@ public final class EngineWatchdog implements AutoCloseable {
 
     /** False if a restart would help: the engine has failed or hangs, or this member leads a log that does not grow. */
     public boolean isAlive() {
-        return !stalled && !isLogStalled && state.failure() == null && !state.isTerminated();
+        return !stalled && state.failure() == null && !state.isTerminated();
     }
 
     /** Whether its member takes part, too. */
@@ -48,7 +47,7 @@ public final class EngineWatchdog implements AutoCloseable {
     private void watch() {
         final StallDetector standstill = new StallDetector(System.nanoTime());
         final StallDetector logStandstill = new StallDetector(System.nanoTime());
-        while (running) {
+        while (running && !stalled) {
             LockSupport.parkNanos(PERIOD_NS);
             watchLog(logStandstill);
             final long position = state.reached();
@@ -62,7 +61,6 @@ public final class EngineWatchdog implements AutoCloseable {
                         "the engine has processed nothing after position {} although the log grows: stopping",
                         position);
                 onStall.run();
-                return;
             }
         }
     }
@@ -72,13 +70,14 @@ public final class EngineWatchdog implements AutoCloseable {
         final long position = counters.commitPosition();
         final boolean isLeader = state.role() == Cluster.Role.LEADER && counters.takesPart();
         final boolean isStalled = standstill.lastsNs(System.nanoTime(), position, isLeader) > stallTimeoutNs;
-        if (isStalled && !isLogStalled) {
+        if (isStalled && running) {
+            stalled = true;
             LOG.error(
-                    "this member leads, but has committed nothing after position {} for {} ms. Check the followers' disks and network; restart this member to force an election",
+                    "this member leads, but has committed nothing after position {} for {} ms: stopping, so that the others elect a leader. Check the members' disks and network",
                     position,
                     TimeUnit.NANOSECONDS.toMillis(stallTimeoutNs));
+            onStall.run();
         }
-        isLogStalled = isStalled;
     }
 
     @Override

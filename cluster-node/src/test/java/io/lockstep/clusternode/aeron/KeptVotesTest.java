@@ -50,7 +50,7 @@ final class KeptVotesTest {
     private void startMember() throws IOException {
         final File directory = clusterDir.toFile();
         messages = new ConsensusMessages(
-                new OldTails(directory), new KeptVotes(new VoteFile(directory), Long.MAX_VALUE), new ElectionPhase());
+                new OldTails(directory), new KeptVotes(new VoteFile(directory)), new ElectionPhase());
     }
 
     private void vote(long term, BooleanType vote) {

@@ -44,8 +44,7 @@ final class NewLeadersTest {
     void start() throws IOException {
         final ElectionPhase phase = new ElectionPhase();
         phase.watch(election);
-        messages = new ConsensusMessages(
-                new OldTails(clusterDir), new KeptVotes(new VoteFile(clusterDir), Long.MAX_VALUE), phase);
+        messages = new ConsensusMessages(new OldTails(clusterDir), new KeptVotes(new VoteFile(clusterDir)), phase);
     }
 
     private void leader(long term, long kept, long committed) {

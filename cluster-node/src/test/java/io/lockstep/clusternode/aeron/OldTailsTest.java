@@ -50,8 +50,7 @@ final class OldTailsTest {
         final OldTails oldTails = new OldTails(clusterDir.toFile());
         oldTails.watch(term(7));
         enter(ElectionState.CLOSED);
-        messages = new ConsensusMessages(
-                oldTails, new KeptVotes(new VoteFile(clusterDir.toFile()), Long.MAX_VALUE), phase);
+        messages = new ConsensusMessages(oldTails, new KeptVotes(new VoteFile(clusterDir.toFile())), phase);
     }
 
     private void enter(ElectionState state) {

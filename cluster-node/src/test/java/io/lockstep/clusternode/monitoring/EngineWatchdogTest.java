@@ -14,8 +14,6 @@ import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 final class EngineWatchdogTest {
@@ -46,7 +44,8 @@ final class EngineWatchdogTest {
     }
 
     @Test
-    void shouldFailTheHealthCheckOfALeaderWhileItsLogDoesNotGrow() {
+    void shouldStopALeaderWhoseLogDoesNotGrow() throws InterruptedException {
+        final CountDownLatch stopped = new CountDownLatch(1);
         try (RuntimeDirectory runtime = new RuntimeDirectory("health-test");
                 MediaDriver driver = EmbeddedDriver.launch(runtime);
                 Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
@@ -56,20 +55,13 @@ final class EngineWatchdogTest {
             final NodeState state = new NodeState();
             state.role(Cluster.Role.LEADER);
             state.reached(Long.MAX_VALUE);
+            commit.setRelease(160);
             election.setRelease(ElectionState.CLOSED.code());
-            try (EngineWatchdog health = new EngineWatchdog(state, counters, STALL_NS, () -> {})) {
-                await(() -> !health.isAlive());
+            try (EngineWatchdog health = new EngineWatchdog(state, counters, STALL_NS, stopped::countDown)) {
+                assertThat(stopped.await(30, TimeUnit.SECONDS)).isTrue();
+                assertThat(health.isAlive()).isFalse();
                 assertThat(health.isHealthy()).isFalse();
-                await(() -> commit.increment() >= 0 && health.isHealthy());
             }
-        }
-    }
-
-    private static void await(BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertThat(deadlineNs - System.nanoTime()).as("time left").isPositive();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
         }
     }
 }
