@@ -133,7 +133,7 @@ volumeMounts:
       done
 {{- end }}
 {{- if and $component.runsEngine $root.Values.strategiesConfigMap }}
-# Jars are copied neither between members nor to the bucket, and a process that lacks one stops before `kubectl cp` can reach it.
+# Optional: pods also fetch the jars that `lockstep strategy deploy` has uploaded.
 - name: strategies
   {{- include "lockstep.container" (list $root (omit $component "pythonImage")) | nindent 2 }}
   command: [bash, -ec]

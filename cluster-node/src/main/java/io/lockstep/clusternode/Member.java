@@ -1,6 +1,7 @@
 package io.lockstep.clusternode;
 
 import io.aeron.AeronCounters;
+import io.lockstep.clusternode.access.Attachments;
 import io.lockstep.clusternode.access.CodeStore;
 import io.lockstep.clusternode.maintenance.Maintenance;
 import io.lockstep.clusternode.maintenance.ReaderPositions;
@@ -12,6 +13,7 @@ import io.lockstep.clusternode.monitoring.NodeCounters;
 import io.lockstep.clusternode.peers.LogGapDetector;
 import io.lockstep.clusternode.service.EngineService;
 import io.lockstep.clusternode.service.HashReporter;
+import io.lockstep.clusternode.storage.AppliedEntry;
 import io.lockstep.clusternode.storage.LogFingerprint;
 import io.lockstep.clusternode.storage.LogLayout;
 import io.lockstep.clusternode.storage.LogTerms;
@@ -20,9 +22,11 @@ import io.lockstep.process.FreeSpace;
 import io.lockstep.process.log.DurableLog;
 import io.lockstep.process.status.MemberStatus;
 import io.lockstep.process.status.StatusServer;
+import io.lockstep.statemachine.engine.strategy.Quarantine;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.HexFormat;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +42,7 @@ public final class Member implements AutoCloseable {
     private final NodeConfig config;
     private final NodeState state = new NodeState();
     private final CountDownLatch stopped = new CountDownLatch(1);
+    private final KeptStrategies kept;
     private final StrategyFolder strategies;
     private final HashReporter reporter;
     private final Node node;
@@ -56,11 +61,16 @@ public final class Member implements AutoCloseable {
         this.config = config;
 
         reporter = new HashReporter(config, state);
-        strategies = new StrategyFolder(config.strategies(), new KeptStrategies(config.dataDir()), LOG::warn);
+        fetchAttachments();
+        kept = new KeptStrategies(config.dataDir());
+        strategies = new StrategyFolder(config.strategies(), kept, LOG::warn);
         final EngineService engine = new EngineService(config.id(), strategies, reporter, state);
         node = new Node(
                 config,
-                principals -> surroundings.around(engine.closing(principals::isRevoked), state),
+                principals -> {
+                    openEntryMarker();
+                    return surroundings.around(engine.closing(principals::isRevoked), state);
+                },
                 stopped::countDown,
                 surroundings,
                 state);
@@ -90,7 +100,7 @@ public final class Member implements AutoCloseable {
         statusServer.watch(free);
         statusServer.warnOf(() -> String.join("\n", node.peers().differences()));
         statusServer.route(ReaderPositions.ROUTE, upkeep.readers()::handle);
-        new CodeStore(strategies, config.dataDir())
+        new CodeStore(strategies, config.dataDir(), config.backup() != null)
                 .endpoints(node.principals()::current, state::cellIdentity)
                 .forEach(statusServer::route);
         statusServer.show(DurableLog.ROUTE, _ -> Long.toString(node.logSync().durablePosition()));
@@ -100,6 +110,25 @@ public final class Member implements AutoCloseable {
         statusServer.show(LogLayout.ROUTE, _ -> LogLayout.of(node.data()).text());
         statusServer.show(LogTerms.ROUTE, _ -> LogTerms.text(node.clusterDirectory()));
         LOG.info("member {} runs, status at http://{}:{}/status", config.id(), config.httpHost(), statusServer.port());
+    }
+
+    /** Fetches what was deployed or quarantined while this member was down. */
+    private void fetchAttachments() throws IOException {
+        if (config.members().count() > 1 && Files.isDirectory(config.dataDir().resolve("archive"))) {
+            Attachments.fetch(config, config.principal(), config.dataDir(), LOG::warn);
+        }
+    }
+
+    private void openEntryMarker() {
+        try {
+            final AppliedEntry last = state.entryMarker().open(config.dataDir());
+            final Quarantine quarantine = kept.quarantineAt(last.position(), last.timeNs());
+            if (last.isUnfinished() && (quarantine == null || !quarantine.faults(last.strategyId()))) {
+                LOG.warn("the previous run ended in {}", last.advice());
+            }
+        } catch (IOException e) { // a member must also start on a full disk
+            LOG.warn("cannot record the entry in progress: {}", e.toString());
+        }
     }
 
     private MemberStatus status() {
@@ -122,7 +151,8 @@ public final class Member implements AutoCloseable {
                 upkeep.logBegin(),
                 state.diskOfCell().name(),
                 state.failure() != null,
-                strategies.ids());
+                strategies.ids(),
+                kept.quarantines().names());
     }
 
     public NodeState state() {

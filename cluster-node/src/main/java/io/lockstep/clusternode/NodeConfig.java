@@ -7,16 +7,20 @@ import io.lockstep.clusternode.config.MaintenanceConfig;
 import io.lockstep.clusternode.config.MemberAddresses;
 import io.lockstep.clusternode.config.ThreadMode;
 import io.lockstep.codecs.CellIdentity;
+import io.lockstep.codecs.Principals;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.process.secrets.Secrets;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +112,11 @@ public record NodeConfig(
                 "max-sessions must allow one session for each member, and at least two more");
     }
 
+    /** Reads this member's own name and secret. */
+    public Principals.Principal principal() throws IOException {
+        return principals.read().require("member-" + id);
+    }
+
     private static void check(boolean isGood, String otherwise) {
         if (!isGood) {
             throw new IllegalArgumentException(otherwise);
@@ -117,6 +126,19 @@ public record NodeConfig(
     /** @throws IllegalArgumentException or a ConfigException that says what is wrong */
     public static NodeConfig load(@Nullable Path file, List<String> settings) {
         return of(ConfigFiles.load("node", file, settings));
+    }
+
+    /** The members that a deployment file places on this machine. */
+    public static List<NodeConfig> loadLocal(Path deployment, List<String> settings) {
+        final List<NodeConfig> members = Deployment.load(deployment).all(ProcessKind.MEMBER).stream()
+                .filter(DeployedProcess::isLocal)
+                .map(member -> load(
+                        deployment,
+                        Stream.concat(settings.stream(), Stream.of("id=" + member.id()))
+                                .toList()))
+                .toList();
+        check(!members.isEmpty(), deployment + " places no member on this machine: name one with --id");
+        return members;
     }
 
     /** As {@link #load}, with the addresses that a deployment gives its backup. */

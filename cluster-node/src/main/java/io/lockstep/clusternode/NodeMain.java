@@ -139,6 +139,7 @@ public final class NodeMain implements Callable<Integer> {
         try {
             if (member.awaitStop(TimeUnit.DAYS.toNanos(36_500))) {
                 sayWhy(member.failure());
+                member.state().entryMarker().failure().ifPresent(failure -> LOG.error("it stopped in {}", failure));
                 barrier.signalAll();
                 if (!closed.await(SHUTDOWN_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                     LOG.error("a thread did not stop within {} s: exiting without it", SHUTDOWN_TIMEOUT.toSeconds());

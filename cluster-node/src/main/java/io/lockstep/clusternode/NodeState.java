@@ -4,6 +4,7 @@ import io.aeron.cluster.service.Cluster;
 import io.lockstep.clusternode.monitoring.RejectionCounters;
 import io.lockstep.clusternode.monitoring.TradingMetrics;
 import io.lockstep.clusternode.service.LogLossGuard;
+import io.lockstep.clusternode.storage.EntryMarker;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -30,6 +31,7 @@ public final class NodeState {
     private volatile @Nullable DiskSpace diskHeard;
     private final TradingMetrics tradingMetrics = new TradingMetrics();
     private final LogLossGuard logLoss = new LogLossGuard();
+    private final EntryMarker entryMarker = new EntryMarker();
     private volatile LongSupplier entryPosition = () -> Long.MAX_VALUE;
     private volatile boolean caughtUp;
     private volatile long cellIdentity = CellIdentity.NONE;
@@ -122,6 +124,10 @@ public final class NodeState {
 
     public long cellIdentity() {
         return cellIdentity;
+    }
+
+    public EntryMarker entryMarker() {
+        return entryMarker;
     }
 
     public LogLossGuard logLoss() {

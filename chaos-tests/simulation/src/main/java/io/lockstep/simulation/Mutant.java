@@ -241,6 +241,10 @@ enum Mutant {
             "a bot's repeated decision is applied again",
             Checker.DECIDED,
             engine("bot.BotDesk", "commit", new Change.LeavesOut("advanceTo"))),
+    MEMORY_NOT_METERED(
+            "a strategy allocates without a limit",
+            Checker.ISOLATED,
+            new Mutation("strategies.steps.Steps", "allocate", new Change.DoesNothing())),
     STOP_LEFT_BEHIND(
             "a manual stop stays armed after its position has closed",
             Checker.OUTLIVED,

@@ -29,6 +29,7 @@ final class PositionWorldsTest {
                 "STOP_NOT_RESIZED",
                 "STOP_NEVER_SENT",
                 "DECISION_APPLIED_TWICE",
+                "MEMORY_NOT_METERED",
                 "STOP_LEFT_BEHIND",
                 "KILL_BLOCKS_CLOSE"
             })

@@ -56,7 +56,7 @@ final class ModulesTest {
         chaos-tests: archive-tools cell cluster-node codecs connect events firm-risk gateway-egress gateway-ingress process\
          services state-machine venue-simulator
         chaos-tests/services:
-        chaos-tests/simulation: cell codecs firm-risk gateway-egress gateway-ingress process state-machine venue-simulator
+        chaos-tests/simulation: cell codecs firm-risk gateway-egress gateway-ingress process state-machine strategies venue-simulator
         chaos-tests/benchmarks: archive-tools backtest cell chaos-tests cluster-node codecs connect events gateway-egress\
          gateway-ingress market-files process services state-machine venue-simulator
         ops/compatibility:

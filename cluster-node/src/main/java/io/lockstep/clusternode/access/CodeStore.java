@@ -2,38 +2,51 @@ package io.lockstep.clusternode.access;
 
 import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.process.log.MemberFiles;
+import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
 import io.lockstep.strategies.StrategyJarException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The code that operators upload to a member: strategy jars, which it runs, and bot packages, which it only keeps for runners. */
+/** The code that operators upload to a member: strategy jars, which it runs, and bot packages, which it only keeps for runners. It serves all {@link Attachments}. */
 public final class CodeStore {
     private static final Logger LOG = LoggerFactory.getLogger(CodeStore.class);
 
     private final StrategyFolder strategies;
     private final Path packages;
+    private final Path dataDir;
+    private final BackupPolls backupPolls;
 
-    public CodeStore(StrategyFolder strategies, Path dataDir) {
+    public CodeStore(StrategyFolder strategies, Path dataDir, boolean hasBackup) {
+        this.dataDir = dataDir;
+        backupPolls = new BackupPolls(hasBackup);
         this.strategies = strategies;
-        packages = dataDir.resolve("bot-packages");
+        packages = dataDir.resolve(Attachments.PACKAGES);
     }
 
     /** The handlers for the status server, by route. */
     public Map<String, FileEndpoint> endpoints(Supplier<Principals> principals, LongSupplier cellIdentity) {
         return Map.<String, FileEndpoint.Action>of(
-                        MemberFiles.STRATEGY_JARS, this::storeJar,
-                        MemberFiles.BOT_PACKAGES, this::storePackage,
-                        MemberFiles.BOT_DOWNLOADS, (digest, _) -> loadPackage(MemberFiles.text(digest)))
+                        MemberFiles.STRATEGY_JARS,
+                        (jar, _, sender) -> backedUp(storeJar(jar, sender)),
+                        MemberFiles.BOT_PACKAGES,
+                        (zip, _, sender) -> backedUp(storePackage(zip, sender)),
+                        MemberFiles.ATTACHMENTS,
+                        (path, role, _) -> attachment(MemberFiles.text(path), role),
+                        MemberFiles.BOT_DOWNLOADS,
+                        (digest, _, _) -> loadPackage(MemberFiles.text(digest)))
                 .entrySet()
                 .stream()
                 .collect(Collectors.toMap(
@@ -69,5 +82,26 @@ public final class CodeStore {
             throw new IOException("it has no package with this digest");
         }
         return Files.readAllBytes(packages.resolve(digest + ".zip"));
+    }
+
+    private byte[] backedUp(byte[] response) {
+        backupPolls.awaitNext();
+        return response;
+    }
+
+    /** Whoever may read the log needs its jars. Only members and backups get the rest. */
+    private byte[] attachment(String path, Role role) throws IOException {
+        if (role != Role.MEMBER && !path.startsWith(KeptStrategies.FOLDER + "/")) {
+            throw new IOException("the role " + role + " may fetch only strategy jars");
+        }
+        final List<String> stored = Attachments.in(dataDir);
+        if (path.isEmpty()) {
+            backupPolls.onPoll();
+            return Stream.concat(stored.stream(), strategies.ids().stream().map(KeptStrategies::path))
+                    .distinct()
+                    .collect(Collectors.joining("\n"))
+                    .getBytes(StandardCharsets.UTF_8);
+        }
+        return stored.contains(path) ? Files.readAllBytes(dataDir.resolve(path)) : strategies.jarAt(path);
     }
 }

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.lockstep.codecs.Handshake;
 import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.process.log.MemberFiles;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The member's side of one route of {@link MemberFiles}. It reads a request only after its sender has proved the operator's role. */
+/** The member's side of one route of {@link MemberFiles}. It reads a request only after its sender has authenticated. */
 public final class FileEndpoint implements HttpHandler {
     private static final Logger LOG = LoggerFactory.getLogger(FileEndpoint.class);
     private static final int MAX_CHALLENGES = 256;
@@ -30,10 +31,10 @@ public final class FileEndpoint implements HttpHandler {
     @FunctionalInterface
     public interface Action {
         /**
-         * @param sender for the member's log
+         * @param sender name and address, for the member's log
          * @throws IOException with the reason for the sender
          */
-        byte[] apply(byte[] body, String sender) throws IOException;
+        byte[] apply(byte[] body, Role role, String sender) throws IOException;
     }
 
     private final String route;
@@ -107,13 +108,13 @@ public final class FileEndpoint implements HttpHandler {
                         exchange,
                         HttpURLConnection.HTTP_UNAUTHORIZED,
                         "authentication failed: the principal or its secret is not in this member's principals file");
-            } else if (!sender.role().name().equals("OPERATOR")) {
+            } else if (sender.role() != Role.OPERATOR && !route.equals(MemberFiles.ATTACHMENTS)) {
                 refuse(
                         exchange,
                         HttpURLConnection.HTTP_FORBIDDEN,
                         sender.name() + " has the role " + sender.role() + ", but deploying needs OPERATOR");
             } else {
-                execute(exchange, sender.name());
+                execute(exchange, sender);
             }
         } catch (IOException e) {
             LOG.warn("the request for {} from {} failed: {}", route, exchange.getRemoteAddress(), e.getMessage());
@@ -129,7 +130,7 @@ public final class FileEndpoint implements HttpHandler {
         respond(exchange, status, reason);
     }
 
-    private void execute(HttpExchange exchange, String sender) throws IOException {
+    private void execute(HttpExchange exchange, Principals.Principal sender) throws IOException {
         final byte[] body = exchange.getRequestBody().readNBytes(MemberFiles.MAX_BYTES);
         if (!MemberFiles.digest(body).equals(header(exchange.getRequestHeaders(), MemberFiles.DIGEST))) {
             respond(
@@ -140,11 +141,16 @@ public final class FileEndpoint implements HttpHandler {
         }
         final byte[] response;
         try {
-            response = action.apply(body, sender + " at " + exchange.getRemoteAddress());
+            response = action.apply(body, sender.role(), sender.name() + " at " + exchange.getRemoteAddress());
         } catch (IOException e) {
             respond(exchange, UNPROCESSABLE, String.valueOf(e.getMessage()));
             return;
         }
+        exchange.getResponseHeaders()
+                .set(
+                        MemberFiles.PROOF,
+                        MemberFiles.responseProof(
+                                sender, header(exchange.getRequestHeaders(), MemberFiles.CHALLENGE), body, response));
         respond(exchange, HttpURLConnection.HTTP_OK, "application/octet-stream", response);
     }
 

@@ -9,6 +9,7 @@ import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.DataSwap;
 import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.codecs.DurableFiles;
+import io.lockstep.process.ErrorLines;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.status.BackupStatus;
 import io.lockstep.process.status.MemberStatus;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.slf4j.Logger;
@@ -30,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class Backup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
     private static final String FOLLOWS = "the backup is following the cell";
+    private static final long FETCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final NodeConfig config;
     private final DataDirectory data;
@@ -38,6 +41,8 @@ public final class Backup implements AutoCloseable {
     private final LiveCopy copy;
     private final Retention retention;
     private final StatusServer statusServer;
+    private final ErrorLines fetchErrors = new ErrorLines(LOG::warn);
+    private long nextFetchNs = System.nanoTime();
     private long tidiedAt = -1;
     private String said = "";
 
@@ -98,7 +103,12 @@ public final class Backup implements AutoCloseable {
      */
     public void attend() throws IOException {
         watch.mustGoOn();
-        if (watch.isWhole() && Files.deleteIfExists(unfinished)) {
+        final boolean isWhole = watch.isWhole();
+        if (System.nanoTime() - nextFetchNs >= 0 || (isWhole && Files.exists(unfinished))) {
+            nextFetchNs = System.nanoTime() + FETCH_INTERVAL_NS;
+            copy.fetchAttachments(problem -> fetchErrors.onError(new IOException(problem)));
+        }
+        if (isWhole && Files.deleteIfExists(unfinished)) {
             DurableFiles.force(data.path());
         }
         say();

@@ -8,6 +8,7 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.clusternode.Node;
 import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.clusternode.access.Attachments;
 import io.lockstep.clusternode.config.MemberAddresses;
 import io.lockstep.clusternode.config.PortCheck;
 import io.lockstep.clusternode.storage.DataDirectory;
@@ -20,6 +21,7 @@ import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.process.log.Login;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -62,7 +64,7 @@ final class LiveCopy implements AutoCloseable {
         this.own = own;
         this.data = data;
         this.watch = watch;
-        principal = config.principals().read().require("member-" + config.id());
+        principal = config.principal();
         final CellPin cell = CellPin.storedIn(data.path(), config.cellIdentity());
         final Login login = new Login(principal, identity -> {
             if (identity
@@ -149,6 +151,10 @@ final class LiveCopy implements AutoCloseable {
                 .eventsListener(watch)
                 .terminationHook(watch::onEnd)
                 .errorHandler(watch::onError);
+    }
+
+    void fetchAttachments(Consumer<String> problems) {
+        Attachments.fetch(config, principal, data.path(), problems);
     }
 
     /** Whether its thread goes round, also where no member answers. */

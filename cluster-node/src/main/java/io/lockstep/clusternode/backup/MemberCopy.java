@@ -5,6 +5,7 @@ import io.aeron.cluster.RecordingLog;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.DataSwap;
+import io.lockstep.clusternode.storage.EntryMarker;
 import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.codecs.DurableFiles;
 import java.io.File;
@@ -129,7 +130,7 @@ public final class MemberCopy {
     private static void copyOthers(Path from, Path to) throws IOException {
         for (Path file : DataSwap.content(from)) {
             final String name = String.valueOf(file.getFileName());
-            if (!Set.of("archive", "cluster", "forced").contains(name)) {
+            if (!Set.of("archive", "cluster", "forced", EntryMarker.FILE_NAME).contains(name)) {
                 copy(file, to.resolve(name));
             }
         }

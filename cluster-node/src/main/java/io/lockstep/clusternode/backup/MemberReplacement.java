@@ -1,6 +1,7 @@
 package io.lockstep.clusternode.backup;
 
 import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.clusternode.access.Attachments;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.aeron.VoteFile;
 import io.lockstep.clusternode.peers.PeerStatusClient;
@@ -78,6 +79,7 @@ public final class MemberReplacement {
             } else {
                 MemberCopy.make(directory, to);
             }
+            Attachments.fetch(config, config.principal(), to, progress);
             new LogEndMarkers(to).clear();
             return CopyVerifier.check(to);
         } catch (IOException e) {

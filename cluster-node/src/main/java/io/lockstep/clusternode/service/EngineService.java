@@ -22,10 +22,12 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.CorruptSnapshotException;
+import io.lockstep.statemachine.wire.DivergenceException;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.SnapshotReader;
 import io.lockstep.statemachine.wire.SnapshotWriter;
+import io.lockstep.strategies.MissingStrategyError;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
@@ -81,6 +83,7 @@ public final class EngineService implements ClusteredService {
                 load(startedCluster, engine, snapshotImage);
                 nodeState.identified(engine.cellIdentity());
             }
+            engine.state().strategies().calls().watch(nodeState.entryMarker());
             host = engine;
             nodeState.started(startedCluster::logPosition);
         });
@@ -117,7 +120,9 @@ public final class EngineService implements ClusteredService {
         try {
             final EngineHost engine = host();
             endReplayAt(timestamp);
+            nodeState.entryMarker().begin(header.position(), timestamp);
             engine.onMessage(header.position(), timestamp, session.id(), buffer, offset, length);
+            nodeState.entryMarker().finish();
             if (nodeState.logLoss().isArmed() && (isLeader() || (timestamp >= startedNs && nodeState.isCaughtUp()))) {
                 nodeState.logLoss().onNewInput(engine.state(), session.id(), buffer, offset, length, isLeader());
             }
@@ -281,7 +286,9 @@ public final class EngineService implements ClusteredService {
     private void input(long timestamp, Runnable input) {
         guard(() -> {
             endReplayAt(timestamp);
+            nodeState.entryMarker().begin(cluster().logPosition(), timestamp);
             input.run();
+            nodeState.entryMarker().finish();
             planHeartbeat(timestamp);
         });
     }
@@ -305,6 +312,9 @@ public final class EngineService implements ClusteredService {
     private RuntimeException failStop(Throwable t) {
         if (t instanceof AgentTerminationException end) {
             return end; // the member is closed while the engine waits
+        }
+        if (t instanceof MissingStrategyError || t instanceof DivergenceException) {
+            nodeState.entryMarker().abandon();
         }
         nodeState.failed(t);
         return new ClusterTerminationException(false);

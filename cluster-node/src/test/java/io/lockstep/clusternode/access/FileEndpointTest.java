@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.lockstep.clusternode.storage.EntryMarker;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.strategies.JarBuilder;
 import io.lockstep.strategies.KeptStrategies;
+import io.lockstep.strategies.Quarantines;
 import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,7 +63,9 @@ final class FileEndpointTest {
         principals = principals("principals");
         folder = new StrategyFolder(directory.resolve("jars").toString(), new KeptStrategies(directory), _ -> {});
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        new CodeStore(folder, directory).endpoints(() -> principals, () -> CELL).forEach(server::createContext);
+        new CodeStore(folder, directory, false)
+                .endpoints(() -> principals, () -> CELL)
+                .forEach(server::createContext);
         server.start();
         address = "127.0.0.1:" + server.getAddress().getPort();
     }
@@ -72,7 +76,7 @@ final class FileEndpointTest {
     }
 
     private Principals principals(String name) throws IOException {
-        Principals.create(directory.resolve(name), List.of("operator", "feed"));
+        Principals.create(directory.resolve(name), List.of("operator", "feed", "member-0"));
         return Principals.read(directory.resolve(name));
     }
 
@@ -162,5 +166,46 @@ final class FileEndpointTest {
         connection.setDoOutput(true);
         connection.getOutputStream().write(body);
         return connection.getResponseCode();
+    }
+
+    @Test
+    void shouldServeAllAttachmentsToMembersAndOnlyJarsToReaders() throws IOException {
+        final Principals.Principal operator = principals.require("operator");
+        final Principals.Principal member = principals.require("member-0");
+        final String jarPath = KeptStrategies.path(
+                MemberFiles.text(MemberFiles.send(address, MemberFiles.STRATEGY_JARS, CELL, operator, jar)));
+        final String zipPath = "bot-packages/"
+                + MemberFiles.text(MemberFiles.send(address, MemberFiles.BOT_PACKAGES, CELL, operator, jar)) + ".zip";
+        Quarantines.store(directory, new Quarantines.Decision(64, 1, 2));
+        Quarantines.store(directory, new Quarantines.Decision(96, 1, 2));
+        final Path copy = Files.createDirectory(directory.resolve("copy"));
+        final EntryMarker marker = new EntryMarker();
+        marker.open(copy);
+        marker.begin(96, 1);
+
+        Attachments.fetch(address, member, copy);
+
+        assertThat(Attachments.in(copy)).containsExactly(jarPath, zipPath, "quarantine/96-1-strategy-2");
+        assertThat(copy.resolve(zipPath)).hasBinaryContent(jar);
+        assertThat(MemberFiles.fetch(address, principals.require("feed"), jarPath))
+                .startsWith('P', 'K');
+        assertThatThrownBy(() -> MemberFiles.fetch(address, principals.require("feed"), zipPath))
+                .hasMessageContaining("only strategy jars");
+        assertThatThrownBy(() -> MemberFiles.fetch(address, member, "strategies/../principals"))
+                .hasMessageContaining("it has no file");
+    }
+
+    @Test
+    void shouldRejectAJarWithoutTheMembersProof() {
+        server.removeContext(MemberFiles.ATTACHMENTS);
+        server.createContext(MemberFiles.ATTACHMENTS, exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write("00".repeat(64).getBytes(StandardCharsets.UTF_8));
+            }
+        });
+
+        assertThatThrownBy(() -> MemberFiles.fetch(address, principals.require("feed"), "strategies/a@1.jar"))
+                .hasMessageContaining("not from a member");
     }
 }

@@ -101,6 +101,7 @@ public final class Observer implements AutoCloseable {
     private final ErrorLines refusals = new ErrorLines(line -> LOG.error("cannot read the log: {}", line));
     private final Listener listener;
     private final String aeronDirectory;
+    private final FetchedStrategies fetched;
     private final Supplier<Replay> replays;
     private final IdleStrategy idle;
     private final Thread thread;
@@ -118,7 +119,7 @@ public final class Observer implements AutoCloseable {
     /**
      * Starts to follow.
      *
-     * @param strategies that the log may have
+     * @param strategies available locally; other jars are fetched from the members
      * @param sink takes what the engine says, on the observer's thread
      */
     public Observer(
@@ -148,7 +149,8 @@ public final class Observer implements AutoCloseable {
         credentials = principal == null ? new NullCredentialsSupplier() : new Login(principal, this::checkCell);
         this.listener = listener;
         this.aeronDirectory = aeronDirectory;
-        replays = () -> new Replay(strategies, sink, checkpoints);
+        fetched = new FetchedStrategies(strategies, source);
+        replays = () -> new Replay(fetched, sink, checkpoints);
         replay = replays.get();
         thread = new Thread(this::run, "observer");
         thread.setDaemon(true);
@@ -259,6 +261,7 @@ public final class Observer implements AutoCloseable {
         if (member.role() == MemberStatus.Role.JOINING && member.commitPosition() < position) {
             throw new IOException("the member has not caught up yet");
         }
+        fetched.onConnect(member);
         final boolean hasLeftLatestSnapshot = position > 0 && source.startPosition() == Long.MAX_VALUE;
         final long wanted = hasLeftLatestSnapshot ? position : Math.max(position, source.startPosition());
         Map.Entry<Long, Long> before = recordings.snapshots().floorEntry(wanted);

@@ -50,6 +50,14 @@ final class EndlessStrategyTest {
         work(java.math.BigInteger.TEN.pow(100_000_000).signum());                                | loop
         long m = n; try { while (m > 0) { work(m); } } finally { work(n); }                      | loop
         try { long[] all = new long[90_000_000]; } catch (RuntimeException e) { n++; }           | loop
+        "a".repeat(60).matches("(.*a){20}b");                                                    | loop
+        "a".repeat(60).split("(.*a){20}b");                                                      | loop
+        Predicate<String> f = "a".repeat(60)::matches; f.test("(.*a){20}b");                     | loop
+        BiFunction<String, Integer, String> f = String::repeat; f.apply("ab", 1_000_000_000);    | loop
+        IntFunction<StringBuilder> f = StringBuilder::new; f.apply(2_000_000_000);               | loop
+        "ab".repeat(100_000).replaceAll("(a?b)*", "");                                           | deep
+        java.math.BigInteger.TEN.pow(5_000).nextProbablePrime();                                 | loop
+        "a".repeat(8_000_000).indexOf("a".repeat(4_000_000) + "b");                              | loop
         try { work(deeper(n)); } catch (RuntimeException e) { n++; }                             | deep
         work(deeper(n));                                                                         | deep
         work(new Node(n).n);                                                                     | deep
@@ -75,6 +83,9 @@ final class EndlessStrategyTest {
             var text = new StringBuilder();
                 for (int i = 0; i < 100_000; i++) { text.append(i % 10 + ",").substring(i, i + 1); }
                 sum += text.toString().length() - new java.math.BigDecimal("10").pow(5).longValue() * 2;
+                Function<String, String[]> parts = "1, 2,3".replaceFirst("(1)", "$10")::split;
+                LongFunction<java.math.BigDecimal> number = java.math.BigDecimal::valueOf;
+                sum += Long.parseLong(parts.apply(", ?")[0]) - number.apply(10).longValue();
                 long[][] table = new long[3][4];
             table[2][3] = sum + depth(400);
             if (count.get() == 0) { count.set(context.buy(table[2][3] - 249_999_000_400L).market().orderId()); }
@@ -85,12 +96,25 @@ final class EndlessStrategyTest {
         assertThat(market.events()).isEqualTo(List.of("BUY 0.01 at 60000.01"));
     }
 
+    @Test
+    void shouldShareOneBudgetAmongTheCallbacksOfAnInput() throws IOException {
+        final String rejections = "for (int i = 0; i < %d; i++) { context.buy(0).market(); }";
+        final PaperMarket market = market(rejections.formatted(8) + "count.set(count.get() + 1); if (count.get() > 3) {"
+                + rejections.formatted(8) + "}");
+        for (int quote = 0; quote < 3; quote++) {
+            market.price("6000" + quote, "1 ms");
+        }
+
+        assertThatThrownBy(() -> market.price("60005", "1 ms")).hasMessageContaining("in the callbacks of one input");
+    }
+
     private PaperMarket market(String statements) throws IOException {
         final Path source = Files.createDirectory(folder.resolve("source"));
         Files.writeString(source.resolve("Endless.java"), """
             package demo;
             import io.lockstep.statemachine.engine.Shard;
             import io.lockstep.statemachine.engine.strategy.*;
+            import java.util.function.*;
             @FloatingPoint public final class Endless implements Strategy {
                 private final StrategyContext context;
                 private final Variable count;
@@ -99,6 +123,7 @@ final class EndlessStrategyTest {
                     long n = 1;
                     %s
                 }
+                @Override public void onRejected(Proposal proposal) { for (int i = 0; i < 1_800_000; i++) { context.shard(); } }
                 private static long work(long n) { return n; }
                 private static void fail(long n) { throw new ArithmeticException(); }
                 private long deeper(long n) { return n < 0 ? n : deeper(n + 1) + 1; }

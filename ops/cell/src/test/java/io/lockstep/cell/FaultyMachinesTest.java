@@ -67,7 +67,12 @@ final class FaultyMachinesTest extends CellOperator {
                 List.of(),
                 List.of());
         trading = new TradingCell(
-                new Cell(directory, plan, new FaultyMachines(directory, FreePorts.find(CellPorts.USED)), null),
+                new Cell(
+                        directory,
+                        plan,
+                        new FaultyMachines(
+                                directory, ThisMachine.withFreePorts(directory).basePort()),
+                        null),
                 _ -> {});
         awaitTrading();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.strategies.JarBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,9 @@ final class FaultyStrategiesTest {
             long a = 1, b = 2; try { while (a < b) { new Object(); } } finally { a++; }
             java.util.List.of(1).get(1);
             Long.parseLong("1.5");
+            "a".repeat(60).matches("(.*a){20}b");
+            Library.version();
+            java.util.function.IntSupplier version = Library::version;
             """.lines().toList();
 
     @TempDir
@@ -81,6 +85,13 @@ final class FaultyStrategiesTest {
                     }
                     """.formatted(i, i, BUGS.get(i)));
         }
-        return TurnsStrategy.jar(directory, "own", TurnsStrategy.SOURCE);
+        final String library = "class Library { static %s version() { return 1; } }";
+        Files.writeString(sources.resolve("Library.java"), library.formatted("int"));
+        final Path jar = TurnsStrategy.jar(directory, "own", TurnsStrategy.SOURCE);
+        final Path otherVersion = Files.createDirectory(directory.resolve("library"));
+        Files.writeString(otherVersion.resolve("Library.java"), library.formatted("long"));
+        JarBuilder.compile(otherVersion, directory.resolve("own-classes"), List.of());
+        JarBuilder.pack(directory.resolve("own-classes"), jar);
+        return jar;
     }
 }

@@ -9,7 +9,6 @@ import io.lockstep.archivetools.whatif.Outcome;
 import io.lockstep.archivetools.whatif.WhatIf;
 import io.lockstep.backtest.BacktestMain;
 import io.lockstep.clusternode.Member;
-import io.lockstep.strategies.MissingStrategyError;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +28,6 @@ import picocli.CommandLine;
 @Tag("slow")
 final class OwnStrategiesTest {
     private static final int SOME_ORDERS = 10;
-    private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(1);
 
     @TempDir
     private Path directory;
@@ -94,7 +91,7 @@ final class OwnStrategiesTest {
 
     /** One that starts from a snapshot needs the jar before it has read any of the log. */
     @Test
-    void shouldEndAMemberThatHasLostTheJar() throws Exception {
+    void shouldFetchALostJarFromAnotherMember() throws Exception {
         final Path jar = TurnsStrategy.jar(directory, "lost", TurnsStrategy.SOURCE);
         final Cell.Plan plan = new Cell.Plan(
                 new Cell.Market("synthetic", "1", 7),
@@ -118,8 +115,9 @@ final class OwnStrategiesTest {
                     false);
             killed.start();
             final Member member = Objects.requireNonNull(killed.member());
-            assertThat(member.awaitStop(LIMIT_NS)).isTrue();
-            assertThat(member.failure()).isInstanceOf(MissingStrategyError.class);
+            final long restartPosition = trading.observer().position();
+            trading.await("its catch-up", () -> member.state().position() > restartPosition);
+            assertThat(member.failure()).isNull();
         }
     }
 

@@ -9,9 +9,6 @@ import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
-import io.lockstep.process.deployment.DeployedProcess;
-import io.lockstep.process.deployment.Deployment;
-import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
@@ -83,18 +80,7 @@ public final class RestoreMain implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "there is no deployment file: name one with --config, or a directory with --to");
         }
-        final List<Integer> ids = id != null
-                ? List.of(id)
-                : Deployment.load(file).all(ProcessKind.MEMBER).stream()
-                        .filter(DeployedProcess::isLocal)
-                        .map(DeployedProcess::id)
-                        .toList();
-        if (ids.isEmpty()) {
-            throw new IllegalArgumentException(file + " places no member on this machine: name one with --id");
-        }
-        return ids.stream()
-                .map(each -> NodeConfig.load(file, List.of("id=" + each)))
-                .toList();
+        return id == null ? NodeConfig.loadLocal(file, List.of()) : List.of(NodeConfig.load(file, List.of("id=" + id)));
     }
 
     private int run(OffsiteConfig config, List<NodeConfig> members) {
@@ -161,8 +147,9 @@ public final class RestoreMain implements Callable<Integer> {
             new Downloader(new Chunks(bucket)).download(manifest.filesFrom(manifest.logBegin()), swap.next());
             new LogEndMarkers(swap.next()).markAsBackup();
             CopyVerifier.check(swap.next());
-            DurableFiles.force(swap.next().resolve("archive"));
-            DurableFiles.force(swap.next().resolve("cluster"));
+            for (final Path restored : DataSwap.content(swap.next())) {
+                DurableFiles.force(restored);
+            }
             swap.carryOut();
         }
     }

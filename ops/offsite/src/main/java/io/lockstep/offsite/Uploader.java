@@ -7,6 +7,7 @@ import io.lockstep.clusternode.aeron.TornTail;
 import io.lockstep.clusternode.maintenance.ColdStorage;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.DataSwap;
+import io.lockstep.clusternode.storage.EntryMarker;
 import io.lockstep.process.log.CellPin;
 import java.io.File;
 import java.io.IOException;
@@ -29,7 +30,8 @@ final class Uploader {
     private static final String RAFT_LOG = "cluster/" + RecordingLog.RECORDING_LOG_FILE_NAME;
 
     /** These describe the backup's own disk, or are uploaded as recordings. */
-    private static final Set<String> LOCAL_ONLY = Set.of("archive", "forced", "cold", "unsynced");
+    private static final Set<String> LOCAL_ONLY =
+            Set.of("archive", "forced", "cold", "unsynced", EntryMarker.FILE_NAME);
 
     private final Bucket bucket;
     private final Path directory;
@@ -175,7 +177,7 @@ final class Uploader {
                 try (Stream<Path> below = Files.walk(top)) {
                     for (final Path file : below.filter(Files::isRegularFile).toList()) {
                         final String name = directory.relativize(file).toString();
-                        if (!name.equals(RAFT_LOG)) {
+                        if (!name.equals(RAFT_LOG) && !name.endsWith(".new")) {
                             files.put(name, uploader.uploadChanging(file));
                         }
                     }

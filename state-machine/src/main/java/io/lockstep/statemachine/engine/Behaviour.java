@@ -173,7 +173,7 @@ public enum Behaviour {
             "Limits across several cells must hold without a service on the order's path."),
     METERED_SIZES(
             8,
-            "A jar strategy faults if one callback allocates more than 64 MB. Library calls cost steps by their size, and an exhausted budget cannot be caught.",
+            "A jar strategy faults if one callback allocates more than 64 MB, or its callbacks for one input take a billion steps. Library calls cost steps by their size, and an exhausted budget cannot be caught.",
             "A large array or a growing text stopped every member."),
     PROTECTED_POSITIONS(
             8,

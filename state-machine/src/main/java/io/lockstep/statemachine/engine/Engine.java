@@ -41,8 +41,11 @@ import io.lockstep.statemachine.engine.session.Sessions;
 import io.lockstep.statemachine.engine.session.Sources;
 import io.lockstep.statemachine.engine.strategy.CandleInputs;
 import io.lockstep.statemachine.engine.strategy.Proposals;
+import io.lockstep.statemachine.engine.strategy.Quarantine;
+import io.lockstep.statemachine.engine.strategy.StrategyCalls;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
@@ -235,6 +238,19 @@ public final class Engine implements Inputs {
     @Override
     public void onLogLoss() {
         recovery.onLogLoss();
+    }
+
+    /** To be called before the entry is applied. */
+    public void onQuarantine(Quarantine quarantine) {
+        strategies.calls().setQuarantine(quarantine);
+        for (int id = 0; id < strategies.end(); id++) {
+            final StrategySlot slot = strategies.find(id);
+            if (slot != null && !slot.isStopped() && quarantine.faults(id)) {
+                strategies.fault(slot, StrategyCalls.quarantined());
+            }
+        }
+        recovery.onQuarantine(levels.has(Behaviour.PROTECTED_POSITIONS));
+        carryOutProposals();
     }
 
     @Override

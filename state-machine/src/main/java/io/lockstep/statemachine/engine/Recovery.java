@@ -56,6 +56,15 @@ final class Recovery {
         begin(StateCause.LOG_LOSS, 0);
     }
 
+    /** A gateway may have sent outputs of the entry's failed run, so this is a loss of records too. */
+    void onQuarantine(boolean keepsExitsInHalts) {
+        if (keepsExitsInHalts) {
+            onLogLoss();
+        } else {
+            orders.skipTo(clock.nowNs() / NS_PER_ORDER_ID);
+        }
+    }
+
     /** To be called before the lease is granted. */
     void review(int gatewayId, SendHistory history) {
         orders.trackHighestOpenedId();

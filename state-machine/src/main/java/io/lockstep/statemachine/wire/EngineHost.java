@@ -7,9 +7,11 @@ import io.lockstep.statemachine.engine.Engine;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.risk.RiskTrace;
 import io.lockstep.statemachine.engine.session.Role;
+import io.lockstep.statemachine.engine.strategy.Quarantine;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An engine with its wire around it: log in, outputs out, hash chain and checkpoints. It is the same in a member of the
@@ -26,6 +28,7 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
     }
 
     private final OutputChain chain = new OutputChain();
+    private final StrategyFactory strategies;
     private final Engine engine;
     private final EngineState state;
     private final OutputEncoder out;
@@ -39,9 +42,11 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
     private long cellIdentity = CellIdentity.NONE;
     private boolean awaitsChosenIdentity;
     private boolean checkpointRequested;
+    private @Nullable Quarantine quarantine;
 
     public EngineHost(
             StrategyFactory strategies, OutputSink sink, HashGuard guard, CheckpointListener checkpointListener) {
+        this.strategies = strategies;
         this.guard = guard;
         this.checkpointListener = checkpointListener;
         out = new OutputEncoder(chain, sink);
@@ -52,8 +57,7 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
 
     @Override
     public void onMessage(long newPosition, long timeNs, long sessionId, DirectBuffer buffer, int offset, int length) {
-        position = newPosition;
-        engine.onTime(timeNs);
+        beginInput(newPosition, timeNs);
         dispatcher.dispatch(sessionId, buffer, offset, length);
         endInput();
     }
@@ -71,8 +75,7 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
             awaitsChosenIdentity = false;
             cellIdentity = cellIdentity == CellIdentity.NONE ? CellIdentity.in(encodedPrincipal) : cellIdentity;
         }
-        position = newPosition;
-        engine.onTime(timeNs);
+        beginInput(newPosition, timeNs);
         if (role != null) {
             engine.onSessionOpened(sessionId, Role.valueOf(role.name()), Principals.name(encodedPrincipal));
         }
@@ -81,16 +84,14 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
 
     @Override
     public void onSessionClosed(long newPosition, long timeNs, long sessionId) {
-        position = newPosition;
-        engine.onTime(timeNs);
+        beginInput(newPosition, timeNs);
         engine.onSessionClosed(sessionId);
         endInput();
     }
 
     @Override
     public void onTimer(long newPosition, long timeNs) {
-        position = newPosition;
-        engine.onTime(timeNs);
+        beginInput(newPosition, timeNs);
         endInput();
     }
 
@@ -132,7 +133,24 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
         return engine.nextDueNs();
     }
 
+    @Override
+    public boolean isMessageQuarantined() {
+        return quarantine != null && quarantine.rejectsMessage();
+    }
+
+    private void beginInput(long newPosition, long timeNs) {
+        position = newPosition;
+        quarantine = strategies.quarantineAt(newPosition, timeNs);
+        if (quarantine != null) {
+            engine.onQuarantine(quarantine);
+        }
+        engine.onTime(timeNs);
+    }
+
     private void endInput() {
+        if (quarantine != null) {
+            state.strategies().calls().setQuarantine(null);
+        }
         inputCount++;
         if (checkpointRequested || inputCount % INPUTS_PER_CHECKPOINT == 0) {
             final boolean isWhole = checkpointRequested || !state.levels().has(Behaviour.ROTATING_DIGEST);

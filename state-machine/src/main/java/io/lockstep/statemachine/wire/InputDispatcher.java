@@ -49,6 +49,9 @@ public final class InputDispatcher {
 
         /** The end of the current input in the log. */
         long position();
+
+        /** If so, it is rejected as malformed. It uses up its sequence number, so that its source does not repeat it. */
+        boolean isMessageQuarantined();
     }
 
     private final Inputs inputs;
@@ -167,6 +170,10 @@ public final class InputDispatcher {
     }
 
     private void dispatchExternal(long sessionId, int templateId, int length) {
+        if (host.isMessageQuarantined()) {
+            reject(sessionId, NO_SOURCE, 0, RejectReason.MALFORMED);
+            return;
+        }
         final RejectReason reason = sessions.role(sessionId) == ExternalDispatcher.sender(templateId)
                 ? external.dispatch(sessionId, host.position(), header, message, length)
                 : RejectReason.NOT_AUTHORISED;
@@ -259,7 +266,7 @@ public final class InputDispatcher {
             long sessionId, int sourceId, int templateId, DirectBuffer buffer, int body, int length) {
         final int blockLength = header.blockLength();
         final int version = header.version();
-        if (isUnknownToAMember(templateId)) {
+        if (isUnknownToAMember(templateId) || host.isMessageQuarantined()) {
             return RejectReason.MALFORMED;
         }
         if (LedgerDispatcher.handles(templateId)) {

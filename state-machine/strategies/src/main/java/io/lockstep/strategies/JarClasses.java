@@ -4,9 +4,9 @@ import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.strategies.check.PortfolioJars;
 import io.lockstep.strategies.steps.StepCounting;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.lang.constant.ClassDesc;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -112,15 +112,16 @@ final class JarClasses extends ClassLoader {
         return classes;
     }
 
-    void write(Path jar) throws IOException {
-        try (OutputStream out = Files.newOutputStream(jar);
-                JarOutputStream entries = new JarOutputStream(out)) {
+    byte[] toJar() throws IOException {
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (JarOutputStream entries = new JarOutputStream(out)) {
             for (final Map.Entry<String, byte[]> type : classes.entrySet()) {
                 entries.putNextEntry(new JarEntry(type.getKey().replace('.', '/') + SUFFIX));
                 entries.write(type.getValue());
                 entries.closeEntry();
             }
         }
+        return out.toByteArray();
     }
 
     /** Of names and bytes, not of the file: building the same again gives the same. */

@@ -1,6 +1,7 @@
 package io.lockstep.strategies;
 
 import io.lockstep.codecs.DurableFiles;
+import io.lockstep.statemachine.engine.strategy.Quarantine;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -8,6 +9,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,13 +17,15 @@ import org.jspecify.annotations.Nullable;
  * its name in the log, {@code mean-reversion@1a2b3c4d.jar}, and was checked when it was new.
  */
 public final class KeptStrategies implements StrategyFactory {
-    private static final String SUFFIX = ".jar";
+    public static final String FOLDER = "strategies";
 
-    private final Path folder;
+    private final Path dataDir;
+    private final Quarantines quarantines;
 
     /** @param dataDir of a member */
     public KeptStrategies(Path dataDir) {
-        folder = dataDir.resolve("strategies");
+        this.dataDir = dataDir;
+        quarantines = Quarantines.in(dataDir);
     }
 
     /** Of the member whose archive this is. */
@@ -38,9 +42,34 @@ public final class KeptStrategies implements StrategyFactory {
         final StrategyKind kept = find(kind);
         if (kept == null) {
             throw new MissingStrategyError("the log has the strategy " + kind + ", and there is no " + file(kind)
-                    + ". Copy it there from another member");
+                    + ". Read another member's directory, or start this member: it fetches the jar from the others");
         }
         return kept.create(context);
+    }
+
+    /** Creates a strategy from the content of a jar that a member keeps. */
+    public static @Nullable Strategy create(String kind, byte[] jar, StrategyContext context) {
+        try {
+            final KeptStrategies temporary = new KeptStrategies(Files.createTempDirectory("lockstep-jar"));
+            try {
+                DurableFiles.replace(temporary.file(kind), jar);
+                return temporary.create(kind, context);
+            } finally {
+                IoUtil.delete(temporary.dataDir.toFile(), true);
+            }
+        } catch (IOException e) {
+            throw new MissingStrategyError("the jar of " + kind + " cannot be saved: " + e);
+        }
+    }
+
+    @Override
+    public @Nullable Quarantine quarantineAt(long position, long timeNs) {
+        return quarantines.at(position, timeNs);
+    }
+
+    /** As they were when this object was created. */
+    public Quarantines quarantines() {
+        return quarantines;
     }
 
     /** Null where it is not kept. */
@@ -61,24 +90,26 @@ public final class KeptStrategies implements StrategyFactory {
     }
 
     private static MissingStrategyError damaged(Path file, String why) {
-        return new MissingStrategyError(
-                "the log needs " + file + ", which is damaged: " + why + ". Copy it there from another member");
+        return new MissingStrategyError("the log needs " + file + ", which is damaged: " + why
+                + ". Delete it and start the member: it fetches the jar from the others");
     }
 
     /** Whole or not at all, whenever the process dies. */
     void keep(StrategyKind kind) {
         final Path file = file(kind.id());
         try {
-            DurableFiles.createDirectories(folder);
-            final Path half = folder.resolve(kind.id() + ".part");
-            kind.write(half);
-            DurableFiles.move(half, file);
+            DurableFiles.replace(file, kind.jarContent());
         } catch (IOException e) {
             throw new MissingStrategyError("the strategy " + kind.id() + " cannot be saved as " + file + ": " + e);
         }
     }
 
     private Path file(String kind) {
-        return folder.resolve(kind + SUFFIX);
+        return dataDir.resolve(path(kind));
+    }
+
+    /** The path of a strategy's jar within a member's directory. */
+    public static String path(String kind) {
+        return FOLDER + "/" + kind + ".jar";
     }
 }

@@ -10,7 +10,7 @@ public final class MissingStrategyError extends Error {
     @Serial
     private static final long serialVersionUID = 1;
 
-    MissingStrategyError(String message) {
+    public MissingStrategyError(String message) {
         super(message);
     }
 }

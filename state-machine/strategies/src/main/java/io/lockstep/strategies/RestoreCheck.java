@@ -8,6 +8,7 @@ import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.SnapshotReader;
 import io.lockstep.statemachine.wire.SnapshotWriter;
+import io.lockstep.strategies.check.ScratchBuilders;
 import io.lockstep.strategies.steps.CountedStrategy;
 import io.lockstep.strategyapi.Instrument;
 import io.lockstep.strategyapi.PerInstrument;
@@ -33,9 +34,11 @@ public final class RestoreCheck {
     private final List<String> values = new ArrayList<>();
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     private final List<Instrument> instruments;
+    private final Set<String> scratchFields;
 
-    private RestoreCheck(List<Instrument> instruments) {
-        this.instruments = instruments;
+    private RestoreCheck(StrategySlot slot) {
+        instruments = slot.strategy() instanceof HostedStrategy hosted ? hosted.instruments() : List.of();
+        scratchFields = ScratchBuilders.in(loader(slot).classes());
     }
 
     /** Describes the first value that a restore changes; null if there is none. Call it between two inputs. */
@@ -86,8 +89,7 @@ public final class RestoreCheck {
     }
 
     private static List<String> values(StrategySlot slot) {
-        final RestoreCheck check =
-                new RestoreCheck(slot.strategy() instanceof HostedStrategy hosted ? hosted.instruments() : List.of());
+        final RestoreCheck check = new RestoreCheck(slot);
         try {
             check.add(own(slot).getClass().getName(), own(slot));
             for (final String name : loader(slot).classes().keySet()) {
@@ -131,7 +133,8 @@ public final class RestoreCheck {
     /** @param owner null for the static fields */
     private void addFields(String path, Class<?> type, @Nullable Object owner) throws IllegalAccessException {
         for (final Field field : type.getDeclaredFields()) {
-            if (Modifier.isStatic(field.getModifiers()) == (owner == null)) {
+            if (Modifier.isStatic(field.getModifiers()) == (owner == null)
+                    && !scratchFields.contains(type.getName() + "." + field.getName())) {
                 field.setAccessible(true);
                 add(path + "." + field.getName(), field.get(owner));
             }

@@ -1,6 +1,7 @@
 package io.lockstep.strategies;
 
 import io.lockstep.codecs.DurableFiles;
+import io.lockstep.statemachine.engine.strategy.Quarantine;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -18,8 +19,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +43,9 @@ public final class StrategyFolder implements StrategyFactory {
     private final Consumer<String> problems;
     private final Map<Path, Known> read = new HashMap<>();
 
+    /** The latest version of each strategy that the log has used, by name. */
+    private final Map<String, StrategyKind> used = new TreeMap<>();
+
     /**
      * Reads nothing yet.
      *
@@ -57,9 +63,30 @@ public final class StrategyFolder implements StrategyFactory {
         wanted = FileSystems.getDefault().getPathMatcher("glob:" + (isFolder ? "*" + JAR : path.getFileName()));
     }
 
-    /** What the log would call them, from the oldest file to the newest. */
+    /** What the log would call them, from the oldest file to the newest. A restored member has only those that its log has used. */
     public synchronized List<String> ids() {
-        return kinds().stream().map(StrategyKind::id).toList();
+        final List<StrategyKind> inFolder = kinds();
+        return Stream.concat(
+                        used.values().stream()
+                                .filter(kind -> inFolder.stream()
+                                        .noneMatch(other -> other.name().equals(kind.name()))),
+                        inFolder.stream())
+                .map(StrategyKind::id)
+                .toList();
+    }
+
+    /** The jar of a strategy in the folder, by its {@link KeptStrategies#path}. */
+    public synchronized byte[] jarAt(String path) throws IOException {
+        return kinds().stream()
+                .filter(kind -> KeptStrategies.path(kind.id()).equals(path))
+                .findFirst()
+                .orElseThrow(() -> new IOException("it has no file " + path))
+                .jarContent();
+    }
+
+    @Override
+    public @Nullable Quarantine quarantineAt(long position, long timeNs) {
+        return kept.quarantineAt(position, timeNs);
     }
 
     /** @throws MissingStrategyError where the log has a strategy whose jar is missing here: nobody may go on without it */
@@ -80,9 +107,10 @@ public final class StrategyFolder implements StrategyFactory {
                     .orElseThrow(
                             () -> new MissingStrategyError(
                                     "the log has the strategy " + kind + ", but no jar in " + where
-                                            + " contains it. Copy its jar there and restart this member; ./lockstep strategy check FILE.jar prints a jar's version"));
+                                            + " contains it. Restart this member while another one runs: it then fetches the jar"));
             kept.keep(found);
         }
+        used.put(found.name(), found);
         return found.create(context);
     }
 
@@ -96,7 +124,7 @@ public final class StrategyFolder implements StrategyFactory {
         final Path part = DurableFiles.createDirectories(folder).resolve("upload-" + UUID.randomUUID() + ".part");
         try {
             Files.write(part, content, StandardOpenOption.CREATE_NEW);
-            final List<StrategyKind> kinds = StrategyJar.admit(part).kinds();
+            final List<StrategyKind> kinds = StrategyJar.admit(part, problems).kinds();
             final Path file = folder.resolve(kinds.getFirst().id() + JAR);
             if (!wanted.matches(file.getFileName())) {
                 throw new IOException(file.getFileName() + " does not match the setting strategies = " + where

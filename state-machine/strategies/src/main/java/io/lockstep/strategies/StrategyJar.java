@@ -13,6 +13,7 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,18 +26,19 @@ public record StrategyJar(Path file, String version, List<StrategyKind> kinds) {
         final JarClasses classes = JarClasses.read(file);
         check(file, classes);
         Steps.beginLoading(true);
-        final StrategyJar jar = of(file, classes);
-        final List<Finding> unresolved = Linkage.findings(classes.classes(), classes);
-        if (!unresolved.isEmpty()) {
-            throw new StrategyJarException(file, "its classes do not match", unresolved);
-        }
-        return jar;
+        return of(file, classes);
     }
 
-    /** Like {@link #read}, with the stricter rules for a jar that is being built or deployed. */
-    public static StrategyJar admit(Path file) {
+    /**
+     * Like {@link #read}, with the stricter rules for a jar that is being built or deployed.
+     *
+     * @param warnings receives each unresolved reference. It is no error, because a bundled library can have code that never runs
+     */
+    public static StrategyJar admit(Path file, Consumer<String> warnings) {
         final StrategyJar jar = read(file);
-        requireDeterministic(file, HiddenState.findings(JarClasses.read(file).classes()));
+        final JarClasses classes = JarClasses.read(file);
+        requireDeterministic(file, HiddenState.findings(classes.classes()));
+        Linkage.findings(classes.classes(), classes).forEach(finding -> warnings.accept("warning: " + finding));
         return jar;
     }
 
@@ -96,7 +98,7 @@ public record StrategyJar(Path file, String version, List<StrategyKind> kinds) {
 
     private static void requireDeterministic(Path file, List<Finding> findings) {
         if (!findings.isEmpty()) {
-            throw new StrategyJarException(file, "it is not deterministic", findings);
+            throw new StrategyJarException(file, findings);
         }
     }
 

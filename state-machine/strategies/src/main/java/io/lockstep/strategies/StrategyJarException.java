@@ -14,8 +14,8 @@ public final class StrategyJarException extends IllegalArgumentException {
     /** What the check found; transient, since nobody stores an exception. */
     private final transient List<Finding> findings;
 
-    StrategyJarException(Path jar, String reason, List<Finding> findings) {
-        super(jar + " cannot be used, because " + reason + ":"
+    StrategyJarException(Path jar, List<Finding> findings) {
+        super(jar + " cannot be used, because it is not deterministic:"
                 + findings.stream().map(finding -> "\n  " + finding).collect(Collectors.joining()));
         this.findings = findings;
     }

@@ -12,6 +12,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +46,11 @@ public record StrategyKind(String name, String version, Path jar, Constructor<?>
                 && SecondLeg.isUsed(type.getName(), jarClasses.classes());
     }
 
-    /** Writes a jar with the classes that it was read with, whatever has become of the file. */
-    void write(Path file) throws IOException {
-        if (constructor.getDeclaringClass().getClassLoader() instanceof JarClasses classes) {
-            classes.write(file);
-        }
+    /** A jar with the classes that it was read with, whatever has become of the file. */
+    byte[] jarContent() throws IOException {
+        return ((JarClasses)
+                        Objects.requireNonNull(constructor.getDeclaringClass().getClassLoader()))
+                .toJar();
     }
 
     /** What people call the strategy of a class: {@code mean-reversion} for {@code MeanReversion}. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,7 @@ final class AdmissionTest {
             count.set(Lib.n);     | static int n;                | static long n;
             new Lib();            | Lib() {}                     | private Lib() {}
             """)
-    void shouldRejectAnotherVersionOfALibrary(String use, String compiled, String bundled) throws IOException {
+    void shouldWarnOfAnotherVersionOfALibrary(String use, String compiled, String bundled) throws IOException {
         final Path source = Files.createDirectory(folder.resolve("source"));
         final Path classes = folder.resolve("classes");
         Files.writeString(source.resolve("Dip.java"), TestJars.strategy("Dip", use));
@@ -41,15 +42,15 @@ final class AdmissionTest {
         final Path jar = folder.resolve("a.jar");
         JarBuilder.pack(classes, jar);
 
-        assertThatThrownBy(() -> StrategyJar.read(jar))
-                .hasMessageContaining("demo.Dip.onQuote, line 15: unresolved reference");
-        assertThat(StrategyJar.namedByLog(jar, "dip@" + StrategyJar.kept(jar).version()))
-                .hasSize(1);
+        final List<String> warnings = new ArrayList<>();
+        assertThat(StrategyJar.admit(jar, warnings::add).kinds()).hasSize(1);
+        assertThat(warnings).singleElement().asString().contains("demo.Dip.onQuote, line 15: unresolved reference");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             static final StringBuilder B = new StringBuilder(); void f() { B.append(1); }         | StringBuilder B
+            StringBuilder b; void f() { if (b.append(1).length() > 9) b.setLength(0); }           | StringBuilder b
             final java.util.Iterator<?> i = java.util.List.of().iterator(); void f() { i.next(); } | Iterator i
             int n; Lib(Lib other) { other.n++; }                                                  | n of another object
             static final int[] N = {0}; Lib() { N[0]++; }                                         | changes an array
@@ -58,7 +59,7 @@ final class AdmissionTest {
     void shouldNotAdmitHiddenStateButStillRunIt(String members, String finding) throws IOException {
         final Path jar = withLibrary(members);
 
-        assertThatThrownBy(() -> StrategyJar.admit(jar)).hasMessageContaining(finding);
+        assertThatThrownBy(() -> StrategyJar.admit(jar, _ -> {})).hasMessageContaining(finding);
         assertThat(StrategyJar.read(jar).kinds()).hasSize(1);
     }
 
@@ -66,6 +67,9 @@ final class AdmissionTest {
     void shouldAdmitChangesToOwnObjects() throws IOException {
         assertThat(StrategyJar.admit(withLibrary("""
                 enum Mode { ON { int f() { return 1; } }; abstract int f(); }
+                final StringBuilder a = new StringBuilder(), b = new StringBuilder();
+                String before(int n) { a.setLength(0); return a.append(n).toString(); }
+                String after(int n) { String text = b.append(n).toString(); b.delete(0, b.length()); return text; }
                 final long[] own; final boolean same;
                 Lib(long[] in) { own = in.length > 0 ? in.clone() : in; same = new Object().equals(in); }
                 static long[] f(long[] in) {
@@ -73,7 +77,7 @@ final class AdmissionTest {
                     for (int i = 0; i < in.length; i++) { out[i] = in[i] < 0 ? 0 : in[i]; }
                     return out;
                 }
-                """)).kinds()).hasSize(1);
+                """), _ -> {}).kinds()).hasSize(1);
     }
 
     @Test

@@ -88,6 +88,6 @@ final class StrategyFolderTest {
         Files.writeString(folder.resolve("data/strategies/" + kind.id() + ".jar"), "damaged");
         assertThatThrownBy(() -> kept.find(kind.id()))
                 .isInstanceOf(MissingStrategyError.class)
-                .hasMessageContaining("Copy it there from another member");
+                .hasMessageContaining("it fetches the jar from the others");
     }
 }

@@ -38,6 +38,7 @@ public final class PositionTrading {
     private final StopWatch stops;
     private final TradeWatch trades;
     private final DecisionWatch decisions;
+    private final FaultWatch faults;
     private final int ordersPerSecond;
     private final int commandsPerSecond;
 
@@ -52,6 +53,7 @@ public final class PositionTrading {
         stops = new StopWatch(observer);
         trades = new TradeWatch(observer);
         decisions = new DecisionWatch(observer);
+        faults = new FaultWatch(observer);
         ordersPerSecond = random.nextInt(3);
         commandsPerSecond = random.nextInt(4);
     }
@@ -83,6 +85,7 @@ public final class PositionTrading {
         stops.onApplied(entry, state);
         trades.onApplied(state);
         decisions.onApplied(entry, state);
+        faults.onApplied(state);
     }
 
     /** To be called when all faults have ended. Limits and automatic halts stay in force. */

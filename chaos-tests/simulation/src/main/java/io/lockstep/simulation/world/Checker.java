@@ -41,6 +41,8 @@ public enum Checker {
     EXITED,
     /** Each decision of a bot applies at most once, under the current lease. */
     DECIDED,
+    /** A strategy's bug faults it at once, cancels its entries, and faults no other strategy. */
+    ISOLATED,
     /** No stop stays armed after its position has closed. */
     OUTLIVED,
     /** Trades obey their position limit, cooldown and profit targets by age. */

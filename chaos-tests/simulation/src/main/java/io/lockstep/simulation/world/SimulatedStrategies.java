@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.statemachine.hosting.HostedStrategy;
+import io.lockstep.strategies.steps.Steps;
 import io.lockstep.strategyapi.Instrument;
 import io.lockstep.strategyapi.Param;
 import io.lockstep.strategyapi.Portfolio;
@@ -11,6 +12,7 @@ import io.lockstep.strategyapi.PortfolioStrategy;
 import io.lockstep.strategyapi.Variable;
 import java.time.Duration;
 import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The strategies that simulated members can run: the built-in ones, and a portfolio strategy that trades at random. */
@@ -30,12 +32,16 @@ public final class SimulatedStrategies {
     static @Nullable Strategy create(String kind, StrategyContext context) {
         return kind.equals(RANDOM_PORTFOLIO) || kind.equals(MANAGED_PORTFOLIO)
                 ? new HostedStrategy(
-                        context, portfolio -> new RandomPortfolio(portfolio, kind.equals(MANAGED_PORTFOLIO)))
+                        context,
+                        portfolio -> new RandomPortfolio(portfolio, kind.equals(MANAGED_PORTFOLIO)),
+                        Steps.limiter(context))
                 : Strategies.create(kind, context);
     }
 
     /** Sets a stop with every target, and never removes one. With the seed 0 it is idle. */
     private static final class RandomPortfolio implements PortfolioStrategy {
+        private static final IntUnaryOperator BUGS = StrategyBugs.metered();
+
         private final Portfolio portfolio;
         private final boolean isManaged;
         private final Param seed;
@@ -65,8 +71,10 @@ public final class SimulatedStrategies {
             if (seed.get() == 0 || random.nextInt(20) > 0) {
                 return;
             }
-            if (random.nextInt(100) == 0) {
-                throw new IllegalStateException("a simulated strategy fault");
+            if (random.nextInt(100) < 4) {
+                final int bug = random.nextInt(StrategyBugs.COUNT);
+                throw new IllegalStateException(
+                        "bug " + bug + " was not stopped, and returned " + BUGS.applyAsInt(bug));
             }
             if (isManaged && random.nextInt(4) == 0) {
                 instrument.close(random.nextDouble());

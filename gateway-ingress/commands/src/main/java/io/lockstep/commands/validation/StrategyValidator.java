@@ -103,8 +103,7 @@ final class StrategyValidator {
                         + " cannot trade on this shard (its constructor threw an exception, or the shards of a portfolio settle in different assets), or the cell's behaviour level is too"
                         + " low: run ./lockstep command upgrade."
                 : "There is no strategy " + kind
-                        + " for these shards. If it is your own, copy its jar into the folder strategies of each"
-                        + " member (node.conf); ./lockstep strategy check FILE.jar verifies it.";
+                        + " for these shards. If it is your own, upload it with ./lockstep strategy deploy FILE.jar.";
     }
 
     ValidCommand control(ControlStrategy control) {

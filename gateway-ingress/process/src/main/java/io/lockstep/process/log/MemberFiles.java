@@ -17,13 +17,19 @@ import java.util.HexFormat;
 
 /**
  * Transfers strategy jars and bot packages to and from a member's status port. {@code GET} returns a single-use challenge. {@code PUT}
- * carries the request, with a proof that binds the operator's secret to that challenge, the route and the body's SHA-256 digest.
+ * carries the request, with a proof that binds the sender's secret to that challenge, the route and the body's SHA-256 digest.
  */
 public final class MemberFiles {
     public static final String STRATEGY_JARS = "/strategy-jars";
     public static final String BOT_PACKAGES = "/bot-packages";
     /** The request is a package's digest, and the response is the package. */
     public static final String BOT_DOWNLOADS = "/bot-downloads";
+
+    /**
+     * The jars, bot packages and quarantines that belong to the log. The request is a path within a member's directory, or empty for the list
+     * of all. The response carries a proof too, because its receiver runs the code.
+     */
+    public static final String ATTACHMENTS = "/attachments";
 
     public static final int MAX_BYTES = 16 << 20;
     public static final String PRINCIPAL = "Lockstep-Principal";
@@ -63,7 +69,8 @@ public final class MemberFiles {
             throws IOException {
         final URI uri = URI.create("http://" + status + route);
         try (StatusClient http = new StatusClient(TIMEOUT)) {
-            final String challenge = text(request(http, HttpRequest.newBuilder(uri)));
+            final String challenge =
+                    text(request(http, HttpRequest.newBuilder(uri)).body());
             if (!challenge.matches("([0-9a-f]{2}){" + Handshake.CHALLENGE_LENGTH + ",100}")) {
                 throw new IOException(status + " is not the status port of a member: check the setting members");
             }
@@ -73,7 +80,7 @@ public final class MemberFiles {
                         + CellIdentity.format(cellIdentity));
             }
             final String digest = digest(body);
-            return request(
+            final HttpResponse<byte[]> response = request(
                     http,
                     HttpRequest.newBuilder(uri)
                             .header(PRINCIPAL, principal.name())
@@ -81,7 +88,23 @@ public final class MemberFiles {
                             .header(DIGEST, digest)
                             .header(PROOF, proof(principal, route, challenge, digest))
                             .PUT(HttpRequest.BodyPublishers.ofByteArray(body)));
+            if (route.equals(ATTACHMENTS)
+                    && !responseProof(principal, challenge, body, response.body())
+                            .equals(response.headers().firstValue(PROOF).orElse(""))) {
+                throw new IOException("the response from " + status + " is damaged, or not from a member of this cell");
+            }
+            return response.body();
         }
+    }
+
+    public static String responseProof(
+            Principals.Principal principal, String challenge, byte[] request, byte[] response) {
+        return proof(principal, "response to " + digest(request), challenge, digest(response));
+    }
+
+    /** Reads from {@link #ATTACHMENTS}. It accepts any cell identity, because a member that awaits an election may not have one yet. */
+    public static byte[] fetch(String status, Principals.Principal principal, String path) throws IOException {
+        return send(status, ATTACHMENTS, CellIdentity.NONE, principal, path.getBytes(StandardCharsets.UTF_8));
     }
 
     /** A response that is text. */
@@ -89,7 +112,7 @@ public final class MemberFiles {
         return new String(response, StandardCharsets.UTF_8).strip();
     }
 
-    private static byte[] request(StatusClient http, HttpRequest.Builder builder) throws IOException {
+    private static HttpResponse<byte[]> request(StatusClient http, HttpRequest.Builder builder) throws IOException {
         final HttpRequest request = builder.build();
         final HttpResponse<byte[]> response;
         try {
@@ -101,12 +124,11 @@ public final class MemberFiles {
                     e);
         }
         if (response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-            throw new IOException(
-                    "its release does not accept uploads: upgrade it, or copy a strategy's jar into its strategies folder");
+            throw new IOException("its release does not support this transfer: upgrade it");
         }
         if (response.statusCode() != HttpURLConnection.HTTP_OK) {
             throw new IOException(text(response.body()));
         }
-        return response.body();
+        return response;
     }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param logBegin the first log position on the member's own disk
  * @param disksOfCell the free disk space of a majority of members: ENOUGH, LITTLE or HARDLY_ANY
  * @param strategies the kinds and versions of the strategy jars that the member has
+ * @param quarantines the log entries that operators have quarantined, which every replay must honour
  */
 public record MemberStatus(
         int id,
@@ -37,7 +38,8 @@ public record MemberStatus(
         long logBegin,
         @Nullable String disksOfCell,
         boolean failed,
-        @Nullable List<String> strategies) {
+        @Nullable List<String> strategies,
+        @Nullable List<String> quarantines) {
     /** The Raft role; JOINING until a member or backup has caught up. */
     public enum Role {
         LEADER,

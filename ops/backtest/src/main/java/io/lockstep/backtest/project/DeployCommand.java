@@ -90,7 +90,7 @@ final class DeployCommand implements Callable<Integer> {
         }
         final HistorySource history =
                 new CachedWarmUp.Cache().open(cache.folder(), historyConfig, !isOffline, this::warn);
-        StrategyJar.admit(jar);
+        StrategyJar.admit(jar, this::warn);
         if (Files.size(jar) > MemberFiles.MAX_BYTES) {
             throw new IOException(jar + " is larger than " + (MemberFiles.MAX_BYTES >> 20)
                     + " MiB: leave libraries and data out of it");

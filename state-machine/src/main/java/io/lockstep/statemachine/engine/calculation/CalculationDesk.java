@@ -23,10 +23,12 @@ public final class CalculationDesk {
         }
         try {
             if (strategies.mayPropose(strategyId)) {
+                strategies.calls().enter(strategyId, slot.kind());
                 calculations.onAnswer(index, requestId, status, bits, count);
+                strategies.calls().leave();
             }
-        } catch (RuntimeException e) {
-            strategies.fault(slot, e);
+        } catch (RuntimeException | LinkageError e) {
+            strategies.fault(slot, strategies.calls().leave(e));
         }
         return RejectReason.NONE;
     }

@@ -83,4 +83,8 @@ public final class PortfolioHost {
     public Outputs outputs() {
         return out;
     }
+
+    public EngineClock clock() {
+        return clock;
+    }
 }

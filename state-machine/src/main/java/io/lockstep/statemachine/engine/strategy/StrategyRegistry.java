@@ -23,10 +23,18 @@ final class StrategyRegistry {
     private final StrategyFactory factory;
     private final StrategyTraces traces;
     private final Contexts contexts;
+    private final StrategyCalls calls;
     private final Slots<StrategySlot> strategies = new Slots<>();
     private final Slots<Subscriptions> byInstrument = new Slots<>();
 
-    StrategyRegistry(Limits limits, Levels levels, StrategyFactory factory, StrategyTraces traces, Contexts contexts) {
+    StrategyRegistry(
+            Limits limits,
+            Levels levels,
+            StrategyFactory factory,
+            StrategyTraces traces,
+            StrategyCalls calls,
+            Contexts contexts) {
+        this.calls = calls;
         this.limits = limits;
         this.levels = levels;
         this.factory = factory;
@@ -84,9 +92,12 @@ final class StrategyRegistry {
 
     private @Nullable Strategy create(int strategyId, String kind, StrategyContext context) {
         try {
-            return factory.create(kind, context);
+            calls.enter(strategyId, kind);
+            final Strategy strategy = factory.create(kind, context);
+            calls.leave();
+            return strategy;
         } catch (RuntimeException e) {
-            traces.thrown(strategyId, e);
+            traces.thrown(strategyId, calls.leave(e));
             return null;
         }
     }

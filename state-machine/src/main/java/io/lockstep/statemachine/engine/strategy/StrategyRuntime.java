@@ -26,6 +26,7 @@ public final class StrategyRuntime implements OrderListener {
     private final Outputs out;
     private final StrategyTraces traces = new StrategyTraces();
     private final PortfolioAgenda agenda = new PortfolioAgenda();
+    private final StrategyCalls calls = new StrategyCalls();
     private final StrategyRegistry registry;
     private final Slots<StrategySlot> strategies;
     private int newFaults;
@@ -46,6 +47,7 @@ public final class StrategyRuntime implements OrderListener {
                 levels,
                 factory,
                 traces,
+                calls,
                 (id, shards) -> new StrategyContext(
                         id,
                         new PortfolioHost(id, shards, levels, clock, orders, agenda, traces, out),
@@ -154,13 +156,17 @@ public final class StrategyRuntime implements OrderListener {
     private void onDue(StrategySlot slot, long dueNs) {
         final StrategyPortfolio portfolio = slot.portfolio();
         try {
+            if (slot.isActive()) {
+                calls.enter(slot.strategyId(), slot.kind());
+            }
             if (portfolio != null) {
                 portfolio.advance(dueNs, slot.isActive());
             } else if (slot.isActive()) {
                 agenda.expect(slot.context().bars().tell(slot.strategy(), dueNs));
             }
-        } catch (RuntimeException e) {
-            fault(slot, e);
+            calls.leave();
+        } catch (RuntimeException | LinkageError e) {
+            fault(slot, calls.leave(e));
         }
         if (portfolio != null) {
             agenda.expect(portfolio.nextDueNs(slot.isActive()));
@@ -195,11 +201,7 @@ public final class StrategyRuntime implements OrderListener {
         }
         final RejectReason reason = calculation.set(value, timeNs, clock.nowNs());
         if (reason == RejectReason.NONE && slot.isActive()) {
-            try {
-                slot.strategy().onCalculation(calculation);
-            } catch (RuntimeException e) {
-                fault(slot, e);
-            }
+            call(slot, calculation, 0, 0, (to, result, _, _) -> to.onCalculation(result));
         }
         return reason;
     }
@@ -211,26 +213,12 @@ public final class StrategyRuntime implements OrderListener {
         if (leg != null) {
             leg.markChanged();
         }
-        final StrategySlot slot = active(order.strategyId());
-        if (slot != null) {
-            try {
-                slot.strategy().onOrder(order);
-            } catch (RuntimeException e) {
-                fault(slot, e);
-            }
-        }
+        call(active(order.strategyId()), order, 0, 0, (to, changed, _, _) -> to.onOrder(changed));
     }
 
     @Override
     public void onFill(SyntheticOrder order, long priceTicks, long quantityLots) {
-        final StrategySlot slot = active(order.strategyId());
-        if (slot != null) {
-            try {
-                slot.strategy().onFill(order, priceTicks, quantityLots);
-            } catch (RuntimeException e) {
-                fault(slot, e);
-            }
-        }
+        call(active(order.strategyId()), order, priceTicks, quantityLots, Strategy::onFill);
     }
 
     /** It was decided on a proposal. */
@@ -238,7 +226,7 @@ public final class StrategyRuntime implements OrderListener {
         traces.decided(proposal, reason);
         if (reason != RejectReason.NONE) {
             proposal.reject(reason);
-            onRejected(proposal);
+            call(active(proposal.strategyId()), proposal, 0, 0, (to, rejected, _, _) -> to.onRejected(rejected));
         }
     }
 
@@ -250,25 +238,10 @@ public final class StrategyRuntime implements OrderListener {
         }
     }
 
-    private void onRejected(Proposal proposal) {
-        final StrategySlot slot = active(proposal.strategyId());
-        if (slot != null) {
-            try {
-                slot.strategy().onRejected(proposal);
-            } catch (RuntimeException e) {
-                fault(slot, e);
-            }
-        }
-    }
-
     public void onTimer(long subject) {
         final StrategySlot slot = active(StrategyTimer.strategyId(subject));
         if (slot != null && slot.context().generation() == StrategyTimer.generation(subject)) {
-            try {
-                slot.strategy().onTimer(StrategyTimer.tag(subject));
-            } catch (RuntimeException e) {
-                fault(slot, e);
-            }
+            call(slot, slot, subject, 0, (to, _, timer, _) -> to.onTimer(StrategyTimer.tag(timer)));
         }
     }
 
@@ -329,9 +302,11 @@ public final class StrategyRuntime implements OrderListener {
             }
             if (slot.isActive()) {
                 try {
+                    calls.enter(slot.strategyId(), slot.kind());
                     event.tell(slot, subscriptions.shard(i), side, priceTicks, quantityLots);
-                } catch (RuntimeException e) {
-                    fault(slot, e);
+                    calls.leave();
+                } catch (RuntimeException | LinkageError e) {
+                    fault(slot, calls.leave(e));
                 }
             }
         }
@@ -340,24 +315,35 @@ public final class StrategyRuntime implements OrderListener {
     private void start(StrategySlot slot) {
         slot.context().bars().begin();
         agenda.expect(0);
-        try {
-            slot.strategy().onStart();
-        } catch (RuntimeException e) {
-            fault(slot, e);
-        }
+        call(slot, slot, 0, 0, (to, _, _, _) -> to.onStart());
     }
 
     private void exit(StrategySlot slot, boolean force) {
         if (slot.state() != StrategyState.EXITING) {
             enter(slot, StrategyState.EXITING);
         }
-        try {
-            if (!slot.strategy().onExit(force)) {
+        call(slot, slot, 0, 0, (to, _, _, _) -> {
+            if (!to.onExit(force)) {
                 enter(slot, StrategyState.STOPPED);
             }
-        } catch (RuntimeException e) {
-            fault(slot, e);
+        });
+    }
+
+    private <T> void call(
+            @Nullable StrategySlot slot, T subject, long first, long second, StrategyCalls.Callback<T> callback) {
+        if (slot != null) {
+            try {
+                calls.enter(slot.strategyId(), slot.kind());
+                callback.run(slot.strategy(), subject, first, second);
+                calls.leave();
+            } catch (RuntimeException | LinkageError e) {
+                fault(slot, calls.leave(e));
+            }
         }
+    }
+
+    public StrategyCalls calls() {
+        return calls;
     }
 
     /** Stops a strategy because of an error. The caller of {@link #takeFaulted} cancels its orders. */

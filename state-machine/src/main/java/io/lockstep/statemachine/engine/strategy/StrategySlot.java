@@ -72,8 +72,7 @@ public final class StrategySlot {
         }
         final StackTraceElement[] stack = lastFault.getStackTrace();
         for (StackTraceElement frame : stack) {
-            if (frame.getClassLoaderName() == null
-                    && frame.getModuleName() == null) { // only a jar's loader has no name
+            if (StrategyCalls.isOfJar(frame)) {
                 return " at " + frame;
             }
         }
@@ -127,7 +126,7 @@ public final class StrategySlot {
         return areSame;
     }
 
-    boolean isStopped() {
+    public boolean isStopped() {
         return state == StrategyState.STOPPED || state == StrategyState.FAULTED;
     }
 

@@ -34,6 +34,7 @@ public final class HiddenState {
 
     private final String className;
     private final String method;
+    private final Set<String> scratch;
     private final List<Finding> findings;
     /** The local variables that refer to a caller's object. */
     private final BitSet foreign = new BitSet();
@@ -45,7 +46,8 @@ public final class HiddenState {
     private boolean isAtStatement = true;
     private boolean isTargetForeign;
 
-    private HiddenState(String className, MethodModel model, List<Finding> findings) {
+    private HiddenState(String className, MethodModel model, Set<String> scratch, List<Finding> findings) {
+        this.scratch = scratch;
         this.className = className;
         this.findings = findings;
         method = model.methodName().stringValue();
@@ -58,9 +60,10 @@ public final class HiddenState {
 
     public static List<Finding> findings(Map<String, byte[]> classes) {
         final List<Finding> findings = new ArrayList<>();
+        final Set<String> scratch = ScratchBuilders.in(classes);
         classes.forEach((name, content) -> ClassFile.of().parse(content).methods().stream()
                 .filter(method -> !method.methodName().equalsString("<clinit>"))
-                .forEach(method -> method.code().ifPresent(new HiddenState(name, method, findings)::check)));
+                .forEach(method -> method.code().ifPresent(new HiddenState(name, method, scratch, findings)::check)));
         return findings.stream().distinct().toList();
     }
 
@@ -91,7 +94,9 @@ public final class HiddenState {
         if (instruction instanceof FieldInstruction field) {
             if (opcode == Opcode.PUTFIELD && isTargetForeign) {
                 add("changes the field " + field.name().stringValue() + " of another object");
-            } else if (MUTABLE.contains(field.type().stringValue()) && !method.equals("<init>")) {
+            } else if (MUTABLE.contains(field.type().stringValue())
+                    && !method.equals("<init>")
+                    && !scratch.contains(ScratchBuilders.name(field))) {
                 add("keeps the " + field.typeSymbol().displayName() + " "
                         + field.name().stringValue() + " in a field");
             }

@@ -22,10 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Resolves a jar's references in advance. The JVM resolves each only when it first executes, which would stop every member. */
+/** Resolves a jar's references in advance. The JVM resolves each only when it first executes, which faults the strategy. */
 public final class Linkage {
     private static final String ADVICE =
-            "compile the jar against the library versions that it contains, and this build of Lockstep";
+            "the strategy faults if it reaches this. Compile the jar against the library versions that it contains, and this build of Lockstep";
 
     private final MethodHandles.Lookup lookup;
     private final List<Finding> findings;

@@ -15,6 +15,7 @@ import java.util.function.Function;
 public final class CountedStrategy implements Strategy {
     private final StrategyContext context;
     private final Strategy counted;
+    private final Steps.InputUsage usage = new Steps.InputUsage();
 
     /** Its constructor may not take for ever either, whatever the log's level: none that traded did. */
     public CountedStrategy(StrategyContext context, Function<StrategyContext, Strategy> constructor) {
@@ -29,7 +30,12 @@ public final class CountedStrategy implements Strategy {
     }
 
     private Strategy next() {
-        Steps.now().begin(context.has(Behaviour.ENDLESS_STRATEGIES), context.has(Behaviour.METERED_SIZES));
+        Steps.now()
+                .begin(
+                        usage,
+                        context.host().clock().inputMark(),
+                        context.has(Behaviour.ENDLESS_STRATEGIES),
+                        context.has(Behaviour.METERED_SIZES));
         return counted;
     }
 

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public enum LibraryCost {
     SCAN,
+    SEARCH,
     COPY,
     RANGE,
     APPEND,
@@ -24,7 +25,9 @@ public enum LibraryCost {
     REPLACE,
     ARITHMETIC,
     RESCALE,
-    POWER;
+    POWER,
+    MODULAR_POWER,
+    PRIME_SEARCH;
 
     /** A multiplication takes one step for each pair of 32-bit words. */
     private static final double BYTE_PAIRS_PER_STEP = 16;
@@ -46,6 +49,7 @@ public enum LibraryCost {
         return switch (owner) {
             case "java/lang/String", "java/lang/CharSequence" ->
                 switch (method) {
+                    case "indexOf", "lastIndexOf", "contains" -> SEARCH;
                     case "repeat", "indent" -> REPEAT;
                     case "replace", "replaceAll" -> REPLACE;
                     default -> returnsPrimitive && !method.equals("<init>") ? SCAN : COPY;
@@ -54,12 +58,15 @@ public enum LibraryCost {
                 switch (method) {
                     case "append", "appendCodePoint" -> APPEND;
                     case "<init>", "setLength", "ensureCapacity" -> RESERVE;
+                    case "indexOf", "lastIndexOf" -> SEARCH;
                     case "repeat" -> APPEND_REPEATED;
                     default -> returnsPrimitive ? SCAN : COPY;
                 };
             case "java/math/BigDecimal", "java/math/BigInteger" ->
                 switch (method) {
                     case "pow" -> POWER;
+                    case "modPow", "isProbablePrime" -> MODULAR_POWER;
+                    case "nextProbablePrime" -> PRIME_SEARCH;
                     case "setScale", "divide", "shiftLeft", "setBit", "flipBit", "movePointRight" -> RESCALE;
                     default -> ARITHMETIC;
                 };
@@ -92,6 +99,7 @@ public enum LibraryCost {
         final double times = Math.abs((double) count);
         switch (cost) {
             case SCAN -> steps.work(both / Long.BYTES);
+            case SEARCH -> steps.work(receiver * (1.0 + arguments / (double) Long.BYTES) / Long.BYTES);
             case COPY -> steps.allocate(both);
             case RANGE -> steps.allocate(Math.min(times, (double) receiver));
             case APPEND -> steps.allocate(2.0 * (arguments + Long.BYTES)); // the buffer doubles
@@ -99,6 +107,8 @@ public enum LibraryCost {
             case REPEAT -> steps.allocate(receiver * times);
             case APPEND_REPEATED -> steps.allocate(2 * times * Math.max(1, arguments));
             case REPLACE -> steps.allocate(receiver * (arguments + 1.0));
+            case MODULAR_POWER -> steps.work(both * both * both);
+            case PRIME_SEARCH -> steps.work(both * both * both * both);
             case ARITHMETIC -> multiply(steps, both);
             case RESCALE -> multiply(steps, both + times / 2);
             case POWER -> multiply(steps, arguments > 0 ? both : receiver * times); // a MathContext bounds the result

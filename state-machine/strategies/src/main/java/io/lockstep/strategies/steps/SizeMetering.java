@@ -16,6 +16,7 @@ import java.lang.classfile.instruction.NewMultiArrayInstruction;
 import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
 import java.lang.classfile.instruction.NewReferenceArrayInstruction;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Collections;
 import java.util.List;
@@ -29,10 +30,27 @@ import java.util.function.BiConsumer;
 record SizeMetering(int steps) {
     private static final ClassDesc STEPS = Steps.class.describeConstable().orElseThrow();
     private static final ClassDesc COST = LibraryCost.class.describeConstable().orElseThrow();
+    private static final ClassDesc REGEX =
+            MeteredRegex.class.describeConstable().orElseThrow();
     private static final MethodTypeDesc SIZE_OF = MethodTypeDesc.of(CD_long, CD_Object);
     private static final MethodTypeDesc CHARGE = MethodTypeDesc.of(CD_void, CD_long, CD_long, CD_int, COST, STEPS);
 
-    void before(CodeBuilder code, CodeElement element) {
+    /** Emits an element after its charge. */
+    void emit(CodeBuilder code, CodeElement element) {
+        before(code, element);
+        if (element instanceof InvokeInstruction call
+                && call.owner().matches(ConstantDescs.CD_String)
+                && MeteredRegex.METHODS.contains(call.name().stringValue())) {
+            code.invokestatic(
+                    REGEX,
+                    call.name().stringValue(),
+                    call.typeSymbol().insertParameterTypes(0, ConstantDescs.CD_String));
+        } else {
+            code.with(element);
+        }
+    }
+
+    private void before(CodeBuilder code, CodeElement element) {
         switch (element) {
             case NewPrimitiveArrayInstruction array -> array(code, 1, array.typeKind());
             case NewReferenceArrayInstruction _ -> array(code, 1, TypeKind.REFERENCE);

@@ -5,6 +5,7 @@ import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassFile.ClassHierarchyResolverOption;
 import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
@@ -40,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  * make an object. Which calls those are shows in their types: of numbers alone nothing is made.
  */
 public final class StepCounting {
-    private static final ClassDesc STEPS = Steps.class.describeConstable().orElseThrow();
-    private static final MethodTypeDesc NOW = MethodTypeDesc.of(STEPS);
+    static final ClassDesc STEPS = Steps.class.describeConstable().orElseThrow();
+    static final MethodTypeDesc NOW = MethodTypeDesc.of(STEPS);
     private static final MethodTypeDesc ENTER = MethodTypeDesc.of(ConstantDescs.CD_int);
     private static final MethodTypeDesc SPEND = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
 
@@ -64,14 +65,17 @@ public final class StepCounting {
 
     private byte[] count(byte[] type, boolean withSizes) {
         try {
+            final ClassModel model = classFile.parse(type);
+            final MethodReferences references = new MethodReferences(model);
+            final ClassTransform counting = ClassTransform.transformingMethods((method, element) -> {
+                if (element instanceof CodeAttribute code) {
+                    method.transformCode(code, new Method(code, withSizes, references));
+                } else {
+                    method.with(element);
+                }
+            });
             return classFile.transformClass(
-                    classFile.parse(type), ClassTransform.transformingMethods((method, element) -> {
-                        if (element instanceof CodeAttribute code) {
-                            method.transformCode(code, new Method(code, withSizes));
-                        } else {
-                            method.with(element);
-                        }
-                    }));
+                    model, counting.andThen(ClassTransform.endHandler(references::writeBridges)));
         } catch (IllegalArgumentException e) {
             return withSizes ? count(type, false) : type;
         }
@@ -83,10 +87,12 @@ public final class StepCounting {
         private final Set<Label> passed = new HashSet<>();
         private final CodeAttribute original;
         private final boolean withSizes;
+        private final MethodReferences references;
         private int steps;
         private int depth;
 
-        Method(CodeAttribute original, boolean withSizes) {
+        Method(CodeAttribute original, boolean withSizes, MethodReferences references) {
+            this.references = references;
             this.original = original;
             this.withSizes = withSizes;
         }
@@ -109,11 +115,11 @@ public final class StepCounting {
         @Override
         public void accept(CodeBuilder code, CodeElement element) {
             before(code, element);
-            if (withSizes) {
-                new SizeMetering(steps).before(code, element);
-            }
+
             if (element instanceof ExceptionCatch caught) {
                 keepHandlerOutside(code, caught);
+            } else if (withSizes) {
+                new SizeMetering(steps).emit(code, references.redirect(code, element));
             } else {
                 code.with(element);
             }

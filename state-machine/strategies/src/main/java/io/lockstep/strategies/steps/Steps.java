@@ -2,7 +2,7 @@ package io.lockstep.strategies.steps;
 
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
-import java.util.stream.Stream;
+import io.lockstep.statemachine.engine.time.EngineClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +24,15 @@ public final class Steps {
     /** Counts allocations of arrays, strings and big numbers, including garbage. */
     static final int MAX_BYTES = 64 << 20;
 
+    /** For all callbacks of one strategy that one input causes. An allocated byte counts as a step. */
+    private static final long MAX_PER_INPUT = 10L * MOST;
+
     private static final int ARRAY_HEADER_BYTES = 16;
 
     private static final ThreadLocal<Steps> OF_THREAD = ThreadLocal.withInitial(Steps::new);
 
+    private InputUsage usage = new InputUsage();
+    private long usageInput;
     private int left;
     private int depth;
     private boolean isLimited;
@@ -42,14 +47,32 @@ public final class Steps {
         return OF_THREAD.get();
     }
 
-    /** Another event. Logs of old levels have strategies that were never stopped for this. */
-    void begin(boolean limited, boolean withSizes) {
+    /** What one strategy has used for its latest input. */
+    static final class InputUsage {
+        private long input;
+        private long steps;
+    }
+
+    /** Begins a callback, and charges the previous one to its strategy. Old behaviour levels have no limit, or none by size. */
+    void begin(InputUsage next, long input, boolean limited, boolean withSizes) {
+        if (metersSizes && usage.input == usageInput) {
+            usage.steps += MOST - left + (long) bytes;
+        }
+        if (next.input != input) {
+            next.input = input;
+            next.steps = 0;
+        }
+        usage = next;
+        usageInput = input;
         metersSizes = withSizes;
         bytes = 0;
         exhausted = null;
         left = MOST;
         depth = 0;
         isLimited = limited;
+        if (withSizes && next.steps > MAX_PER_INPUT) {
+            left = 0; // fails at the first step, which has a line for the alert
+        }
     }
 
     /** A method begins. @return how deep in others it is */
@@ -87,9 +110,14 @@ public final class Steps {
     public void allocate(double newBytes) {
         bytes += newBytes;
         if (metersSizes && bytes > MAX_BYTES) {
+            bytes = MAX_BYTES;
             throw ended("more than " + (MAX_BYTES >> 20)
                     + " MB allocated in one callback: check for an endless loop, or use smaller arrays and texts");
         }
+    }
+
+    boolean metersSizes() {
+        return metersSizes;
     }
 
     /** Charges the steps of a library call. */
@@ -106,20 +134,27 @@ public final class Steps {
     private void stop() {
         if (isLimited) {
             left = 0; // whoever catches this does not get far
-            throw ended("more than " + MOST / 1_000_000 + " million steps in one callback: check for an endless loop");
+            throw ended(
+                    metersSizes && usage.steps > MAX_PER_INPUT
+                            ? "more than a billion steps in the callbacks of one input: check for an endless loop, or calculate less in each"
+                            : "more than " + MOST / 1_000_000
+                                    + " million steps in one callback: check for an endless loop");
         }
         left = MOST;
     }
 
     /** Thrown where the strategy's code is, which people look for. */
-    private IllegalStateException ended(String why) {
+    IllegalStateException ended(String why) {
         if (exhausted != null) {
             return exhausted;
         }
         final IllegalStateException end = new IllegalStateException(why);
-        end.setStackTrace(Stream.of(end.getStackTrace())
-                .dropWhile(frame -> frame.getClassName().startsWith(Steps.class.getPackageName()))
-                .toArray(StackTraceElement[]::new));
+        // The exception's own trace is cut off before the strategy's frames in a deep regular expression.
+        end.setStackTrace(StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
+                        .dropWhile(frame -> frame.getModuleName() != null
+                                || frame.getClassName().startsWith(Steps.class.getPackageName()))
+                        .toArray(StackTraceElement[]::new)));
         if (metersSizes) {
             left = 0; // every exception handler spends a step, and so throws it again
             exhausted = end;
@@ -129,11 +164,17 @@ public final class Steps {
 
     /** Grants a strategy the steps for one call. A constructor that ran at an older level must also succeed in a restore. */
     public static Runnable limiter(StrategyContext context) {
-        return () -> now().begin(true, context.has(Behaviour.METERED_SIZES) && !context.restoresSnapshot());
+        final InputUsage usage = new InputUsage();
+        final EngineClock clock = context.host().clock();
+        return () -> now().begin(
+                        usage,
+                        clock.inputMark(),
+                        true,
+                        context.has(Behaviour.METERED_SIZES) && !context.restoresSnapshot());
     }
 
     /** Grants the steps for a jar's static initializers. */
     public static void beginLoading(boolean limited) {
-        now().begin(limited, limited);
+        now().begin(new InputUsage(), 0, limited, limited);
     }
 }
