@@ -1,13 +1,14 @@
 package io.lockstep.archivetools.metrics;
 
-import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import java.util.Locale;
 
 /** The exit reason of a trade. */
 public enum ExitType {
-    /** A stop, stop-limit or trailing stop order. */
+    /** A stop or stop-limit order. */
     STOP,
+    TRAILING_STOP,
     /** A take-profit order, or the limit exit of a bracket, OTO or OCO. */
     TARGET,
     /** Any other order of the strategy. */
@@ -19,12 +20,14 @@ public enum ExitType {
 
     /** The type of exit that a fill of this order would be. */
     public static ExitType of(SyntheticOrder order) {
-        return switch (order.terms().type()) {
-            case STOP_MARKET, STOP_LIMIT, TRAILING_STOP -> STOP;
-            case TAKE_PROFIT_MARKET, TAKE_PROFIT_LIMIT -> TARGET;
-            case LIMIT -> order.parentId() != SyntheticOrder.NONE || order.listKind() == ListKind.OCO ? TARGET : SIGNAL;
-            case MARKET -> SIGNAL;
-        };
+        final ExitKind kind = ExitKind.of(order);
+        return kind == null
+                ? SIGNAL
+                : switch (kind) {
+                    case STOP_LOSS -> STOP;
+                    case TRAILING_STOP -> TRAILING_STOP;
+                    case TAKE_PROFIT -> TARGET;
+                };
     }
 
     /** The name in reports, JSON and CSV files. */

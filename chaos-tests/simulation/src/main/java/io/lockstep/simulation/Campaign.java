@@ -22,12 +22,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Many seeds, one behind the other, on several threads: each world is alone on its own. */
 final class Campaign {
+    private static final int POSITION_WORLD_EVERY = 3;
+
     private final int threads;
     private final boolean hasPositions;
+    private @Nullable Consumer<Outcome> positionWorlds;
 
     Campaign(int threads, boolean hasPositions) {
         this.hasPositions = hasPositions;
         this.threads = threads;
+    }
+
+    /** Every third seed also runs its position world. */
+    void addPositionWorlds(Consumer<Outcome> told) {
+        positionWorlds = told;
     }
 
     /** One world, with the knobs that its seed gives it. */
@@ -81,6 +89,12 @@ final class Campaign {
                     final Outcome outcome = run(new Trace(seed, Knobs.of(seed, hasPositions)), null);
                     synchronized (this) {
                         told.accept(outcome);
+                    }
+                    if (positionWorlds != null && seed % POSITION_WORLD_EVERY == 0) {
+                        final Outcome second = run(new Trace(seed, Knobs.of(seed, true)), null);
+                        synchronized (this) {
+                            positionWorlds.accept(second);
+                        }
                     }
                 }
             }));

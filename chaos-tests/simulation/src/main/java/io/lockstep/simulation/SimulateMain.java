@@ -75,7 +75,7 @@ public final class SimulateMain implements Callable<Integer> {
     @Option(
             names = "--positions",
             description =
-                    "Trade with strategies, a bot and manual stops under every command and limit, and check that positions stay protected and can be closed.")
+                    "Run only position worlds, in which strategies, a bot and manual stops trade under every command and limit. Without it, a run of several seeds adds one for every third seed.")
     private boolean hasPositions;
 
     @Option(names = "--keep-going", description = "Continue after a failure.")
@@ -200,22 +200,26 @@ public final class SimulateMain implements Callable<Integer> {
             most = seed == Long.MIN_VALUE ? 100 : 1;
         }
         final long first = firstSeed();
-        new Campaign(threads, hasPositions)
-                .run(
-                        new AtomicLong(first),
-                        first + most,
-                        () -> (!totals.failed().isEmpty() && !isToGoOn)
-                                || (minutes > 0 && System.nanoTime() - startNs > TimeUnit.MINUTES.toNanos(minutes)),
-                        outcome -> {
-                            totals.add(outcome);
-                            if (totals.seeds() % SEEDS_PER_MESSAGE == 0 || !outcome.isGood()) {
-                                System.err.println(totals.text());
-                                putRow(table, totals);
-                            }
-                        });
+        final Campaign campaign = new Campaign(threads, hasPositions);
+        if (!hasPositions && most > 1) {
+            campaign.addPositionWorlds(totals::addPositionWorld);
+        }
+        campaign.run(
+                new AtomicLong(first),
+                first + most,
+                () -> (!totals.failed().isEmpty() && !isToGoOn)
+                        || (minutes > 0 && System.nanoTime() - startNs > TimeUnit.MINUTES.toNanos(minutes)),
+                outcome -> {
+                    totals.add(outcome);
+                    if (totals.seeds() % SEEDS_PER_MESSAGE == 0 || !outcome.isGood()) {
+                        System.err.println(totals.text());
+                        putRow(table, totals);
+                    }
+                });
         putRow(table, totals);
         if (!totals.failed().isEmpty()) {
-            explain(totals.failed().getFirst());
+            final Outcome failed = totals.failed().getFirst();
+            explain(failed, hasPositions || totals.isOfPositionWorld(failed));
         } else if (isStoryWanted) {
             final Story story = new Story(STORY_LINES);
             Campaign.run(new Trace(first, Knobs.of(first, hasPositions)), story);
@@ -230,11 +234,11 @@ public final class SimulateMain implements Callable<Integer> {
     }
 
     /** Shrinks a failure, and tells what is left of it. */
-    private void explain(Outcome failed) throws IOException {
+    private void explain(Outcome failed, boolean isPositionWorld) throws IOException {
         System.err.println(
                 "seed " + failed.seed() + " fails: " + failed.violations().getFirst());
         final Shrinker shrinker = new Shrinker(
-                new Trace(failed.seed(), Knobs.of(failed.seed(), hasPositions)),
+                new Trace(failed.seed(), Knobs.of(failed.seed(), isPositionWorld)),
                 failed,
                 SHRINK_RUNS_MAX,
                 each -> Campaign.run(each, null),
@@ -248,7 +252,7 @@ public final class SimulateMain implements Callable<Integer> {
             Files.writeString(store, least.json() + System.lineSeparator());
         }
         System.err.println("to reproduce: ./lockstep simulate --seed " + failed.seed()
-                + (hasPositions ? " --positions" : "") + ", or the trace above with --trace FILE");
+                + (isPositionWorld ? " --positions" : "") + ", or the trace above with --trace FILE");
     }
 
     private void print(Totals totals) throws IOException {
@@ -263,7 +267,7 @@ public final class SimulateMain implements Callable<Integer> {
             totals.failed()
                     .forEach(outcome -> outcome.violations().stream()
                             .limit(VIOLATIONS_SHOWN)
-                            .forEach(violation -> out.println("seed " + outcome.seed() + ": " + violation)));
+                            .forEach(violation -> out.println(totals.label(outcome) + ": " + violation)));
         }
         out.flush();
     }

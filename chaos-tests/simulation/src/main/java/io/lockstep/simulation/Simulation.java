@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Simulation implements ClusterObserver {
     private static final int MOST_VIOLATIONS = 20;
+    private static final int MANUAL_WORLD_EVERY = 10;
     private static final long CAUGHT_UP_WITHIN_NS = 120 * VirtualTime.SECOND;
 
     private final long seed;
@@ -80,14 +81,15 @@ final class Simulation implements ClusterObserver {
         this.checkers = checkers;
         this.story = story;
         // The model knows only the newest behaviour, and no portfolios.
+        final boolean isManual = seed % MANUAL_WORLD_EVERY == 0;
         final boolean isModelled =
-                !knobs.world().isUpgradable() && !knobs.world().hasPositions();
+                !knobs.world().isUpgradable() && (isManual || !knobs.world().hasPositions());
         modelWatch = isModelled && checkers.contains(Checker.MODEL) ? new ModelWatch(this) : null;
         final SplittableRandom random = new SplittableRandom(~seed);
         world = new World(knobs.world(), seed, directory, this);
         nemesis = new Nemesis(
                 world, new MemberFaults(world, this, random.split()), knobs.faults(), random.split(), this::tell);
-        positions = knobs.world().hasPositions() ? new PositionTrading(world, this, random.split()) : null;
+        positions = knobs.world().hasPositions() ? new PositionTrading(world, this, random.split(), isManual) : null;
     }
 
     Outcome run() throws IOException {
@@ -155,11 +157,6 @@ final class Simulation implements ClusterObserver {
         nemesis.healAll();
         world.network().healAll();
         world.zooKeeper().setDown(false);
-        tickUntil(() -> world.cluster().isLevel());
-        if (!world.cluster().isLevel()) {
-            onViolation(Checker.LEVEL, world.condition());
-        }
-        world.checkAcknowledged(sources, this);
         checkAll();
     }
 
@@ -171,6 +168,11 @@ final class Simulation implements ClusterObserver {
     }
 
     private void checkAll() throws IOException {
+        tickUntil(() -> world.cluster().isLevel());
+        if (!world.cluster().isLevel()) {
+            onViolation(Checker.LEVEL, world.condition());
+        }
+        world.checkAcknowledged(sources, this);
         committed.learnShards(world.engine().shards());
         final OrderAudit audit = OrderAudit.of(
                 VenueLedgerFile.read(directory.resolve(VenueLedger.FILE_NAME)), committed, ModelledGateway.CELL);
@@ -221,7 +223,7 @@ final class Simulation implements ClusterObserver {
         committed.onOutput(buffer, offset);
         doubts.onOutput(buffer, offset);
         if (positions == null) {
-            haltWatch.onOutput(buffer, offset); // exits and closes may pass a halt
+            haltWatch.onOutput(buffer, offset); // position worlds have RestrictionWatch
         }
         sources.onOutput(buffer, offset);
         onceWatch.onOutput(sources.isAgain() && entry.timeNs() < dueNs, buffer, offset);

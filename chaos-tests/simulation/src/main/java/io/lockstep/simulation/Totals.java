@@ -24,6 +24,8 @@ final class Totals {
     private final List<Outcome> failed = new ArrayList<>();
     private final Map<String, Long> faults = new TreeMap<>();
     private final Map<Mark, Long> marks = new EnumMap<>(Mark.class);
+    private final List<Outcome> failedPositionWorlds = new ArrayList<>();
+    private long positionWorlds;
     private long seeds;
     private long inputs;
     private long attempts;
@@ -47,6 +49,24 @@ final class Totals {
         if (!outcome.isGood()) {
             failed.add(outcome);
         }
+    }
+
+    /** A seed's second world adds only its violations, so that the other totals and the hash remain those of the seeds. */
+    void addPositionWorld(Outcome outcome) {
+        positionWorlds++;
+        if (!outcome.isGood()) {
+            failed.add(outcome);
+            failedPositionWorlds.add(outcome);
+        }
+    }
+
+    boolean isOfPositionWorld(Outcome failure) {
+        return failedPositionWorlds.contains(failure);
+    }
+
+    /** The seed of a failure, with the option that reproduces it. */
+    String label(Outcome failure) {
+        return "seed " + failure.seed() + (isOfPositionWorld(failure) ? " --positions" : "");
     }
 
     List<Outcome> failed() {
@@ -80,8 +100,17 @@ final class Totals {
     String text() {
         return String.format(
                 "%,d seeds, %,d inputs, %,d attempts, %,d fills, %,d in doubt, %,d faults, %,d leader changes,"
-                        + " %,d hours of virtual time, %,d seeds with violations",
-                seeds, inputs, attempts, fills, inDoubt, faultsInAll(), leaderChanges, virtualHours(), failed.size());
+                        + " %,d hours of virtual time, %s%,d seeds with violations",
+                seeds,
+                inputs,
+                attempts,
+                fills,
+                inDoubt,
+                faultsInAll(),
+                leaderChanges,
+                virtualHours(),
+                positionWorlds == 0 ? "" : positionWorlds + " position worlds, ",
+                failed.size());
     }
 
     /** Below {@link #HEAD}. */
@@ -115,6 +144,7 @@ final class Totals {
             json.writeNumberField("inDoubt", inDoubt);
             json.writeNumberField("leaderChanges", leaderChanges);
             json.writeNumberField("virtualMs", virtualMs);
+            json.writeNumberField("positionWorlds", positionWorlds);
             json.writeStringField("hash", Long.toHexString(hash));
             json.writeObjectFieldStart("faults");
             for (final Map.Entry<String, Long> each : faults.entrySet()) {
@@ -124,7 +154,7 @@ final class Totals {
             json.writeArrayFieldStart("violations");
             for (final Outcome outcome : failed) {
                 for (final Violation violation : outcome.violations()) {
-                    json.writeString("seed " + outcome.seed() + ": " + violation);
+                    json.writeString(label(outcome) + ": " + violation);
                 }
             }
             json.writeEndArray();

@@ -240,7 +240,11 @@ final class SimulationTest {
         assertThat(status).isZero();
         assertThat(out.toString())
                 .startsWith("{\"seeds\":4,\"inputs\":")
-                .contains("\"violations\":[]", "\"coverage\":{\"LEADER_CHANGED\":", "\"faults\":{");
+                .contains(
+                        "\"violations\":[]",
+                        "\"positionWorlds\":2",
+                        "\"coverage\":{\"LEADER_CHANGED\":",
+                        "\"faults\":{");
     }
 
     @Test

@@ -122,7 +122,8 @@ public final class SampleEvents {
                 "USDT",
                 decimal(realised),
                 FillOrigin.ORDER,
-                Instant.parse("2026-01-01T00:00:00Z"));
+                Instant.parse("2026-01-01T00:00:00Z"),
+                null);
     }
 
     /** A fill and its posting, in one log entry. */

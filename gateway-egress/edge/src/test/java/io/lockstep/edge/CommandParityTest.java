@@ -245,6 +245,29 @@ final class CommandParityTest {
         assertThat(printed.toString()).contains("all positions are closed").doesNotContain("stay open");
     }
 
+    @Test
+    void shouldListAndFlattenPositionsThroughTheApi() throws Exception {
+        request(
+                "operator",
+                "POST /v1/orders 'shard': 1, 'side': 'SELL', 'quantity': 0.09, 'stop': 1000, 'reduceOnly': true");
+        assertThat(request("operator", "POST /v1/cancellations 'shard': 1, 'keepExits': true")
+                        .body())
+                .contains("PARTIAL");
+        assertThat(request("operator", "POST /v1/halts 'shard': 1").body()).contains("BTCUSDT.usdm#1", "KILLED");
+        assertThat(request("operator", "POST /v1/cancellations 'shard': 1").body())
+                .contains("CANCELLED");
+        assertThat(request("operator", "POST /v1/halts 'strategy': 1, 'flatten': true")
+                        .statusCode())
+                .isEqualTo(400);
+
+        try (ScheduledExecutorService venue = Executors.newSingleThreadScheduledExecutor()) {
+            final var _ = venue.scheduleWithFixedDelay(() -> run(apiCell, 1), 0, 20, TimeUnit.MILLISECONDS);
+            assertThat(request("operator", "POST /v1/halts 'flatten': true").body())
+                    .contains("\"openPositions\":[]")
+                    .doesNotContain("warning");
+        }
+    }
+
     private String fill(String text) {
         return text.replace("{order}", latest.getOrDefault("order", ""))
                 .replace("{change}", latest.getOrDefault("change", ""));

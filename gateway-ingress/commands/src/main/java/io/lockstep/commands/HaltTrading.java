@@ -13,5 +13,8 @@ public record HaltTrading(
         String shard,
 
         @Doc("Apply to this account") @Numeric @Nullable String account,
-        @Doc("Apply to this strategy") @Numeric @Nullable String strategy)
+        @Doc("Apply to this strategy") @Numeric @Nullable String strategy,
+
+        @Doc("Also close all positions at market, even on stale prices. Needs the right trade; not with strategy")
+        boolean flatten)
         implements ScopedCommand {}

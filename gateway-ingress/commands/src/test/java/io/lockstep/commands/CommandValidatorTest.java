@@ -193,7 +193,8 @@ final class CommandValidatorTest {
 
     @Test
     void shouldRejectValuesThatTheirFieldsWouldTruncate() {
-        assertThat(explanation(new HaltTrading(null, "65537", null))).startsWith("account must be at most 65534");
+        assertThat(explanation(new HaltTrading(null, "65537", null, false)))
+                .startsWith("account must be at most 65534");
         assertThat(explanation(new DefineStrategy("5", "x".repeat(33), "momentum", "0", null)))
                 .startsWith("name must have 1 to 32 ASCII");
         assertThat(explanation(new DefineStrategy("5", "größe", "momentum", "0", null)))

@@ -196,7 +196,7 @@ public final class Commands {
 
     /** Halts trading in the whole cell. */
     public void halt() throws IOException {
-        execute(new HaltTrading(null, null, null));
+        execute(new HaltTrading(null, null, null, false));
     }
 
     /** Ends {@link #halt}, with the four-eyes approval of another operator. */

@@ -4,6 +4,7 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.cell.Target;
+import io.lockstep.commands.session.Flatten;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -27,7 +28,6 @@ final class Kill {
     private final PrintWriter err;
     private final LocalGateways gateways;
     private @Nullable Path deploymentFile;
-    private boolean flattens;
 
     Kill(OperatorConfig config, CommandMain.Connector connector, PrintWriter out, PrintWriter err) {
         this.config = config;
@@ -40,11 +40,6 @@ final class Kill {
     /** A deployment names the gateways, which a person's own secret file does not. */
     Kill withDeployment(@Nullable Path file) {
         deploymentFile = file;
-        return this;
-    }
-
-    Kill flattening(boolean isWanted) {
-        flattens = isWanted;
         return this;
     }
 
@@ -69,7 +64,7 @@ final class Kill {
             out.println(commands.execute(command));
             final Target target = commands.target(command);
             afterHalt(new CancelConfirmation(desk, commands), target);
-            final boolean isDone = !flattens || flatten(commands, target);
+            final boolean isDone = !command.flatten() || flatten(commands, target);
             listPositions(commands, target);
             return isDone ? 0 : 1;
         } finally {
@@ -102,7 +97,11 @@ final class Kill {
 
     private boolean flatten(Commands commands, Target target) {
         try {
-            final List<String> failures = Flatten.run(commands, target, out);
+            final List<String> failures = Flatten.run(
+                    commands.directory().shardsOf(target),
+                    shard -> commands.query(cell -> cell.status(shard)),
+                    close -> out.println(commands.execute(close)),
+                    commands.timeoutNs());
             list("NOT CLOSED, although trading is halted:", failures);
             if (failures.isEmpty()) {
                 out.println(target.name() + ": all positions are closed");

@@ -45,12 +45,11 @@ final class RiskCommands {
                         "--flatten closes whole shards, so it cannot be combined with --strategy. Use: ./lockstep command exit "
                                 + scope.strategy + " --force");
             }
-            final HaltTrading halt = new HaltTrading(scope.shard, scope.account(), scope.strategy);
+            final HaltTrading halt = new HaltTrading(scope.shard, scope.account(), scope.strategy, flatten);
             return parent.dispatchKill(
                     Routing.of(halt),
                     call -> new Kill(call.config(), parent.connector(), call.out(), call.err())
                             .withDeployment(call.cell().deploymentFile())
-                            .flattening(flatten)
                             .run(halt));
         }
     }

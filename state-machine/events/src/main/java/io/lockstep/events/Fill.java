@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.lockstep.statemachine.engine.order.FillOrigin;
 import io.lockstep.statemachine.engine.order.Liquidity;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import java.math.BigDecimal;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param realisedPnl in the settlement asset, before fees
  * @param origin {@code ORDER}, or why the venue traded on its own
  * @param venueTime when the venue executed it, which is long before the booking after an outage; null if the venue gave none
+ * @param exit the kind of the order, if it is a stop or a target
  */
 public record Fill(
         @JsonUnwrapped EventHeader header,
@@ -35,5 +37,6 @@ public record Fill(
         String feeAsset,
         BigDecimal realisedPnl,
         FillOrigin origin,
-        @Nullable Instant venueTime)
+        @Nullable Instant venueTime,
+        @Nullable ExitKind exit)
         implements Event {}

@@ -11,6 +11,7 @@ import io.lockstep.events.stream.EventStream;
 import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -191,5 +192,13 @@ final class EventDecoderTest {
                     .isInstanceOf(EventStreamException.class)
                     .hasMessageContaining("retain.readers");
         }
+    }
+
+    @Test
+    void shouldNameTheExitOfAFill() {
+        log.stop(5_000_000, 1_000);
+        log.fill(log.events(OrderUpdated.class).getLast().orderId(), 603, Side.SELL, 5_000_000, "USDT");
+
+        assertThat(log.events(Fill.class)).extracting(Fill::exit).containsExactly(null, null, ExitKind.STOP_LOSS);
     }
 }

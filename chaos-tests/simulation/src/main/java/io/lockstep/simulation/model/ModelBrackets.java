@@ -131,7 +131,7 @@ final class ModelBrackets {
         if (entry != null && entry.child == order) {
             entry.child = partner == null ? lastOf(order) : partner;
         }
-        if (partner != null && order.state == OrderState.FILLED) {
+        if (partner != null && order.state == OrderState.FILLED && !worker.exits.survives(partner, order)) {
             worker.end(partner, RejectReason.LIST_ENDED);
         } else if (partner != null) {
             startIfAlone(partner);

@@ -56,6 +56,23 @@ final class ModelExits {
                         : order.leg.type() != OrderType.LIMIT);
     }
 
+    /** A target's fills only make its stop smaller. */
+    boolean survives(ModelOrder stop, ModelOrder target) {
+        return isExit(stop)
+                && ModelOrder.waitsForPrice(stop.leg.type())
+                && target.leg.type() == OrderType.LIMIT
+                && target.leg.side() == stop.leg.side();
+    }
+
+    /** A bracket's exit has left the book, so the closes that waited for room are checked at once. */
+    void startCloses(ModelShard shard) {
+        for (ModelOrder order : List.copyOf(world.open.values())) {
+            if (order.shard == shard && order.displaces && order.waits && order.attempt == 0) {
+                worker.checkAndStart(order);
+            }
+        }
+    }
+
     boolean isResent(ModelOrder order) {
         return persists(order) && (order.isAtMarket() || order.attemptState == OrderState.REJECTED);
     }

@@ -221,8 +221,12 @@ final class ModelWorker {
         } else if (order.cancel == RequestState.PENDING && event == ExecutionKind.CANCEL_REJECTED) {
             order.cancel = RequestState.REFUSED;
         }
+        final boolean makesRoom = !order.isLive() && ModelBrackets.isExit(order);
         if (event != ExecutionKind.CANCEL_REJECTED) {
             goOn(order);
+        }
+        if (makesRoom) {
+            exits.startCloses(order.shard);
         }
     }
 
@@ -318,7 +322,10 @@ final class ModelWorker {
             return;
         }
         final ModelOrder partner = open(order.partner);
-        if (partner != null && order.state == OrderState.FILLED && order.aim != ModelOrder.Aim.END) {
+        if (partner != null
+                && order.state == OrderState.FILLED
+                && order.aim != ModelOrder.Aim.END
+                && !exits.survives(partner, order)) {
             end(partner, RejectReason.LIST_ENDED);
         } else if (partner != null && partner.waits) {
             checkAndStart(partner);
@@ -352,7 +359,7 @@ final class ModelWorker {
         if (partner == null) {
             return;
         }
-        if (order.list == ListKind.OCO && order.aim != ModelOrder.Aim.END) {
+        if (order.list == ListKind.OCO && order.aim != ModelOrder.Aim.END && !exits.survives(partner, order)) {
             end(partner, RejectReason.LIST_ENDED);
         } else {
             resize(partner, partner.wanted() - lots);

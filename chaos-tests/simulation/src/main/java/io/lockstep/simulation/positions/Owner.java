@@ -27,6 +27,15 @@ record Owner(int shardId, int strategyId) {
         return open;
     }
 
+    /** Whether closing a signed quantity may need an order below the venue's minimum value, which it judges by an average price. */
+    static boolean isBelowMinimum(Shard shard, long lots) {
+        final boolean isExempt = !shard.instrument().kind().isSpot()
+                && Long.signum(lots) * shard.position().lots() >= Math.abs(lots);
+        return !isExempt
+                && shard.instrument().notionalUnits(shard.book().bidTicks(), Math.abs(lots)) * 0.9
+                        < shard.instrument().minNotionalUnits();
+    }
+
     boolean isOperator() {
         return strategyId == SyntheticOrder.NO_STRATEGY;
     }

@@ -1,7 +1,5 @@
 package io.lockstep.simulation.positions;
 
-import io.lockstep.codecs.log.RiskLimit;
-import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.TradingState;
 import io.lockstep.codecs.log.TradingStateSetEncoder;
@@ -14,6 +12,7 @@ import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.StateCause;
@@ -27,6 +26,7 @@ public final class PositionTrading {
     private static final long HEALED_WITHIN_NS = 300 * VirtualTime.SECOND;
     private static final long JUMP_PPM = 5_000;
     private static final long CRASH_PPM = 40_000;
+    private static final int SQUEEZED_SHARD = 2;
 
     private final World world;
     private final ClusterObserver observer;
@@ -39,10 +39,15 @@ public final class PositionTrading {
     private final TradeWatch trades;
     private final DecisionWatch decisions;
     private final FaultWatch faults;
+    private final SharedStopWatch sharedStops;
+    private final RestrictionWatch restrictions;
+    private final boolean isManual;
     private final int ordersPerSecond;
     private final int commandsPerSecond;
 
-    public PositionTrading(World world, ClusterObserver observer, SplittableRandom random) {
+    /** @param isManual whether only the operator trades, so that the independent model can follow */
+    public PositionTrading(World world, ClusterObserver observer, SplittableRandom random, boolean isManual) {
+        this.isManual = isManual;
         this.world = world;
         this.observer = observer;
         this.random = random;
@@ -54,22 +59,31 @@ public final class PositionTrading {
         trades = new TradeWatch(observer);
         decisions = new DecisionWatch(observer);
         faults = new FaultWatch(observer);
-        ordersPerSecond = random.nextInt(3);
+        sharedStops = new SharedStopWatch(observer);
+        restrictions = new RestrictionWatch(observer);
+        ordersPerSecond = random.nextInt(3) + (isManual ? 2 : 0);
         commandsPerSecond = random.nextInt(4);
     }
 
     public void start() {
-        traders.start();
+        if (!isManual) {
+            traders.start();
+        }
     }
 
     public void poll(long elapsedNs) {
-        bot.poll();
+        if (!isManual) {
+            bot.poll();
+        }
         if (world.engine().shards().end() < TradedWorld.SHARDS) {
             return; // every member is replaying its log
         }
-        sometimes(2 * elapsedNs, bot::act);
+        sometimes(isManual ? 0 : 2 * elapsedNs, bot::act);
         sometimes(ordersPerSecond * elapsedNs, orders::submit);
-        sometimes(commandsPerSecond * elapsedNs, commands::act);
+        sometimes(commandsPerSecond * elapsedNs, isManual ? commands::actForModel : commands::act);
+        sometimes(
+                elapsedNs / 30,
+                () -> world.venue().squeeze(SQUEEZED_SHARD, world.market().bidTicks(SQUEEZED_SHARD)));
         sometimes(
                 elapsedNs,
                 () -> world.market().jump(random.nextInt(TradedWorld.SHARDS), random.nextLong(-JUMP_PPM, JUMP_PPM)));
@@ -86,14 +100,17 @@ public final class PositionTrading {
         trades.onApplied(state);
         decisions.onApplied(entry, state);
         faults.onApplied(state);
+        sharedStops.onApplied(entry, state);
+        restrictions.onApplied(state);
     }
 
     /** To be called when all faults have ended. Limits and automatic halts stay in force. */
     public void drill() throws IOException {
         world.market().deepen();
         await(HEALED_WITHIN_NS, this::isHealed);
-        traders.idle();
-        endBudget();
+        if (!isManual) {
+            traders.idle();
+        }
         if (!await(HEALED_WITHIN_NS, () -> isHealed() && unkill())) {
             observer.onViolation(Checker.SETTLED, world.condition());
             return;
@@ -117,16 +134,6 @@ public final class PositionTrading {
 
     private boolean isHealed() {
         return world.cluster().isUpToDate() && world.isCalm() && world.isAnswered();
-    }
-
-    /** No risk service runs here, which is a fault too: without a budget, a gateway sends no exit that raises the net position. */
-    private void endBudget() {
-        world.desk()
-                .say(world.desk()
-                        .begin(new RiskLimitSetEncoder())
-                        .scopeKind(Scope.TOTAL)
-                        .limitKind(RiskLimit.BUDGET_LIFETIME_NS)
-                        .value(-1));
     }
 
     /** Returns whether no scope is killed. */
@@ -172,8 +179,12 @@ public final class PositionTrading {
         }
     }
 
+    /** 0 for a remainder that the venue would not accept. */
     private long lots(int shardId) {
-        return world.engine().shards().get(shardId).position().lots();
+        final Shard shard = world.engine().shards().get(shardId);
+        return Owner.isBelowMinimum(shard, shard.position().lots())
+                ? 0
+                : shard.position().lots();
     }
 
     private boolean cancelAll() {

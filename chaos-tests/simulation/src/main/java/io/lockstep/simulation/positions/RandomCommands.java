@@ -49,13 +49,22 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Every input that an operator can send, with random arguments. A test compares this table with the schema. */
 final class RandomCommands {
+    private static final Set<Integer> MODELLED = Set.of(
+            CancelOrderEncoder.TEMPLATE_ID,
+            AmendOrderEncoder.TEMPLATE_ID,
+            TradingStateSetEncoder.TEMPLATE_ID,
+            RiskLimitsSetEncoder.TEMPLATE_ID,
+            ChangeDecidedEncoder.TEMPLATE_ID);
+
     private final List<Runnable> commands = new ArrayList<>();
+    private final List<Runnable> modelled = new ArrayList<>();
     private final World world;
     private final Voice desk;
     private final SplittableRandom random;
@@ -76,6 +85,11 @@ final class RandomCommands {
 
     void act() {
         commands.get(random.nextInt(commands.size())).run();
+    }
+
+    /** Sends a command that the independent model can follow. */
+    void actForModel() {
+        modelled.get(random.nextInt(modelled.size())).run();
     }
 
     private void addOrderCommands() {
@@ -195,6 +209,9 @@ final class RandomCommands {
                 arguments.accept(desk.begin(encoder));
                 desk.say(encoder);
             });
+            if (MODELLED.contains(encoder.sbeTemplateId())) {
+                modelled.add(commands.getLast());
+            }
         }
     }
 

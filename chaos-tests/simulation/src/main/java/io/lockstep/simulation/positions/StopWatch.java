@@ -11,7 +11,6 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +102,7 @@ final class StopWatch {
 
     private void checkCovered(EngineState state, Stop stop, List<SyntheticOrder> open) {
         final long lots = held(state, stop);
-        final long maxLots = state.shards().get(stop.owner.shardId()).limit(RiskLimit.MAX_ORDER_LOTS);
+
         final long covered = coveredLots(stop, open);
         // An exit that is sent in parts is checked again when each part ends.
         final boolean isClosing = Objects.requireNonNull(state.shards()
@@ -113,7 +112,7 @@ final class StopWatch {
                         .reliesOnStop()
                 && open.stream()
                         .noneMatch(order -> order.isArmed() && Owner.of(order).equals(stop.owner));
-        final boolean isSplit = covered > 0 && (lots > maxLots || isClosing);
+        final boolean isSplit = covered > 0 && isClosing;
         if (covered < lots && !isSplit && !stop.owner.hasAlert(state)) {
             observer.onViolation(
                     Checker.PROTECTED,
@@ -145,16 +144,23 @@ final class StopWatch {
     List<String> unfinished(EngineState state, int[] directions) {
         final List<String> found = new ArrayList<>();
         for (SyntheticOrder order : Owner.openOrders(state)) {
-            if (stops.containsKey(order.orderId()) && order.isTriggered()) {
+            if (stops.containsKey(order.orderId())
+                    && order.isTriggered()
+                    && !isReportedDust(state, Owner.of(order), -order.side().sign() * order.leavesLots())) {
                 found.add(describe(order) + " is triggered and still open");
             }
         }
         for (Stop stop : declared) {
-            if (stop.side != directions[stop.owner.shardId()]) {
+            if (stop.side != directions[stop.owner.shardId()]
+                    && !isReportedDust(state, stop.owner, stop.owner.lots(state))) {
                 found.add(stop.owner + " still holds " + held(state, stop) + " lots beyond its stop");
             }
         }
         return found;
+    }
+
+    private static boolean isReportedDust(EngineState state, Owner owner, long lots) {
+        return Owner.isBelowMinimum(state.shards().get(owner.shardId()), lots) && owner.hasAlert(state);
     }
 
     private static String describe(SyntheticOrder order) {

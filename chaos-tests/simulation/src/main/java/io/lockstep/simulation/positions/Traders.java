@@ -20,18 +20,21 @@ final class Traders {
     static final List<Integer> PORTFOLIOS = List.of(2, 3);
     static final int MANAGED = 3;
     static final int BOT = 4;
-    static final int COUNT = 5;
+    static final int BRACKETS = 5;
+    static final int COUNT = 6;
 
     private final Voice desk;
     private final SplittableRandom random;
     private final int momentumShard;
     private final int makerShard;
+    private final int bracketShard;
 
     Traders(Voice desk, SplittableRandom random) {
         this.desk = desk;
         this.random = random;
         momentumShard = random.nextInt(TradedWorld.SHARDS);
         makerShard = random.nextInt(TradedWorld.SHARDS);
+        bracketShard = random.nextInt(TradedWorld.SHARDS);
     }
 
     /** Starts a random subset, so that some worlds are crowded and others are not. */
@@ -54,6 +57,7 @@ final class Traders {
     void defineTickStrategies() {
         defineTickStrategy(MOMENTUM, "momentum", momentumShard);
         defineTickStrategy(MARKET_MAKER, "market-maker", makerShard);
+        defineTickStrategy(BRACKETS, SimulatedStrategies.RANDOM_BRACKETS, bracketShard);
     }
 
     private void defineTickStrategy(int id, String kind, int shardId) {
@@ -91,6 +95,7 @@ final class Traders {
     void idle() {
         PORTFOLIOS.forEach(id -> set(id, "seed", 0));
         command(MOMENTUM, StrategyAction.STOP);
+        command(BRACKETS, StrategyAction.STOP);
         command(MARKET_MAKER, StrategyAction.STOP);
     }
 

@@ -13,7 +13,7 @@ public enum Checker {
     ACKNOWLEDGED,
     /** What comes again does nothing again. */
     ONCE,
-    /** While all is halted no order is placed. */
+    /** In a halt only exits are placed, and in a kill only closes. */
     HALT,
     /** Once a majority is healed, everything comes to its end. */
     SETTLED,

@@ -56,6 +56,7 @@ public final class ModelledGateway implements ClusterLink.Listener {
             FailPoints points,
             VenueHandlers venue,
             List<Venue> accounts,
+            boolean reportsFunds,
             IntFunction<Election> elections) {}
 
     private static final int FIRST_SOURCE = 10;
@@ -121,6 +122,9 @@ public final class ModelledGateway implements ClusterLink.Listener {
                         session -> wire(session, random),
                         WireJournal.NONE,
                         listener));
+        if (around.reportsFunds) {
+            gateway.reportFunds();
+        }
         final Election election = around.elections.apply(account);
         return new Account(
                 election,

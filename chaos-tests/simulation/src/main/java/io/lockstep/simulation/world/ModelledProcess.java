@@ -111,6 +111,7 @@ final class ModelledProcess {
                         around.points(),
                         around.venue(),
                         around.accounts(),
+                        around.reportsFunds(),
                         account -> zooKeeper.election(node(), account, isPreferred)),
                 random.split(),
                 session);

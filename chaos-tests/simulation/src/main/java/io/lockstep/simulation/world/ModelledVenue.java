@@ -3,6 +3,7 @@ package io.lockstep.simulation.world;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.ledger.VenueLedger;
+import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Listings;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.Fees;
@@ -13,9 +14,11 @@ import io.lockstep.venue.server.RateLimit;
 import io.lockstep.venue.server.ServerSettings;
 import io.lockstep.venue.server.VenueHandlers;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** The paper venue without its sockets, in virtual time. */
@@ -24,6 +27,7 @@ public final class ModelledVenue implements AutoCloseable {
     static final long START_UNITS = 100_000_000_000_000_000L;
 
     private static final long SMALL_WALLET_UNITS = 1_000 * 100_000_000L;
+    private static final long SPIKE_FACTOR = 100;
     private static final int MAILBOX = 64 * 1024;
     private static final Map<Fault.Chance, Integer> RATES_PPM = Map.of(
             Fault.Chance.ORDER_REQUEST, 3_000,
@@ -62,7 +66,7 @@ public final class ModelledVenue implements AutoCloseable {
         return PaperVenue.open(
                 time.nowNs(),
                 time.nowNs(),
-                new Listings(TradedWorld.listed()),
+                new Listings(TradedWorld.listed(hasSmallWallets)),
                 new Fees(1_000, 1_000, 200, 500),
                 new Latency(
                         new Latency.Bounds(VirtualTime.MS, 2 * VirtualTime.MS, VirtualTime.MS, 2 * VirtualTime.MS),
@@ -82,6 +86,17 @@ public final class ModelledVenue implements AutoCloseable {
 
     public void setFault(Fault fault, boolean isOn) {
         faults.rate(fault, isOn ? RATES_PPM.getOrDefault(fault.chance(), 0) : 0);
+    }
+
+    /** A spike of one mark price liquidates the account if it is short there. Its owner then pays in new margin. */
+    public void squeeze(int shardId, long priceTicks) {
+        final Listing listing = Objects.requireNonNull(venue.listings().find(Market.USDM, TradedWorld.symbol(shardId)));
+        venue.backtestControls().revalue(listing, SPIKE_FACTOR * priceTicks);
+        venue.backtestControls().checkMargins(listing);
+        venue.backtestControls().revalue(listing, priceTicks);
+        venue.accounts()
+                .transfers()
+                .transfer(ModelledWire.API_KEY, Market.USDM, "USDT", BigDecimal.valueOf(SMALL_WALLET_UNITS, 8), true);
     }
 
     public FaultPlan faults() {

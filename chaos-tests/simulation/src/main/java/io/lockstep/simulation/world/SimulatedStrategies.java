@@ -1,5 +1,7 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -15,9 +17,10 @@ import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The strategies that simulated members can run: the built-in ones, and a portfolio strategy that trades at random. */
+/** The strategies that simulated members can run: the built-in ones, and two that trade at random. */
 public final class SimulatedStrategies {
     public static final String RANDOM_PORTFOLIO = "random-portfolio";
+    public static final String RANDOM_BRACKETS = "random-brackets";
 
     /** The same with trade rules, tags, partial exits and activation prices. */
     public static final String MANAGED_PORTFOLIO = "managed-portfolio";
@@ -30,12 +33,42 @@ public final class SimulatedStrategies {
     private SimulatedStrategies() {}
 
     static @Nullable Strategy create(String kind, StrategyContext context) {
-        return kind.equals(RANDOM_PORTFOLIO) || kind.equals(MANAGED_PORTFOLIO)
-                ? new HostedStrategy(
+        return switch (kind) {
+            case RANDOM_PORTFOLIO, MANAGED_PORTFOLIO ->
+                new HostedStrategy(
                         context,
                         portfolio -> new RandomPortfolio(portfolio, kind.equals(MANAGED_PORTFOLIO)),
-                        Steps.limiter(context))
-                : Strategies.create(kind, context);
+                        Steps.limiter(context));
+            case RANDOM_BRACKETS -> new RandomBrackets(context);
+            default -> Strategies.create(kind, context);
+        };
+    }
+
+    /** A tick strategy that enters with brackets, and sometimes closes a part of the position on a signal, or faults. */
+    private record RandomBrackets(StrategyContext context) implements Strategy {
+        @Override
+        public void onQuote(Shard shard) {
+            final SplittableRandom random =
+                    new SplittableRandom(context.nowNs() + shard.book().bidTicks());
+            final long ticks = shard.book().bidTicks();
+            final long held = shard.position().lots();
+            final long lots = random.nextLong(50, 400);
+            final int draw = random.nextInt(300);
+            if (draw == 0) {
+                throw new IllegalStateException("a simulated strategy fault");
+            } else if (draw < 10 && held != 0) {
+                context.submit(shard, held > 0 ? Side.SELL : Side.BUY, Math.min(lots, Math.abs(held)))
+                        .market()
+                        .reduceOnly(true);
+            } else if (draw < 40) {
+                final Side side = shard.instrument().kind().isSpot() || random.nextBoolean() ? Side.BUY : Side.SELL;
+                final long distance = side.sign() * random.nextLong(ticks / 1_000, ticks / 100);
+                context.submit(shard, side, lots)
+                        .market()
+                        .stopAt(ticks - distance)
+                        .takeAt(ticks + distance);
+            }
+        }
     }
 
     /** Sets a stop with every target, and never removes one. With the seed 0 it is idle. */

@@ -25,6 +25,9 @@ public final class TradedWorld {
     /** Where prices begin, in ticks of 0.01. */
     static final long[] MIDDLES = {60_000_00, 3_000_00, 60_010_00, 3_001_00};
 
+    /** In position worlds: 2 USDT, which small orders and partial fills do not reach. */
+    private static final long MIN_NOTIONAL_UNITS = 200_000_000;
+
     private static final long MUCH = Long.MAX_VALUE / 8;
 
     private TradedWorld() {}
@@ -45,7 +48,7 @@ public final class TradedWorld {
         return base(shard) + "USDT";
     }
 
-    static List<FeedInstrument> listed() {
+    static List<FeedInstrument> listed(boolean hasMinimum) {
         final List<FeedInstrument> listed = new ArrayList<>();
         for (int id = 0; id < SHARDS; id++) {
             listed.add(new FeedInstrument(
@@ -61,18 +64,19 @@ public final class TradedWorld {
                     1,
                     1,
                     1_000_000_000,
-                    0,
+                    hasMinimum ? MIN_NOTIONAL_UNITS : 0,
                     isSpot(id) ? FeedTerms.spot("USDT") : FeedTerms.perpetual("USDT")));
         }
         return listed;
     }
 
     /** Tells the engine what can be traded. */
-    static void list(Voice feed) {
+    static void list(Voice feed, boolean hasMinimum) {
         for (int id = 0; id < SHARDS; id++) {
             final InstrumentDefinedEncoder instrument = PlainInstrument.encode(
                             feed.begin(new InstrumentDefinedEncoder()), id, base(id), 1_000_000_000)
-                    .symbol(symbol(id));
+                    .symbol(symbol(id))
+                    .minNotionalUnits(hasMinimum ? MIN_NOTIONAL_UNITS : 0);
             if (!isSpot(id)) {
                 instrument
                         .venue(Venue.BINANCE_USDM)

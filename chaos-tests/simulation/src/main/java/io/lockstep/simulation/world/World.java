@@ -59,6 +59,9 @@ public final class World implements AutoCloseable {
                 ModelledVenue.traded(time, seed, directory, settings.hasPositions()),
                 settings.weightPerMinute(),
                 settings.ordersPerTenSeconds());
+        if (settings.hasPositions()) {
+            venue.exchange().checkFunds();
+        }
         if (settings.isUpgradable()) {
             venue.exchange().orders().keepPnlExact();
         }
@@ -70,7 +73,7 @@ public final class World implements AutoCloseable {
         operator = newOperator(random.split(), desk);
         twinRandom = random.split();
         final ModelledGateway.Surroundings around = new ModelledGateway.Surroundings(
-                time, network, points, venue.handlers(), TradedWorld.ACCOUNTS, account -> {
+                time, network, points, venue.handlers(), TradedWorld.ACCOUNTS, settings.hasPositions(), account -> {
                     throw new IllegalStateException(
                             "the simulation creates elections for each process, not for the whole cell");
                 });
@@ -102,7 +105,7 @@ public final class World implements AutoCloseable {
         while (!feed.writer().isStarted() || !desk.writer().isStarted()) {
             tickBefore(untilNs);
         }
-        TradedWorld.list(feed);
+        TradedWorld.list(feed, settings.hasPositions());
         awaitTaken(feed, untilNs);
         TradedWorld.define(desk);
         awaitTaken(desk, untilNs);

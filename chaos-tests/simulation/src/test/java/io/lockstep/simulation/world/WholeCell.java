@@ -87,6 +87,7 @@ final class WholeCell implements Cell, ClusterObserver, AutoCloseable {
                         new FailPoints(random.split()),
                         venue.handlers(),
                         accounts(settings),
+                        false,
                         account -> {
                             throw new IllegalStateException("the process has its own elections");
                         }),

@@ -1,18 +1,25 @@
 package io.lockstep.edge.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.ProblemType;
 import io.lockstep.edge.http.Request;
 import io.lockstep.edge.http.RequestBody;
 import io.lockstep.edge.http.Response;
+import io.lockstep.edge.model.Json;
+import io.lockstep.edge.people.Scope;
 import io.lockstep.process.deployment.FirmDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -56,8 +63,13 @@ public final class CellRouter {
         final Map<String, String> fields = new HashMap<>(
                 route.hasJsonBody() ? RequestBody.parse(request.body()).texts() : request.query());
         fields.putAll(Objects.requireNonNull(route.match(Route.segments(request.path()))));
-        if (route.body() == HaltTrading.class && fields.isEmpty()) {
+        if (route.body() == HaltTrading.class && Set.of("flatten").containsAll(fields.keySet())) {
             AccessControl.check(request, access.session(request), route);
+            if (RequestBody.parse(request.body())
+                    .as(HaltTrading.class, Map.of())
+                    .flatten()) {
+                AccessControl.check(request, access.session(request), Scope.TRADE);
+            }
             return haltAll(plain);
         }
         return api(route(fields).orElseGet(() -> cellOf(request))).answer(plain);
@@ -106,6 +118,32 @@ public final class CellRouter {
                     .withRemedy(
                             "Repeat the request, and run ./lockstep command kill on the machines of those cells' gateways.");
         }
-        return Objects.requireNonNull(confirmed.get(apis.firstEntry().getKey()));
+        return merge(apis.keySet().stream()
+                .map(name -> Objects.requireNonNull(confirmed.get(name)))
+                .toList());
+    }
+
+    /** The first cell's response, with the open positions and warnings of all. */
+    private static Response merge(List<Response> responses) {
+        final Response first = responses.getFirst();
+        try {
+            final ObjectNode body = (ObjectNode) Json.MAPPER.readTree(first.body());
+            for (final Response response : responses.subList(1, responses.size())) {
+                final JsonNode other = Json.MAPPER.readTree(response.body());
+                other.path("openPositions")
+                        .forEach(position ->
+                                body.withArrayProperty("openPositions").add(position));
+                if (other.has("warning")) {
+                    body.put(
+                            "warning",
+                            (body.path("warning").asText() + " "
+                                            + other.path("warning").asText())
+                                    .strip());
+                }
+            }
+            return new Response(first.status(), first.type(), Json.bytes(body), first.headers());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

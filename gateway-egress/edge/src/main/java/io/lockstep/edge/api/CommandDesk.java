@@ -3,6 +3,7 @@ package io.lockstep.edge.api;
 import io.lockstep.commands.ClosePosition;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.input.LogInput;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.ValidCommand;
 import io.lockstep.edge.desk.Desk;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class CommandDesk {
     private static final int TIMEOUT_SECONDS = 5;
     private static final int MAX_KEY_LENGTH = 100;
-    private static final String REPLAYED = "Idempotent-Replayed";
+    static final String REPLAYED = "Idempotent-Replayed";
     private static final String SHARED_KEY_WARNING =
             "This is the outcome of a command that was sent before the edge was upgraded, when"
                     + " all API keys of a user shared their Idempotency-Keys. Nothing was sent now.";
@@ -103,6 +104,17 @@ final class CommandDesk {
         return known == null
                 ? sendRemaining(principal, key, valid, outcome, receipt)
                 : replay(outcome, key, receipt.withWarning(OPEN_POSITION_WARNING));
+    }
+
+    /** Executes a further command of a request, without an Idempotency-Key of its own. */
+    void followUp(Call call, OperatorCommand command) {
+        final ValidCommand valid = Problem.unlessInvalid(() -> validator.validate(command));
+        for (final LogInput input : valid.inputs()) {
+            final long writerId = WriterId.draw();
+            final Future<Outcome> outcome = outcomes.of(writerId);
+            desk.submit(principal(call.caller().person()), writerId, input, false);
+            await(outcome, key(call), TIMEOUT_SECONDS, Receipt.of(valid));
+        }
     }
 
     private Reply<CommandResult> sendRemaining(
@@ -205,7 +217,8 @@ final class CommandDesk {
                             null,
                             null,
                             null,
-                            "/v1/outcomes/" + Route.part(key)));
+                            "/v1/outcomes/" + Route.part(key),
+                            null));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Problem(ProblemType.NOT_READY, "the edge is shutting down")
@@ -231,6 +244,7 @@ final class CommandDesk {
                         outcome.orderId() == 0 ? null : outcome.orderId(),
                         receipt.value().isEmpty() ? null : receipt.value(),
                         receipt.warning().isEmpty() ? null : receipt.warning(),
+                        null,
                         null));
     }
 }

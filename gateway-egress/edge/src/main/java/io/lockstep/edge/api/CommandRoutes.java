@@ -2,7 +2,6 @@ package io.lockstep.edge.api;
 
 import io.lockstep.commands.AmendOrder;
 import io.lockstep.commands.AssignPosition;
-import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.CancelOrder;
 import io.lockstep.commands.ClosePosition;
 import io.lockstep.commands.ControlStrategy;
@@ -10,7 +9,6 @@ import io.lockstep.commands.CorrectLedger;
 import io.lockstep.commands.DecideChange;
 import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.DefineStrategy;
-import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.MoveFunds;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.RaiseCapacity;
@@ -46,6 +44,7 @@ import java.util.stream.Stream;
 public final class CommandRoutes {
     private final CommandDesk desk;
     private final OrderRoutes orders;
+    private final HaltRoutes halts;
     private final BotRoutes bots;
     private final RunnerRoutes runners;
 
@@ -54,6 +53,7 @@ public final class CommandRoutes {
                 new CommandValidator(new EngineQueries(replica::ask), Conventions.JSON, ProcessClock::epochNs);
         this.desk = new CommandDesk(desk, history.outcomes(), validator);
         orders = new OrderRoutes(replica, new OrderPreview(replica, history.feeRates()), validator, this.desk);
+        halts = new HaltRoutes(replica, validator, this.desk);
         final Runners connected = new Runners(System::nanoTime);
         bots = new BotRoutes(replica, desk, this.desk, connected);
         runners = new RunnerRoutes(replica, desk, connected);
@@ -63,6 +63,7 @@ public final class CommandRoutes {
         return Stream.of(
                         orders.routes(),
                         trading(),
+                        halts.routes(),
                         risk(),
                         configuration(),
                         List.of(desk.outcome()),
@@ -76,10 +77,8 @@ public final class CommandRoutes {
         return List.of(
                 bind(Route.patch("/v1/orders/{order}", "Amend an open order"), Scope.TRADE, AmendOrder.class),
                 bind(Route.delete("/v1/orders/{order}", "Cancel an order"), Scope.TRADE, CancelOrder.class),
-                bind(Route.post("/v1/cancellations", "Cancel all open orders"), Scope.TRADE, CancelAll.class),
                 bind(Route.post("/v1/closing-orders", "Close a position at market"), Scope.TRADE, ClosePosition.class),
-                bind(Route.post("/v1/assignments", "Assign a recovered position"), Scope.TRADE, AssignPosition.class),
-                bind(Route.post("/v1/halts", "Halt trading"), Scope.HALT, HaltTrading.class));
+                bind(Route.post("/v1/assignments", "Assign a recovered position"), Scope.TRADE, AssignPosition.class));
     }
 
     private List<Route> risk() {

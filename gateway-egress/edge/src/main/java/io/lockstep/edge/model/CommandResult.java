@@ -2,6 +2,7 @@ package io.lockstep.edge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.lockstep.commands.json.Doc;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 @Doc("The outcome of a command that was not rejected")
@@ -23,7 +24,12 @@ public record CommandResult(
         @Nullable String warning,
 
         @Doc("URL that reports the outcome once it is known") @Nullable
-        String ask) {
+        String ask,
+
+        @Doc(
+                "After a halt or cancellation: the positions of its shards that are still open, with their stops. Needs the right read")
+        @Nullable
+        List<ShardPosition> openPositions) {
     @Doc(
             "done: executed. waits: pending four-eyes approval. unknown: no response yet; repeat with the same Idempotency-Key")
     public enum Outcome {
@@ -37,6 +43,20 @@ public record CommandResult(
 
     /** An outcome without details. */
     public static CommandResult of(Outcome outcome) {
-        return new CommandResult(outcome, null, null, null, null, null, null, null);
+        return new CommandResult(outcome, null, null, null, null, null, null, null, null);
+    }
+
+    /** @param newWarning empty for none */
+    public CommandResult withPositions(@Nullable List<ShardPosition> positions, String newWarning) {
+        return new CommandResult(
+                outcome,
+                position,
+                why,
+                change,
+                order,
+                value,
+                newWarning.isEmpty() ? warning : newWarning,
+                ask,
+                positions);
     }
 }

@@ -33,10 +33,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads positions, balances, the ledger and gateway leases from the engine's state. */
-final class Accounts {
+public final class Accounts {
     private Accounts() {}
 
-    static List<ShardPosition> positions(EngineState state) {
+    public static List<ShardPosition> positions(EngineState state) {
         final Protection protection = new Protection(state);
         return Section.all(state.shards()).stream()
                 .map(shard -> position(state, shard, protection))

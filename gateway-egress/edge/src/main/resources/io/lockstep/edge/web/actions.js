@@ -14,7 +14,11 @@ export async function haltEverything() {
 export async function cancelAll() {
   const text = 'This cancels the open orders in all markets, including those that the filter hides. The stops and take-profits of open positions stay. Running strategies will place new orders.';
   if (await confirmed('Cancel all open orders?', text, 'Cancel all orders')) {
-    await command('Cancel all orders', 'POST', '/v1/cancellations', { keepExits: true }, () => 'Cancellation of all open orders requested, except exits');
+    const { problem } = await command('Cancel all orders', 'POST', '/v1/cancellations', { keepExits: true }, () => 'Cancellation of all open orders requested, except exits');
+    const olderBuild = 'A member runs an older build, which cannot keep exits. Open positions will be unprotected until you set their stops again.';
+    if (problem?.reason === 'LEVEL_UNKNOWN' && (await confirmed('Cancel the stops too?', olderBuild, 'Cancel orders and stops'))) {
+      await command('Cancel all orders', 'POST', '/v1/cancellations', {}, () => 'Cancellation of all open orders requested');
+    }
   }
 }
 

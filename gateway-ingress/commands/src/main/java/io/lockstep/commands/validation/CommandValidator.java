@@ -64,7 +64,7 @@ public final class CommandValidator {
             case CancelOrder cancel -> OrderValidator.cancel(cancel);
             case CancelAll cancel -> orders.cancelAll(cancel);
             case ClosePosition close -> orders.close(close);
-            case HaltTrading halt -> tradingState(arguments.target(halt, cell), TradingState.HALTED);
+            case HaltTrading halt -> halt(halt, arguments);
             case SetTradingState set -> tradingState(arguments.target(set, cell), set.state());
             case DecideChange decide -> decide(decide);
             case SetLimit set -> limits.limit(set);
@@ -111,6 +111,16 @@ public final class CommandValidator {
      */
     public static void checkUsage(PlaceOrder order, Conventions conventions) {
         new OrderBuilder(order, new Arguments(conventions)).checkUsage();
+    }
+
+    private ValidCommand halt(HaltTrading halt, Arguments arguments) {
+        if (halt.flatten() && halt.strategy() != null) {
+            throw arguments.invalid(
+                    "flatten",
+                    "closes whole shards, so it cannot be combined with strategy",
+                    "Force the strategy to exit.");
+        }
+        return tradingState(arguments.target(halt, cell), TradingState.HALTED);
     }
 
     private static ValidCommand tradingState(Target target, TradingState state) {

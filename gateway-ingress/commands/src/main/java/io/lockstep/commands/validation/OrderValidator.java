@@ -11,6 +11,7 @@ import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.input.CommandEncoder;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderTerms;
@@ -111,6 +112,12 @@ final class OrderValidator {
 
     ValidCommand cancelAll(CancelAll cancel) {
         final Target target = arguments.target(cancel, cell);
+        if (cancel.keepExits() && cell.directory().knownLevel() < Behaviour.VISIBLE_PROTECTION.level()) {
+            throw InvalidCommandException.rejected(
+                    RejectReason.LEVEL_UNKNOWN,
+                    "a member runs an older build, which cannot keep exits",
+                    "Upgrade all members, cancel the entries one by one, or cancel the stops too.");
+        }
         return ValidCommand.of(
                         cancel.keepExits() ? CommandEncoder.cancelEntries(target) : CommandEncoder.cancelAll(target),
                         "cancellation of all orders of " + target.name(),

@@ -53,14 +53,24 @@ final class FullyInvestedTest {
         final List<String> sources = new ArrayList<>();
         sources.add(
                 Files.readString(ROOT.resolve("ops/bots/src/main/resources/io/lockstep/bots/supervisor/bot.py.txt")));
-        for (final String page : List.of("strategy.md", "python.md", "python-live.md")) {
-            BLOCK.matcher(Files.readString(ROOT.resolve("ops/docs/strategies").resolve(page)))
-                    .results()
-                    .forEach(block -> sources.add(block.group(1)));
+        sources.addAll(blocks(ROOT.resolve("README.md")));
+        try (Stream<Path> pages = Files.walk(ROOT.resolve("ops/docs"))) {
+            for (final Path page : pages.filter(file -> file.toString().endsWith(".md"))
+                    .sorted()
+                    .toList()) {
+                sources.addAll(blocks(page));
+            }
         }
         return sources.stream()
                 .flatMap(source ->
                         CLASS.matcher(source).results().limit(1).map(name -> Arguments.of(name.group(1), source)))
+                .toList();
+    }
+
+    private static List<String> blocks(Path page) throws IOException {
+        return BLOCK.matcher(Files.readString(page))
+                .results()
+                .map(block -> block.group(1))
                 .toList();
     }
 
@@ -75,7 +85,9 @@ final class FullyInvestedTest {
                     "--bot="
                             + Files.writeString(
                                     folder.resolve("bot.py"),
-                                    source.replaceAll("target_weight\\([\\w.]+, ", "$0 5 * ")));
+                                    source.replaceAll("(?m)^(\\w+ = lockstep\\.|print\\().*", "")
+                                            .replace("[\"weight\"] = ", "[\"weight\"] = 5 * ")
+                                            .replaceAll("target_weight\\([\\w.]+, ", "$0 5 * ")));
         }
     }
 
@@ -102,7 +114,15 @@ final class FullyInvestedTest {
         JarBuilder.compile(sources, folder.resolve("classes"), List.of());
         JarBuilder.pack(folder.resolve("classes"), folder.resolve("example.jar"));
         final String strategy = "--strategy=" + folder.resolve("example.jar");
-        if (source.contains("PortfolioStrategy")) {
+        if (source.contains(".calculation(")) {
+            final String model =
+                    blocks(ROOT.resolve("ops/docs/strategies/python-models.md")).getFirst();
+            check(
+                    false,
+                    strategy,
+                    "--symbol=BTCUSDT,ETHUSDT",
+                    "--worker=" + Files.writeString(folder.resolve("model.py"), model));
+        } else if (source.contains("PortfolioStrategy")) {
             check(isPair, strategy, isPair ? "--symbol=ETHUSDT,BTCUSDT" : "--symbol=BTCUSDT,ETHUSDT,SOLUSDT,ADAUSDT");
         } else {
             check(false, strategy, "--symbol=BTCUSDT", "--set=averageNs=12h"); // its default is shorter than a candle

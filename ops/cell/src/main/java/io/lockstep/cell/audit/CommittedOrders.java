@@ -9,6 +9,7 @@ import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.outbox.FillOrigin;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OrderState;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
@@ -160,7 +161,9 @@ public final class CommittedOrders {
             case FillAppliedDecoder.TEMPLATE_ID -> {
                 fill.wrapAndApplyHeader(buffer, offset, header);
                 final String name = name(fill.shardId(), fill.orderId(), fill.attempt());
-                fills.merge(new Fill(name, fill.tradeId()), fill.quantityLots(), Long::sum);
+                if (fill.fillOrigin() == FillOrigin.ORDER) { // a liquidation is no order of the cell
+                    fills.merge(new Fill(name, fill.tradeId()), fill.quantityLots(), Long::sum);
+                }
             }
             case ProposalRejectedDecoder.TEMPLATE_ID -> {
                 rejected.wrapAndApplyHeader(buffer, offset, header);

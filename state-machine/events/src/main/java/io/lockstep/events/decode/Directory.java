@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.wire.Names;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,12 @@ final class Directory {
     StrategyRef strategyOfOrder(long orderId) {
         final SyntheticOrder order = state.orders().find(orderId);
         return order == null ? null : optionalStrategy(order.strategyId());
+    }
+
+    @Nullable
+    ExitKind exitOfOrder(long orderId) {
+        final SyntheticOrder order = state.orders().find(orderId);
+        return order == null ? null : ExitKind.of(order);
     }
 
     ScopeRef scope(Scope kind, int id) {

@@ -115,7 +115,8 @@ final class LedgerEvents {
                 directory.asset(fill.feeAssetId()),
                 EngineUnits.money(realised),
                 EngineEnums.of(fill.fillOrigin()),
-                venueNs <= 0 ? null : EpochNanos.toInstant(venueNs)));
+                venueNs <= 0 ? null : EpochNanos.toInstant(venueNs),
+                directory.exitOfOrder(fill.orderId())));
     }
 
     void onPosition(int index, DirectBuffer buffer, int offset, MessageHeaderDecoder header) {

@@ -153,7 +153,9 @@ final class Brackets {
             final long last = exit.filledLots > 0 || hadNothingToClose ? exit.orderId : SyntheticOrder.NONE;
             entry.childId = partner == null ? last : partner.orderId;
         }
-        if (partner != null && exit.state == OrderState.FILLED) {
+        if (partner != null
+                && exit.state == OrderState.FILLED
+                && !worker.lists().exits.outlives(partner, exit)) {
             worker.cancel(partner, RejectReason.LIST_ENDED);
         } else if (partner != null) {
             startIfAlone(partner);

@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.order;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.risk.ExitRules;
@@ -13,8 +15,10 @@ import io.lockstep.statemachine.engine.strategy.Proposal;
 final class ClosingOrders {
     private final SyntheticOrders orders;
     private final OrderWorker worker;
+    private final Levels levels;
 
-    ClosingOrders(SyntheticOrders orders, OrderWorker worker) {
+    ClosingOrders(SyntheticOrders orders, OrderWorker worker, Levels levels) {
+        this.levels = levels;
         this.orders = orders;
         this.worker = worker;
     }
@@ -112,6 +116,9 @@ final class ClosingOrders {
         final Shard shard = closing.shard();
         final Side side = closing.terms.side;
         long missing = closing.leavesLots() - freeLots(shard, side) - targetLots(shard, closing.strategyId, side, true);
+        if (levels.has(Behaviour.PROTECTED_POSITIONS)) {
+            missing = Math.min(missing, closing.leavesLots()); // the stops give up no more than is closed
+        }
         SyntheticOrder order = orders.firstOpen();
         while (order != null) {
             if (isTarget(order, shard, closing.strategyId, side)) {
@@ -134,7 +141,11 @@ final class ClosingOrders {
             worker.cancel(entry, RejectReason.LIST_ENDED);
         }
         if (stop != null) {
-            worker.resize(stop, stop.filledLots + remaining);
+            worker.resize(
+                    stop,
+                    levels.has(Behaviour.PROTECTED_POSITIONS)
+                            ? stop.wantedLots() - (leaves - remaining)
+                            : stop.filledLots + remaining);
         }
         worker.resize(target, target.filledLots + remaining);
         return leaves - remaining;

@@ -18,15 +18,60 @@ final class Displacement {
 
     /** Shrinks or cancels the oldest resting orders until a quantity fits into the position. Returns whether any is in the way. */
     boolean makeRoom(Shard shard, Side side, long lots) {
-        long missing =
-                lots + shard.exposure().workingLots(side) - shard.owners().closableLots(shard, side);
+        return release(
+                shard,
+                side,
+                lots + shard.exposure().workingLots(side) - shard.owners().closableLots(shard, side),
+                false);
+    }
+
+    /** Whether an exit of a bracket or tick strategy, together with the others, exceeds what no portfolio owns. */
+    boolean exceedsShare(SyntheticOrder exit) {
+        return closesShare(exit) && excessOverShare(exit.shard(), exit.terms.side, exit.leavesLots()) > 0;
+    }
+
+    boolean makeRoomInShare(SyntheticOrder exit) {
+        return closesShare(exit) && trimShare(exit.shard(), exit.terms.side, exit.leavesLots());
+    }
+
+    /** Shrinks resting targets until they leave a quantity of what no portfolio owns. */
+    boolean trimShare(Shard shard, Side side, long lots) {
+        return release(shard, side, excessOverShare(shard, side, lots), true);
+    }
+
+    private long excessOverShare(Shard shard, Side side, long lots) {
+        final long sharedLots = shard.owners().end() == 0 || shard.exposure().workingLots(side) == 0
+                ? 0
+                : -side.sign() * shard.owners().sharedLots(shard);
+        if (sharedLots <= 0) {
+            return 0;
+        }
+        long excess = Math.min(lots, sharedLots) - sharedLots;
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            excess += order.shard() == shard && order.terms.side == side && closesShare(order) ? order.reservedLots : 0;
+        }
+        return excess;
+    }
+
+    private static boolean closesShare(SyntheticOrder order) {
+        final Shard shard = order.shard();
+        final boolean sellsPosition = order.terms.side == Side.SELL
+                && shard.instrument().kind().isSpot()
+                && shard.accounts().heldUnits() <= shard.position().units();
+        final boolean isOfStrategy =
+                order.strategyId != SyntheticOrder.NO_STRATEGY && shard.owners().find(order.strategyId) == null;
+        return Brackets.isExit(order) || (isOfStrategy && (order.terms.reduceOnly || sellsPosition));
+    }
+
+    private boolean release(Shard shard, Side side, long lots, boolean isOfShare) {
+        long missing = lots;
         if (missing <= 0) {
             return false;
         }
         long restingLots = 0;
         long leavingLots = 0;
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
-            if (order.shard() == shard && rests(order, side)) {
+            if (order.shard() == shard && rests(order, side, isOfShare)) {
                 restingLots += order.reservedLots;
                 leavingLots += order.reservedLots - keptLots(order);
             }
@@ -38,7 +83,7 @@ final class Displacement {
         final long step = shard.instrument().quantityStepLots();
         SyntheticOrder order = orders.firstOpen();
         while (order != null && missing > 0) {
-            final boolean yields = order.shard() == shard && rests(order, side) && keptLots(order) > 0;
+            final boolean yields = order.shard() == shard && rests(order, side, isOfShare) && keptLots(order) > 0;
             if (yields) {
                 final long kept = Math.max(0, keptLots(order) - missing) / step * step;
                 missing -= keptLots(order) - kept;
@@ -49,8 +94,9 @@ final class Displacement {
         return true;
     }
 
-    private static boolean rests(SyntheticOrder order, Side side) {
-        return order.terms.side == side
+    private static boolean rests(SyntheticOrder order, Side side, boolean isOfShare) {
+        return (!isOfShare || closesShare(order))
+                && order.terms.side == side
                 && order.reservedLots > 0
                 && (!order.terms.isImmediate() || order.terms.algorithm == Algorithm.TWAP);
     }

@@ -59,7 +59,7 @@ public final class OrderDesk {
         this.levels = levels;
         checks = new OrderChecks(clock, risk, levels);
         worker = new OrderWorker(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, listener, levels);
-        closingOrders = new ClosingOrders(orders, worker);
+        closingOrders = new ClosingOrders(orders, worker, levels);
     }
 
     ClosingOrders closingOrders() {
@@ -282,7 +282,9 @@ public final class OrderDesk {
         SyntheticOrder order = orders.firstOpen();
         while (order != null) {
             final SyntheticOrder next = orders.after(order);
-            if (isWithin(order, scope) && (order.held || !heldOnly) && !(isGuarded && guards(order))) {
+            if (isWithin(order, scope)
+                    && (order.held || !heldOnly)
+                    && !(isGuarded && (guards(order) || worker.lists().exits.outlivesStrategy(order)))) {
                 cancel(order);
             }
             order = next != null && next.isEnded() ? orders.firstOpen() : next;

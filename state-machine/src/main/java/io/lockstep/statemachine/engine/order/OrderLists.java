@@ -66,11 +66,17 @@ final class OrderLists {
         return false;
     }
 
+    /** Whether sending an exit now could close another owner's position. */
+    boolean awaitsOthers(SyntheticOrder order) {
+        return exits.awaitsOperator(order) || (displacement.exceedsShare(order) && exits.isPersistent(order));
+    }
+
     /** Whether an exit has to wait for the resting orders that it now displaces. */
     boolean displaces(SyntheticOrder order) {
         return exits.isPersistent(order)
                 && exits.isSendable(order.shard(), order.strategyId, order.terms, order.leavesLots())
-                && displacement.makeRoom(order.shard(), order.terms.side, order.leavesLots());
+                && (displacement.makeRoomInShare(order)
+                        || displacement.makeRoom(order.shard(), order.terms.side, order.leavesLots()));
     }
 
     /** Whether an order that may not be sent now is to be tried again. */
@@ -117,7 +123,9 @@ final class OrderLists {
         if (partner == null) {
             return;
         }
-        if (order.listKind == ListKind.OCO && order.goal != SyntheticOrder.Goal.CANCEL) {
+        if (order.listKind == ListKind.OCO
+                && order.goal != SyntheticOrder.Goal.CANCEL
+                && !exits.outlives(partner, order)) {
             worker.cancel(partner, RejectReason.LIST_ENDED);
         } else {
             worker.resize(partner, partner.wantedLots() - lots); // what this one closed, the other need not
@@ -146,7 +154,7 @@ final class OrderLists {
 
     private void onPartnerEnd(SyntheticOrder ended, SyntheticOrder partner) {
         final boolean wasToLeave = ended.goal == SyntheticOrder.Goal.CANCEL && keepsDueStops();
-        if (ended.state == OrderState.FILLED && !wasToLeave) {
+        if (ended.state == OrderState.FILLED && !wasToLeave && !exits.outlives(partner, ended)) {
             worker.cancel(partner, RejectReason.LIST_ENDED);
         } else if (partner.isReady()) {
             worker.checkAndStart(partner); // it waited for this one to be off the book

@@ -119,8 +119,7 @@ final class OrderWorker {
             changed(order);
             return;
         }
-        final RejectReason reason =
-                lists.exits.awaitsOperator(order) ? RejectReason.REDUCE_ONLY : risk.checkWaiting(order);
+        final RejectReason reason = lists.awaitsOthers(order) ? RejectReason.REDUCE_ONLY : risk.checkWaiting(order);
         if (reason != RejectReason.NONE) {
             refuse(order, reason);
         } else {

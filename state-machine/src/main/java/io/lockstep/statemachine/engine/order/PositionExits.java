@@ -68,6 +68,14 @@ final class PositionExits {
         return leg != null && isPersistent(order) && leg.isClosedFromOutside();
     }
 
+    /** Whether a stop stays for the rest of the position when its target fills, which may be in part or after it was shrunk. */
+    boolean outlives(SyntheticOrder stop, SyntheticOrder target) {
+        return target.terms.type == OrderType.LIMIT
+                && stop.terms.type.isTriggered()
+                && stop.terms.side == target.terms.side
+                && isExit(stop);
+    }
+
     private static long closableLots(SyntheticOrder order) {
         final Shard shard = order.shard();
         final long step = ExitRules.stepLots(shard);
@@ -126,15 +134,27 @@ final class PositionExits {
     }
 
     private void onHalt(SyntheticOrder order, boolean suspends) {
-        final boolean awaitsEntry = order.held && order.terms.reduceOnly && order.parentId != SyntheticOrder.NONE;
+
         final boolean isClose = order.terms.type == OrderType.MARKET && !Brackets.isExit(order);
-        if (order.goal == SyntheticOrder.Goal.CANCEL || !(awaitsEntry || isExit(order)) || (suspends && isClose)) {
+        if (order.goal == SyntheticOrder.Goal.CANCEL
+                || !(awaitsEntry(order) || isExit(order))
+                || (suspends && isClose)) {
             worker.cancel(order, RejectReason.NONE);
         } else if (order.orderId < orders.firstSafeId() && order.attempt.state.isFinal()) {
             reissue(order);
         } else if (suspends) {
             withdraw(order);
         }
+    }
+
+    private static boolean awaitsEntry(SyntheticOrder order) {
+        return order.held && order.terms.reduceOnly && order.parentId != SyntheticOrder.NONE;
+    }
+
+    /** Whether an order protects a position of a strategy that stops, or a fill that is still under way. */
+    boolean outlivesStrategy(SyntheticOrder order) {
+        return levels.has(Behaviour.PROTECTED_POSITIONS)
+                && (awaitsEntry(order) || (order.terms.type != OrderType.MARKET && isExit(order)));
     }
 
     /** Takes an exit off the venue's book. It is sent again as soon as the risk checks allow. */
@@ -211,6 +231,7 @@ final class PositionExits {
         final boolean openedNothing = shard.reduceOnlyOrders() > 0
                 && sharedLots >= 0
                 && shard.exposure().workingLots(side) == 0;
+        worker.lists().displacement.trimShare(shard, side, 0);
         if (!isClosed && !openedNothing) {
             return;
         }

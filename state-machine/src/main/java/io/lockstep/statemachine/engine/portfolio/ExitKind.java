@@ -1,6 +1,9 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import org.jspecify.annotations.Nullable;
 
 /** The exits that can be attached to a position. The engine holds them, and sends a market order when one is triggered. */
 public enum ExitKind {
@@ -12,6 +15,18 @@ public enum ExitKind {
 
     ExitKind(OrderType orderType) {
         this.orderType = orderType;
+    }
+
+    /** Null for an order that is neither a stop nor a target. */
+    public static @Nullable ExitKind of(SyntheticOrder order) {
+        return switch (order.terms().type()) {
+            case STOP_MARKET, STOP_LIMIT -> STOP_LOSS;
+            case TRAILING_STOP -> TRAILING_STOP;
+            case TAKE_PROFIT_MARKET, TAKE_PROFIT_LIMIT -> TAKE_PROFIT;
+            case LIMIT ->
+                order.parentId() != SyntheticOrder.NONE || order.listKind() == ListKind.OCO ? TAKE_PROFIT : null;
+            case MARKET -> null;
+        };
     }
 
     OrderType orderType() {

@@ -138,7 +138,7 @@ final class ExitOrders {
     /** Brings the orders in line with the levels and the position. */
     void update(PortfolioLeg leg) {
         final Exits exits = leg.exits();
-        final int side = leg.side();
+        final int side = protectedSide(leg);
         final int targetSide = Long.signum(leg.target().value());
         final boolean hadStop = side != 0 && side == exits.side() && leg.reliesOnStop();
         exits.bindChanges(targetSide == 0 ? side : targetSide);
@@ -153,6 +153,7 @@ final class ExitOrders {
         if (!protects) {
             exits.setBestTicks(0);
             if (!awaitsEntry(leg, targetSide, working)) {
+                reportRemainder(leg);
                 exits.clearLevels();
             }
         }
@@ -166,6 +167,35 @@ final class ExitOrders {
         exits.acceptChanges();
         if (leg.trade().review()) {
             update(leg);
+        }
+    }
+
+    /** A position keeps its stop when a price, or another owner's trade, takes it below the venue's minimum. */
+    private int protectedSide(PortfolioLeg leg) {
+        final int side = leg.side();
+        for (int i = 0;
+                side == 0
+                        && i < KINDS.length
+                        && leg.lots() != 0
+                        && risk.exitRules().apply();
+                i++) {
+            final SyntheticOrder exit = open(leg, KINDS[i]);
+            if (exit != null && exit.isArmed() && -exit.side().sign() * exit.leavesLots() == leg.lots()) {
+                return Long.signum(leg.lots());
+            }
+        }
+        return side;
+    }
+
+    /** To be called before a stop is given up. Monitoring then reports a remainder that is too small to be closed. */
+    void reportRemainder(PortfolioLeg leg) {
+        if (leg.lots() != 0 && leg.reliesOnStop() && risk.exitRules().apply()) {
+            final long level = leg.exits().level(ExitKind.STOP_LOSS);
+            leg.shard()
+                    .lostStops()
+                    .put(
+                            leg.portfolio().strategyId(),
+                            Long.signum(leg.lots()) * Math.max(1, level == 0 ? leg.priceTicks() : level));
         }
     }
 

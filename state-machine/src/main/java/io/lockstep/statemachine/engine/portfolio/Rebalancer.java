@@ -38,6 +38,7 @@ public final class Rebalancer {
     private final RiskEngine risk;
     private final PortfolioOrders proposer;
     private final ExitOrders exits;
+    private final LimitOrders limitOrders;
 
     public Rebalancer(
             Limits limits,
@@ -51,6 +52,7 @@ public final class Rebalancer {
         this.desk = desk;
         this.risk = risk;
         proposer = new PortfolioOrders(limits, orders, proposals);
+        limitOrders = new LimitOrders(strategies, desk, proposer);
         exits = new ExitOrders(orders, desk, risk, proposer);
     }
 
@@ -94,7 +96,7 @@ public final class Rebalancer {
                 settleOrder(leg);
                 final long orderId = leg.target().orderId();
                 exits.review(leg);
-                cancelSuperseded(leg);
+                limitOrders.cancelSuperseded(leg);
                 convertWeight(leg);
                 reduce(leg);
                 if (orderId == SyntheticOrder.NONE
@@ -110,7 +112,7 @@ public final class Rebalancer {
                 increase(leg);
             }
             if (leg.isInPass) {
-                releaseLimitOrders(leg);
+                limitOrders.release(leg);
                 exits.update(leg);
             }
             portfolio.endPass(leg);
@@ -183,17 +185,6 @@ public final class Rebalancer {
         return risk.isHalted(leg.shard(), leg.portfolio().strategyId());
     }
 
-    private void cancelSuperseded(PortfolioLeg leg) {
-        SyntheticOrder order = leg.firstLimitOrder();
-        while (order != null) {
-            final SyntheticOrder next = leg.nextLimitOrder(order);
-            if (leg.target().supersedes(order) && order.goal() != SyntheticOrder.Goal.CANCEL) {
-                desk.cancel(order);
-            }
-            order = next;
-        }
-    }
-
     private void convertWeight(PortfolioLeg leg) {
         final Target target = leg.target();
         if (target.kind() != Target.Kind.WEIGHT) {
@@ -256,6 +247,9 @@ public final class Rebalancer {
         } else if (exit != null) {
             exits.startTriggered(leg, exit);
         } else if (lots == 0) {
+            if (target.isClosingOut()) {
+                exits.reportRemainder(leg);
+            }
             target.setCloseOut(Target.CloseOut.NONE);
         } else if (target.retryNs() == 0 && risk.exitRules().apply() && leg.isClosedFromOutside()) {
             backOff(leg, true);
@@ -368,28 +362,6 @@ public final class Rebalancer {
             case NO_GATEWAY, STALE_BOOK, STALE_VALUATION, SHARD_IN_DOUBT, ORDER_RATE, MARGIN_UNKNOWN -> true;
             default -> false;
         };
-    }
-
-    private void releaseLimitOrders(PortfolioLeg leg) {
-        SyntheticOrder order = leg.firstLimitOrder();
-        if (order == null || leg.holdsLimitOrders()) {
-            return;
-        }
-        while (order != null) {
-            final SyntheticOrder next = leg.nextLimitOrder(order);
-            final String refusal = order.isHeld() ? leg.portfolio().rules().entryRefusal(leg) : null;
-            if (refusal != null) {
-                strategies.note(leg.portfolio().strategyId(), leg.shard(), refusal);
-                desk.cancel(order);
-            } else if (order.isHeld()) {
-                desk.release(order, leg.allowedLots(order.terms()));
-                if (order.isEnded()) {
-                    final Proposal rejected = proposer.describe(order);
-                    strategies.onDecided(rejected, order.reason());
-                }
-            }
-            order = next;
-        }
     }
 
     private boolean has(PortfolioLeg leg, Behaviour behaviour) {

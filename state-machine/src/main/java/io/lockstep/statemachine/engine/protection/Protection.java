@@ -58,15 +58,21 @@ public final class Protection {
                 coveredLots.put(
                         key, Math.min(Long.MAX_VALUE - order.leavesLots(), coveredLots.get(key)) + order.leavesLots());
                 final SyntheticOrder other = stops.get(key);
-                if (other == null
-                        || order.side().sign()
-                                        * (order.terms().triggerTicks()
-                                                - other.terms().triggerTicks())
-                                < 0) {
+                if (other == null || precedes(order, other)) {
                     stops.put(key, order);
                 }
             }
         }
+    }
+
+    /** The oldest triggered stop comes first, so that one that is stuck does not hide behind others. */
+    private static boolean precedes(SyntheticOrder newer, SyntheticOrder older) {
+        return !older.isTriggered()
+                && (newer.isTriggered()
+                        || newer.side().sign()
+                                        * (newer.terms().triggerTicks()
+                                                - older.terms().triggerTicks())
+                                < 0);
     }
 
     /** Whether an order is a stop-loss or trailing stop of its owner's position. */
@@ -138,7 +144,12 @@ public final class Protection {
         final StopState state;
         if (stop != null) {
             ticks = stop.terms().triggerTicks();
-            state = unlessBlocked(stateOf(stop, lots), shard, stop.strategyId(), lots, ticks);
+            state = unlessBlocked(
+                    stateOf(stop, lots),
+                    shard,
+                    stop.strategyId(),
+                    Long.signum(lots) * Math.min(Math.abs(lots), stop.leavesLots()),
+                    ticks);
         } else if (leg != null && leg.reliesOnStop()) {
             ticks = leg.exits().level(ExitKind.STOP_LOSS);
             state = unlessBlocked(
@@ -151,7 +162,11 @@ public final class Protection {
                     ticks);
         } else {
             ticks = Math.abs(shard.lostStops().signedTicks(ownerId));
-            state = ticks == 0 ? StopState.NONE : StopState.CANCELLED;
+            state = ticks == 0
+                    ? StopState.NONE
+                    : isBelowMinimum(shard, lots, shard.book().bidTicks())
+                            ? StopState.BELOW_MINIMUM
+                            : StopState.CANCELLED;
         }
         found.add(new OwnedPosition(
                 shard.shardId(),
@@ -198,8 +213,8 @@ public final class Protection {
         } else if (!shard.account().isLeased()) {
             return StopState.NO_GATEWAY;
         } else if (isBelowMinimum(
-                instrument,
-                Math.abs(lots),
+                shard,
+                lots,
                 (state == StopState.ARMED || state == StopState.PARTIAL) && stopTicks > 0
                         ? stopTicks
                         : shard.book().bidTicks())) {
@@ -216,10 +231,13 @@ public final class Protection {
         return scope != null && (exitsSurviveHalts ? scope.suspendsExits() : scope.state() == TradingState.HALTED);
     }
 
-    private static boolean isBelowMinimum(Instrument instrument, long lots, long ticks) {
+    private static boolean isBelowMinimum(Shard shard, long signedLots, long ticks) {
+        final Instrument instrument = shard.instrument();
+        final long lots = Math.abs(signedLots);
+        final boolean isExempt = !instrument.kind().isSpot()
+                && Long.signum(signedLots) * shard.position().lots() >= lots;
         final long units = instrument.notionalUnits(ticks, lots);
-        final boolean hasMinNotional =
-                instrument.kind().isSpot() && instrument.filters().marketHasMinNotional();
+        final boolean hasMinNotional = !isExempt && instrument.filters().marketHasMinNotional();
         return lots
                         < Math.max(
                                 instrument.minQuantityLots(),

@@ -1,0 +1,125 @@
+package io.lockstep.edge.api;
+
+import io.lockstep.commands.CancelAll;
+import io.lockstep.commands.ClosePosition;
+import io.lockstep.commands.HaltTrading;
+import io.lockstep.commands.ScopedCommand;
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.commands.cell.EngineQueries;
+import io.lockstep.commands.session.Flatten;
+import io.lockstep.commands.validation.CommandValidator;
+import io.lockstep.edge.http.Problem;
+import io.lockstep.edge.model.CommandResult;
+import io.lockstep.edge.model.ShardPosition;
+import io.lockstep.edge.people.Scope;
+import io.lockstep.edge.view.Accounts;
+import io.lockstep.edge.view.Replica;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Halts and cancellations of a scope. Their responses list the positions that stay open. */
+final class HaltRoutes {
+    private static final long FLATTEN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Replica replica;
+    private final EngineQueries cell;
+    private final CommandValidator validator;
+    private final CommandDesk desk;
+
+    HaltRoutes(Replica replica, CommandValidator validator, CommandDesk desk) {
+        this.replica = replica;
+        this.validator = validator;
+        this.desk = desk;
+        cell = new EngineQueries(replica::ask);
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.post("/v1/cancellations", "Cancel all open orders")
+                        .requires(Scope.TRADE)
+                        .body(CancelAll.class)
+                        .command(this::cancel),
+                Route.post("/v1/halts", "Halt trading")
+                        .requires(Scope.HALT)
+                        .body(HaltTrading.class)
+                        .command(this::halt));
+    }
+
+    private Reply<CommandResult> cancel(Call call) {
+        final CancelAll cancel = call.body(CancelAll.class);
+        return withPositions(call, desk.execute(call, cancel), cancel, "");
+    }
+
+    private Reply<CommandResult> halt(Call call) {
+        final HaltTrading halt = call.body(HaltTrading.class);
+        if (halt.flatten()) {
+            AccessControl.check(call.request(), call.caller(), Scope.TRADE);
+        }
+        final Reply<CommandResult> reply = desk.execute(call, halt);
+        if (!halt.flatten() || reply.body().outcome() != CommandResult.Outcome.DONE) {
+            return withPositions(call, reply, halt, "");
+        }
+        // Trading may have resumed since the first request, so a repeated one closes nothing.
+        return withPositions(
+                call,
+                reply,
+                halt,
+                reply.headers().containsKey(CommandDesk.REPLAYED)
+                        ? "A repeated request closes no position. If any is open, use a new Idempotency-Key."
+                        : flatten(call, halt));
+    }
+
+    /** Returns a warning if positions stay open. */
+    private String flatten(Call call, HaltTrading halt) {
+        try {
+            final List<String> failures =
+                    Flatten.run(shards(halt), cell::status, close -> close(call, close), FLATTEN_TIMEOUT_NS);
+            return failures.isEmpty() ? "" : "NOT CLOSED, although trading is halted: " + String.join("; ", failures);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void close(Call call, ClosePosition close) throws IOException {
+        try {
+            desk.followUp(call, close);
+        } catch (Problem rejection) {
+            throw new IOException(close.shard() + ": " + rejection.getMessage(), rejection);
+        }
+    }
+
+    private List<Directory.Shard> shards(ScopedCommand command) {
+        return cell.directory().shardsOf(validator.target(command));
+    }
+
+    private Reply<CommandResult> withPositions(
+            Call call, Reply<CommandResult> reply, ScopedCommand command, String warning) {
+        if (reply.body().outcome() != CommandResult.Outcome.DONE) {
+            return reply;
+        }
+        try {
+            return new Reply<>(
+                    reply.status(),
+                    reply.body().withPositions(call.caller().may(Scope.READ) ? openPositions(command) : null, warning),
+                    reply.headers());
+        } catch (Problem _) {
+            return reply; // the command holds, even if the replica cannot be read
+        }
+    }
+
+    private List<ShardPosition> openPositions(ScopedCommand command) {
+        final List<String> names =
+                shards(command).stream().map(Directory.Shard::name).toList();
+        final Directory.Strategy named = command.strategy() == null
+                ? null
+                : cell.directory().findStrategy(validator.target(command).id());
+        final String strategy = named == null ? "" : named.name();
+        return replica.ask(host -> Accounts.positions(host.state())).stream()
+                .filter(position -> position.owners().stream()
+                        .anyMatch(owner -> names.contains(position.shard())
+                                || owner.owner().equals(strategy)))
+                .toList();
+    }
+}
