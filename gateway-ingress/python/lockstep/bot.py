@@ -130,7 +130,9 @@ class Bot:
 
     def position(self, symbol: str) -> Position:
         """Returns the bot's own position. Orders of the current callback are not part of it."""
-        return self._lockstep.portfolio().position(self.instrument(symbol))
+        context = self._lockstep
+        instrument = context.market.by_symbol.get(symbol) if type(symbol) is str else None
+        return context.portfolio().position(instrument or self.instrument(symbol))
 
     def open_positions(self) -> int:
         """Counts the instruments with a position or a pending entry, after the targets of the current callback."""
@@ -160,10 +162,7 @@ class Bot:
 
     def close(self, symbol: str, *, fraction: Number = 1, because: Reasons = None) -> None:
         """Cancels the limit orders, and closes the position, or a fraction of it, at market. Exits follow its size."""
-        if fraction == 1:
-            self._lockstep.intents.target_weight(symbol, 0.0, because)
-        else:
-            self._lockstep.intents.partial_exit(symbol, fraction, because)
+        self._lockstep.intents.close(symbol, fraction, because)
 
     def pause_entries(self, symbol: str | None, duration: Duration) -> None:
         """Skips the orders that would open a position in one instrument, or in all. Replaces an earlier pause."""
@@ -183,7 +182,8 @@ class Bot:
 
         With an `activation` price, it works only once the market has reached that price.
         """
-        self._lockstep.intents.trailing_stop(symbol, distance, activation)
+        self._lockstep.intents.trailing_stop(symbol, distance)
+        self._lockstep.intents.trailing_activation(symbol, activation)
 
     def buy_limit(
         self, symbol: str, quantity: Number, price: Number, *, because: Reasons = None, tag: str | None = None

@@ -16,14 +16,14 @@ studies = importlib.import_module("lockstep.research.study")
 
 
 def optimise(file, count=30, last_sign=1):
-    """Stands in for the engine: a trial earns x on each of ten days, and is halted above 0.9."""
+    """Stands in for the engine: a trial earns x on each of ten days, and above 0.9 is halted on day 6."""
     ran = []
 
     def result(x):
         ran.append(x)
         days = [{"from": f"day {day}", "profit": x if day < 8 else last_sign * x} for day in range(10)]
         figures = {"profit": x, "sharpe": 0, "drawdownPart": 0, "trades": 1, "halted": x > 0.9, "warnings": []}
-        return {"capital": 100, "days": days, **figures}
+        return {"capital": 100, "days": days, "haltedAt": "day 6T00:00", **figures}
 
     space = studies.search_space({"x": lockstep.Param(0.5, min=0, max=1)}, {})
     study = studies.Study(space, total_return, parts=5, seed=0, jobs=2, storage=file)
@@ -35,8 +35,9 @@ def test_later_days_do_not_influence_the_choice_of_a_fold(tmp_path):
     (rising, first), (falling, second) = optimise(tmp_path / "a"), optimise(tmp_path / "b", last_sign=-9)
 
     assert first[:24] == second[:24] and first != second
-    assert list(rising.walk_forward.x) == list(falling.walk_forward.x) == [max(first[:n]) for n in (6, 12, 18, 24)]
-    x = max(first[:24])
+    x = max(each for each in first[:24] if each <= 0.9)
+    assert list(rising.walk_forward.x) == list(falling.walk_forward.x) == [*(max(first[:n]) for n in (6, 12, 18)), x]
+    assert max(first[:18]) > 0.9
     assert falling.walk_forward["return"][3] == pytest.approx(-18 * x / (100 + 8 * x))
     assert rising.best_params["x"] == max(each for each in first if each <= 0.9)
     assert "halted" in repr(rising).splitlines()[0]
@@ -63,19 +64,30 @@ def test_the_best_of_many_random_trials_is_not_significant():
 
 
 @pytest.mark.slow
-def test_warnings_of_the_bot_and_the_data_reach_the_caller(engine):
+def test_a_real_study_warns_and_resumes_and_its_trials_share_nothing(engine):
+    started = []
+
     class Slow(lockstep.Bot):
         timeframe = "1h"
         bars = lockstep.Param(5)
+
+        def on_start(self):
+            started.append(self.bars)
+            assert len(started) == 1
 
         def signals(self, frame):
             frame["weight"] = frame.close.rolling(self.bars).mean() / 1e5
 
     candles = random_candles(0, 150)
-    with pytest.warns(lockstep.BotWarning, match="warm-up"), pytest.warns(lockstep.BacktestWarning, match="gaps"):
-        lockstep.optimize(
-            Slow, {"BTCUSDT": candles.drop(candles.index[50])}, params={"bars": [5, 9]}, trials=2, folds=1
-        )
+    data = {"BTCUSDT": candles.drop(candles.index[50])}
+    options = {"params": {"bars": (5, 9)}, "folds": 1, "storage": "study", "jobs": 1}
+    with pytest.warns(lockstep.BacktestWarning, match="warm-up|gaps"):
+        first, second = (lockstep.optimize(Slow, data, trials=count, **options) for count in (2, 4))
+
+    assert "warm-up" in first.warnings[0] and "gaps" in first.warnings[1]
+    assert len(second.trials) == 4 and set(first.trials.profit) <= set(second.trials.profit)
+    with pytest.raises(lockstep.LockstepError, match="differ from those"):
+        lockstep.optimize(Slow, data, fees=0.002, **options)
 
 
 @pytest.mark.slow

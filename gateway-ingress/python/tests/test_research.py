@@ -92,4 +92,5 @@ def test_a_liquidated_trial_is_marked_and_ranks_last(engine: Engine) -> None:
         trials = lockstep.search(Hold, candles, params={"weight": [8, 1]}, fees=0.001, options=["--rank-by=trades"])
 
     assert list(zip(trials.weight, trials.halted, strict=True)) == [(1, False), (8, True)]
+    assert trials.attrs["walkForwardParams"][-1] == {"weight": "1"} and trials.attrs["walkForwardProfit"] < 0
     assert min(returns) == pytest.approx(-0.2, abs=0.001)

@@ -1,6 +1,7 @@
 """Signal columns, the look-ahead check, and warnings about likely mistakes."""
 
 import io
+import re
 import struct
 from pathlib import Path
 
@@ -13,9 +14,11 @@ from candles import random_candles
 from lockstep import Bot, BotWarning, LookAheadError
 from lockstep.bridge import protocol
 from lockstep.bridge.protocol import Channel, text, words
+from lockstep.runtime import order_plan
 from lockstep.runtime.session import Session
 from lockstep.runtime.spec import Spec
 from lockstep.runtime.watchdog import Watchdog
+from lockstep.signals.extras import extra_columns
 from manual import python_blocks
 
 pytestmark = pytest.mark.filterwarnings("error::lockstep.BotWarning")
@@ -45,17 +48,17 @@ def bot_with(column, **members):
     return type("Example", (Bot,), {"timeframe": "1h", "warmup": 60, "signals": signals, **members})
 
 
-@pytest.mark.parametrize(
-    "column",
-    [
-        lambda f: f.close.shift(-1),
-        lambda f: f.close.shift(-1) > 1.014 * f.close,
-        lambda f: f.close.rolling(5, center=True, min_periods=1).mean(),
-        lambda f: f.close > f.close.mean(),
-        lambda f: f.close.mask(f.index == "1970-01-20 07:00Z").bfill(),
-        lambda f: f.close.resample("1D").last().reindex(f.index, method="ffill"),
-    ],
-)
+FUTURE = [
+    lambda f: f.close.shift(-1),
+    lambda f: f.close.shift(-1) > 1.014 * f.close,
+    lambda f: f.close.rolling(5, center=True, min_periods=1).mean(),
+    lambda f: f.close > f.close.mean(),
+    lambda f: f.close.mask((f.index.day == 20) & (f.index.hour == 7)).bfill(),
+    lambda f: f.close.resample("1D").last().reindex(f.index, method="ffill"),
+]
+
+
+@pytest.mark.parametrize("column", FUTURE)
 def test_look_ahead_is_named(column):
     with pytest.raises(LookAheadError, match="future:\n  'x' of BTCUSDT [^\n]*\nUse only"):
         play(bot_with(column))
@@ -63,21 +66,21 @@ def test_look_ahead_is_named(column):
         play(bot_with(column, allow_look_ahead=True))
 
 
-@pytest.mark.parametrize(
-    "column",
-    [
-        lambda f: f.close.rolling(50).mean(),
-        lambda f: f.close.ewm(span=12).mean() - f.close.ewm(span=26).mean(),
-        lambda f: f.close.diff().clip(lower=0).ewm(com=13).mean() / f.close.diff().abs().ewm(com=13).mean(),
-        lambda f: (f.close - f.close.rolling(20).mean()) / f.close.rolling(20).std(),
-        lambda f: (f.close > f.high.rolling(20).max().shift()).shift(),
-        lambda f: (f.close * f.volume).groupby(f.index.date).cumsum() / f.volume.groupby(f.index.date).cumsum(),
-        lambda f: f.close.resample("1D").last().shift().reindex(f.index, method="ffill"),
-        lambda f: f.close.rolling(30).corr(f.open),
-        lambda f: f.close.where(f.index.hour == 0).ffill(),
-        lambda f: np.where(f.close > f.open, "up", None),
-    ],
-)
+CORRECT = [
+    lambda f: f.close.rolling(50).mean(),
+    lambda f: f.close.ewm(span=12).mean() - f.close.ewm(span=26).mean(),
+    lambda f: f.close.diff().clip(lower=0).ewm(com=13).mean() / f.close.diff().abs().ewm(com=13).mean(),
+    lambda f: (f.close - f.close.rolling(20).mean()) / f.close.rolling(20).std(),
+    lambda f: (f.close > f.high.rolling(20).max().shift()).shift(),
+    lambda f: (f.close * f.volume).groupby(f.index.date).cumsum() / f.volume.groupby(f.index.date).cumsum(),
+    lambda f: f.close.resample("1D").last().shift().reindex(f.index, method="ffill"),
+    lambda f: f.close.rolling(30).corr(f.open),
+    lambda f: f.close.where(f.index.hour == 0).ffill(),
+    lambda f: np.where(f.close > f.open, "up", None),
+]
+
+
+@pytest.mark.parametrize("column", CORRECT)
 def test_correct_indicators_pass(column):
     assert any(b"enter_long" in each for each in play(bot_with(column)))
 
@@ -181,3 +184,79 @@ def test_columns_short_and_reverse(engine):
 
     assert list(fills.time.dt.hour) == [2, 5, 5, 7, 9, 10]
     assert list(fills.side) == ["sell", "buy", "buy", "sell", "sell", "buy"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_entries", [True, False])
+def test_planned_orders_equal_those_of_each_bar(engine, has_entries, monkeypatch):
+    class Planned(Bot):
+        timeframe = "1h"
+
+        def signals(self, frame):
+            draws = iter(np.random.default_rng(1).random((len(frame), 12)).T)
+            for name in ["exit_long", "exit_short", *has_entries * ["enter_long", "enter_short"]]:
+                frame[name] = next(draws) < 0.2
+            values = {
+                "weight": next(draws) / 2 - (0 if has_entries else 0.25),
+                "stop_loss": frame.close * 0.995,
+                "take_profit": frame.close * 1.005,
+                "trailing_stop": 0.0040005,
+                "trailing_activation": frame.close * 1.001,
+                "exit_fraction": 0.5,
+                "enter_tag": "hour " + frame.index.hour.astype(str),
+            }
+            for name, value in values.items():
+                frame[name] = pd.Series(value, frame.index).where(next(draws) < 0.6)
+
+    def backtest():
+        with pytest.warns(UserWarning):  # about the gap, the funding, and columns that depend on the row's number
+            data = {"BTCUSDT": candles.drop(candles.index[90:95]), "ETHUSDT": candles[50:]}
+            return lockstep.backtest(Planned, data, market="usdm", options=["--warm-up=1d"]).fills
+
+    candles = random_candles(0, 400)
+    with monkeypatch.context() as patch:
+        patch.delattr("lockstep.runtime.column_orders.trade")
+        planned = backtest()
+    monkeypatch.setattr("lockstep.runtime.order_plan.encode", lambda buffer, actions: b"")
+
+    assert len(planned) > 150
+    pd.testing.assert_frame_equal(planned, backtest())
+
+
+def test_planned_prices_are_rounded_like_single_ones():
+    instrument = lockstep.Instrument(0, "BTCUSDT", [-2, 1_000, 1, 1, 1, 0, 0])
+    prices = np.outer(random_candles(0).close, [0.5, 0.95, 0.5 - 4e-16, 0.5 - 2e-15]).ravel()
+
+    assert list(order_plan._ticks(instrument, prices)) == [instrument.ticks(each, "nearest") for each in prices]
+
+
+def test_further_columns_survive_untidy_frames():
+    frame = random_candles(0, 3).assign(x=[1, 2, 3])
+    both = pd.concat({"BTC/USDT": frame, "ETH/USDT": frame[::-1].assign(x=[6, 5, 4])}, names=["symbol"])
+
+    assert {key: list(each.x) for key, each in extra_columns(both).items()} == {
+        "BTCUSDT": [1, 2, 3],
+        "ETHUSDT": [4, 5, 6],
+    }
+    for times in (frame.index.asi8 // 10**6, frame.index.tz_convert("Asia/Tokyo").astype(str)):
+        assert list(extra_columns(frame.reset_index().assign(time=times))[""].index) == list(frame.index)
+    with pytest.warns(BotWarning, match="3 rows repeat a time"):
+        assert list(extra_columns(pd.concat([frame, frame.assign(x=9)]))[""].x) == [1, 2, 3]
+    with pytest.warns(BotWarning, match="columns x are not passed"):
+        assert not extra_columns(frame.reset_index().assign(time="1/2/24"))
+
+
+@pytest.mark.slow
+def test_a_real_backtest_reports_exactly_the_columns_that_look_ahead(engine):
+    columns = {
+        f"{kind}{at}": each for kind, group in (("bad", FUTURE), ("ok", CORRECT)) for at, each in enumerate(group)
+    }
+    cls = bot_with(1, allow_look_ahead=True, signals=lambda self, f: f.assign(**columns, weight=0.5))
+
+    with pytest.warns(BotWarning) as issued:
+        result = lockstep.backtest(cls, {"BTCUSDT": random_candles(0)}, report="report")
+
+    assert len(issued) == len(result.warnings) == 1
+    assert sorted(re.findall(r"'(\w+)' of", result.warnings[0])) == list(columns)[: len(FUTURE)]
+    assert all("bad0" in Path("report", name).read_text() for name in ("result.json", "report.html"))
+    assert result._repr_html_().startswith("<p><b>Warning")

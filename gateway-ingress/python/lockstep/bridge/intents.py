@@ -8,7 +8,7 @@ from collections import deque
 from collections.abc import Callable, Mapping
 from decimal import Decimal
 from functools import lru_cache
-from typing import Literal, TypeAlias
+from typing import TypeAlias
 
 import numpy as np
 
@@ -27,13 +27,22 @@ MAX_RESPONSE_BYTES = 16 << 20
 MAX_TEXT_LENGTH = 1000
 
 # In the order of ExitKind.
-_EXITS = ("stop_loss", "trailing_stop", "take_profit")
+EXIT_KINDS = ("stop_loss", "trailing_stop", "take_profit")
 _TARGET = struct.Struct("<qqq").pack
 _FLAT = words(0)
 _BECAUSE = struct.Struct("<qqd").pack
 _COMMON_NUMBERS = (Amount, float, np.float64, int)
 _MAX_TRADES = 10_000
 _MAX_CACHED_NAMES = 1000
+
+
+def tag_records(leg: int, tag: str) -> bytes:
+    """A log line, which shows the tag in reports, and the tag's words."""
+    if not isinstance(tag, str) or len(encoded := tag.encode()) > 8 * protocol.TAG_WORDS:
+        raise ValueError(f"tag must be a string of up to {8 * protocol.TAG_WORDS} bytes, but is {tag!r:.100}")
+    parts = enumerate(struct.iter_unpack("<q", encoded + bytes(-len(encoded) % 8)))
+    requests = (words(protocol.MANAGE, leg, protocol.TAG, word, index) for index, (word,) in parts)
+    return words(protocol.LOG, leg) + text(f"tag {tag}") + b"".join(requests)
 
 
 class Intents:
@@ -102,22 +111,29 @@ class Intents:
         ppb = instrument.weight_ppb(weight)
         return instrument.leg, _TARGET(protocol.TARGET_WEIGHT if ppb else protocol.TARGET_LOTS, instrument.leg, ppb)
 
-    def exit_price(self, symbol: str, kind: Literal["stop_loss", "take_profit"], price: Number | None) -> None:
+    def exit_price(self, symbol: str, kind: str, price: Number | None) -> None:
         instrument = self._instrument(symbol)
-        ticks = 0 if price is None or exact("price", price) == 0 else max(1, instrument.ticks(price, "nearest"))
-        if price is not None and ticks:
-            self._mistakes.check_exit(instrument, kind, float(price))
-        self._add(words(protocol.EXIT, instrument.leg, _EXITS.index(kind), ticks))
+        ticks = self._exit_ticks(instrument, kind, price)
+        self._add(words(protocol.EXIT, instrument.leg, EXIT_KINDS.index(kind), ticks))
 
-    def trailing_stop(self, symbol: str, distance: Number | None, activation: Number | None) -> None:
+    def _exit_ticks(self, instrument: Instrument, kind: str, price: Number | None) -> int:
+        if price is None or exact("price", price) == 0:
+            return 0
+        ticks = max(1, instrument.ticks(price, "nearest"))
+        self._mistakes.check_exit(instrument, kind, float(price))
+        return ticks
+
+    def trailing_stop(self, symbol: str, distance: Number | None) -> None:
         instrument = self._instrument(symbol)
         fraction = Decimal(0) if distance is None else exact("distance", distance)
         if fraction and not Decimal("0.000001") <= fraction <= Decimal("0.5"):
             raise ValueError(f"distance must be a fraction from 0.000001 to 0.5 (0.02 is 2 %), but is {distance}")
-        self._add(words(protocol.EXIT, instrument.leg, _EXITS.index("trailing_stop"), round(fraction * 10**6)))
-        if fraction and activation is not None and exact("activation", activation):
-            self._mistakes.check_exit(instrument, "activation", float(activation))
-            self._manage(instrument.leg, protocol.TRAILING_ACTIVATION, instrument.ticks(activation, "nearest"))
+        self._add(words(protocol.EXIT, instrument.leg, EXIT_KINDS.index("trailing_stop"), round(fraction * 10**6)))
+
+    def trailing_activation(self, symbol: str, price: Number | None) -> None:
+        instrument = self._instrument(symbol)
+        if ticks := self._exit_ticks(instrument, "activation", price):
+            self._manage(instrument.leg, protocol.TRAILING_ACTIVATION, ticks)
 
     def _manage(self, leg: int, request: int, value: int, key: int = 0) -> None:
         self._add(words(protocol.MANAGE, leg, request, value, key))
@@ -133,7 +149,10 @@ class Intents:
     def pause_entries(self, symbol: str, duration_ns: int) -> None:
         self._manage(self._instrument(symbol).leg, protocol.PAUSE_ENTRIES, duration_ns)
 
-    def partial_exit(self, symbol: str, fraction: Number, because: Reasons) -> None:
+    def close(self, symbol: str, fraction: Number, because: Reasons) -> None:
+        if fraction == 1:
+            self.target_weight(symbol, 0.0, because)
+            return
         leg, value = self._instrument(symbol).leg, exact("fraction", fraction)
         if not 0 <= value <= 1:
             raise ValueError(f"fraction must be from 0 to 1 (0.5 is half of the position), but is {fraction}")
@@ -141,14 +160,8 @@ class Intents:
         self._manage(leg, protocol.PARTIAL_EXIT, round(value * 10**6))
 
     def tag(self, symbol: str, tag: str | None) -> None:
-        if tag is None or tag == "":
-            return
-        if not isinstance(tag, str) or len(encoded := tag.encode()) > 8 * protocol.TAG_WORDS:
-            raise ValueError(f"tag must be a string of up to {8 * protocol.TAG_WORDS} bytes, but is {tag!r:.100}")
-        leg = self._instrument(symbol).leg
-        self.explain(leg, f"tag {tag}")
-        for index, (word,) in enumerate(struct.iter_unpack("<q", encoded + bytes(-len(encoded) % 8))):
-            self._manage(leg, protocol.TAG, word, index)
+        if tag is not None and tag != "":
+            self._add(tag_records(self._instrument(symbol).leg, tag))
 
     def limit(self, symbol: str, side: Side, quantity: Number, price: Number, because: Reasons) -> int:
         instrument = self._instrument(symbol)

@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 from lockstep.amounts import Amount, amount
-from lockstep.bridge.protocol import TAG_WORDS, UNKNOWN_AMOUNT, words
+from lockstep.bridge.protocol import LEG, OPEN_TRADE, TAG_WORDS, UNKNOWN_AMOUNT, words
 from lockstep.events import Position, Quote, time_of
 from lockstep.instrument import Instrument
 
@@ -62,6 +62,21 @@ class Portfolio:
         self.equity_units = UNKNOWN_AMOUNT
         self.cash_units = UNKNOWN_AMOUNT
 
+    def update(self, frame: list[int], at: int) -> int:
+        """Reads a view: the fields of FUNDS, and the records that follow it. Returns the position after them."""
+        self.equity_units, self.cash_units = frame[at], frame[at + 1]
+        at += 2
+        while at < len(frame):
+            if frame[at] == LEG:
+                rows, end = self.legs, at + 2 + LEG_FIELDS
+            elif frame[at] == OPEN_TRADE:
+                rows, end = self.trades, at + 2 + TRADE_FIELDS
+            else:
+                break
+            rows[frame[at + 1]] = frame[at + 2 : end]
+            at = end
+        return at
+
     def equity(self) -> Amount | None:
         return None if self.equity_units == UNKNOWN_AMOUNT else amount(self.equity_units)
 
@@ -76,6 +91,9 @@ class Portfolio:
 
     def funding_rate(self, instrument: Instrument) -> Amount:
         return amount(LegView(*self.legs[instrument.leg]).funding_ppb, -9)
+
+    def side(self, instrument: Instrument) -> int:
+        return self.legs[instrument.leg][_SIDE]
 
     def open_positions(self, changed: dict[int, bool]) -> int:
         return sum(changed.get(leg, trade[0]) for leg, trade in enumerate(self.trades))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import html
 import json
 import pickle
 import tempfile
@@ -66,6 +67,11 @@ class BacktestResult:
     def __repr__(self) -> str:
         figures = ", ".join(f"{name}={self.summary[name]}" for name in ("profit", "drawdown", "trades", "fills"))
         return "".join(f"Warning: {each}\n" for each in self.warnings) + f"BacktestResult({figures})"
+
+    def _repr_html_(self) -> str:
+        warned = "".join(f"<p><b>Warning:</b> {html.escape(each)}</p>" for each in self.warnings)
+        figures = self.summary[["profit", "profitPart", "drawdownPart", "sharpe", "trades", "fills"]]
+        return warned + figures.to_frame().T.to_html(index=False) + self.instruments.to_html(index=False)
 
 
 def backtest(
@@ -140,7 +146,10 @@ def search(
     freqtrade_config: PathLike | None = None,
     options: Sequence[str] = (),
 ) -> pd.DataFrame:
-    """Backtests all combinations of the values in `params`, and returns a row for each, the best first."""
+    """Backtests all combinations of the values in `params`, and returns a row for each, the best first.
+
+    The frame's `attrs` have the estimates walkForwardProfit, walkForwardParams, deflatedSharpe and sharpeOfLuck.
+    """
     values = {
         name: ",".join(
             map(parameter_text, each if isinstance(each, Iterable) and not isinstance(each, str) else [each])
@@ -151,8 +160,14 @@ def search(
         raise ValueError(f"params must give several values for a parameter, such as range(10, 50, 10), but is {values}")
     arguments = [*backtest_arguments(source, symbols, values, start, end, capital, fees, slippage, report), *options]
     arguments += options_of({"freqtrade-config": freqtrade_config})
-    trials = _run(bot, candles, market, arguments, is_exact=False)["trials"]
-    frame = pd.DataFrame([{**trial.pop("parameters"), **trial} for trial in trials])
+    result = _run(bot, candles, market, arguments, is_exact=False)
+    frame = pd.DataFrame([{**trial.pop("parameters"), **trial} for trial in result["trials"]])
+    frame.attrs = {
+        "walkForwardProfit": result["forward"]["profit"],
+        "walkForwardParams": result["forward"]["chosen"],
+        "deflatedSharpe": result["betterThanLuck"],
+        "sharpeOfLuck": result["sharpeOfLuck"],
+    }
     for name in frame.columns.intersection(list(values)):
         with contextlib.suppress(ValueError):  # a value with a unit, such as 5%, stays a text
             frame[name] = pd.to_numeric(frame[name])

@@ -75,6 +75,8 @@ def write_candles(candles: pd.DataFrame | Mapping[str, pd.DataFrame], market: st
         name, _, suffix = symbol.rpartition(".") if symbol.endswith((".spot", ".usdm")) else (symbol, "", market)
         if "/" in name and ":" in name:  # CCXT's name of a perpetual, BTC/USDT:USDT
             suffix = "usdm"
+        if isinstance(frame.index, pd.MultiIndex):
+            frame = frame.reset_index()
         if isinstance(frame.index, pd.DatetimeIndex):
             frame = frame.rename_axis("time")
         file = folder / str(number) / suffix / "candles.csv"

@@ -14,9 +14,8 @@ from lockstep.amounts import Number
 from lockstep.bot import Bot
 from lockstep.errors import BacktestWarning
 from lockstep.research.backtests import Candles, backtest_arguments
-from lockstep.research.frames import PathLike, Time, write_candles
+from lockstep.research.frames import PathLike, Time, option_text, write_candles
 from lockstep.research.walk_forward import Objective, OptimizeResult, sharpe, total_return
-from lockstep.research.warm_engine import WarmEngine
 from lockstep.runtime.loading import load_bot
 from lockstep.runtime.spec import Spec
 from lockstep.signals.extras import extra_columns
@@ -52,9 +51,10 @@ def optimize(
     A value of `params` is a pair of bounds, a list or range, an Optuna distribution, or a constant. `objective` is
     "sharpe", "profit", or a function of daily returns to maximise. `storage` is a file from which a later call resumes.
     """
-    if not importlib.util.find_spec("optuna"):
-        raise ImportError("lockstep.optimize needs Optuna: run 'pip install optuna'")
+    if not all(map(importlib.util.find_spec, ("optuna", "cloudpickle"))):
+        raise ImportError("lockstep.optimize needs Optuna and cloudpickle: run 'pip install optuna cloudpickle'")
     from lockstep.research.study import Study, search_space
+    from lockstep.research.warm_engine import WarmEngine
 
     jobs = (os.cpu_count() or 1) if jobs is None else jobs
     for name, value, low in (("folds", folds, 1), ("trials", trials, folds + 1), ("jobs", jobs, 1)):
@@ -64,7 +64,12 @@ def optimize(
     if score is None:
         raise ValueError(f"objective must be 'sharpe', 'profit' or a function of daily returns, but is {objective!r}")
     config = os.fspath(freqtrade_config or "")
-    cls = load_bot(os.fspath(bot), config) if isinstance(bot, (str, os.PathLike)) and ".py" in os.fspath(bot) else bot
+
+    def load() -> Any:
+        is_file = isinstance(bot, (str, os.PathLike)) and ".py" in os.fspath(bot)
+        return load_bot(option_text(bot), config) if is_file else bot
+
+    cls = load()
     if not isinstance(cls, type) or not issubclass(cls, Bot):
         raise TypeError(f"bot must be a subclass of Bot or a Python file, but is {bot!r:.60}")
     with tempfile.TemporaryDirectory(prefix="lockstep-") as temporary:
@@ -76,7 +81,8 @@ def optimize(
         spec = Spec(cls, None if candles is None else extra_columns(candles))
         space = search_space(spec.params, params or {})
         study = Study(space, score, folds + 1, seed, jobs, Path(storage or folder / "study"))
-        of_data = WarmEngine(spec, folder).run(arguments, lambda backtests: study.run(backtests, trials, progress))
+        engine = WarmEngine(load, spec.extras, jobs, folder)
+        of_data = engine.run(arguments, lambda backtests: study.run(backtests, trials, progress))
     result = OptimizeResult.of(study.trials, score, study.parts)
     result.warnings.extend(of_data)
     for warning in result.warnings:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import html
 import math
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from statistics import NormalDist
@@ -17,7 +18,7 @@ Returns: TypeAlias = NDArray[np.float64]
 Objective: TypeAlias = Callable[[Returns], float]
 
 _DAYS_PER_YEAR = 365
-_FIGURES = ("profit", "sharpe", "drawdownPart", "trades", "halted", "warnings")
+_FIGURES = ("profit", "sharpe", "drawdownPart", "trades", "halted", "haltedAt", "warnings")
 
 
 def total_return(returns: Returns) -> float:
@@ -51,9 +52,13 @@ class Trial(NamedTuple):
         return np.array_split(np.array(list(self.returns.values()), float), parts)
 
     def score(self, objective: Objective, stage: int, parts: int) -> float:
-        """A halt disqualifies a trial only in the last stage, because an earlier one must not know of it."""
-        value = float(objective(np.concatenate(self.split(parts)[:stage])))
-        return -math.inf if math.isnan(value) or (stage == parts and self.figures["halted"]) else value
+        """A halt disqualifies a trial from the stage with its day on, because an earlier one cannot know of it."""
+        known = np.concatenate(self.split(parts)[:stage])
+        later_days = list(self.returns)[len(known) :]
+        if self.figures["halted"] and (not later_days or self.figures["haltedAt"] < later_days[0]):
+            return -math.inf
+        value = float(objective(known))
+        return -math.inf if math.isnan(value) else value
 
 
 def deflated_sharpe(best: Returns, trials: list[Returns]) -> float:
@@ -108,7 +113,8 @@ class OptimizeResult:
         if halted := sum(each.figures["halted"] for each in trials):
             warnings.insert(0, f"{halted} of {len(trials)} trials were halted, and rank last")
         rows = [{**each.params, "score": each.score(objective, parts, parts), **each.figures} for each in ranking]
-        warnings = list(dict.fromkeys(warnings + ranking[0].figures["warnings"]))
+        warnings += ranking[0].figures["warnings"]
+        warnings = list({re.sub(r"(?<!\w)[-\d.]+", "", each): each for each in warnings}.values())  # one of each kind
         return OptimizeResult(pd.Series(summary), pd.DataFrame(folds), ranking[0].params, pd.DataFrame(rows), warnings)
 
     def _tables(self) -> dict[str, pd.DataFrame]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import importlib
 import os
 import pickle
@@ -63,6 +64,7 @@ def main() -> None:
         where = locate(spec.cls)
         if spec.has_columns:
             importlib.import_module("pandas")  # before a live bot owes heartbeats
+            gc.freeze()  # collections, also that of the exit, need not visit its many objects
         watchdog.calls += 1
         watchdog.timeout = spec.cls.timeout
         greet(channel, spec)

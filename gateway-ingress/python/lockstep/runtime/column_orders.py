@@ -1,59 +1,84 @@
-"""Trades a bot's signal columns, with the methods that a callback would use."""
+"""Turns a bot's signal columns into orders, for all rows at once."""
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Mapping
+from typing import Any, NamedTuple
 
-from lockstep.bars import Columns
-from lockstep.bot import Bot
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from lockstep.bridge.context import Context
 
 ENTRIES = ("enter_long", "enter_short")
 EXITS = ("exit_long", "exit_short")
-STOPS = ("stop_loss", "take_profit", "trailing_stop")
-NAMES = (*ENTRIES, *EXITS, "weight", *STOPS, "trailing_activation", "enter_tag", "exit_fraction")
+STOPS = ("stop_loss", "take_profit", "trailing_stop", "trailing_activation")
+NAMES = (*ENTRIES, *EXITS, "weight", *STOPS, "enter_tag", "exit_fraction")
+
+# The sides of a position, as bits.
+SHORT, FLAT, LONG, ANY = map(np.uint8, (1, 2, 4, 7))
 
 
-def trade(bot: Bot, symbol: str, columns: Columns, close_ns: int) -> None:
-    at = columns.row(close_ns)
-    cells = {name: columns.values[name].item(at) for name in NAMES if name in columns.values}
-    row = {name: value for name, value in cells.items() if value is not None and value == value}  # NaN is missing
-    if any(name in cells for name in ENTRIES):
-        _follow_entries(bot, symbol, row, row.get("weight") if "weight" in cells else 1 / len(bot.symbols))
-    elif not _exit(bot, symbol, row) and "weight" in row:
-        bot.target_weight(symbol, row["weight"], because={"weight": row["weight"]}, tag=row.get("enter_tag"))
-        if row["weight"] and any(name in row for name in STOPS) and _side(bot, symbol) * row["weight"] <= 0:
-            _protect(bot, symbol, row)
+class Action(NamedTuple):
+    """One request of the bot, in the rows where its position is on one of the row's `sides`."""
+
+    column: str
+    sides: NDArray[np.integer[Any]]
+    values: NDArray[Any]
 
 
-def _follow_entries(bot: Bot, symbol: str, row: dict[str, Any], weight: float | None) -> None:
-    long, short = (bool(row.get(enter) and not row.get(leave)) for enter, leave in zip(ENTRIES, EXITS, strict=True))
-    side = long - short
-    if side and weight and _side(bot, symbol) != side:
-        if long and weight < 0:
-            raise ValueError(f"the column weight must be positive where enter_long is true, but is {weight}")
-        bot.target_weight(symbol, side * abs(weight), because={ENTRIES[short]: 1}, tag=row.get("enter_tag"))
-        _protect(bot, symbol, row)
+def actions(columns: Mapping[str, NDArray[Any]], rows: int, default_weight: float) -> list[Action]:
+    """In the order in which they apply. The value of an entry is its signed weight, and that of an exit a fraction."""
+    weight = _filled(columns.get("weight", np.broadcast_to(default_weight, rows)), 0)
+    enters_long, enters_short, exits_long, exits_short = (
+        _filled(columns[name], False).astype(bool) if name in columns else np.zeros(rows, bool)
+        for name in (*ENTRIES, *EXITS)
+    )
+    leaving = exits_long * LONG | exits_short * SHORT
+    if any(name in columns for name in ENTRIES):
+        is_long, is_short = enters_long & ~exits_long & (weight != 0), enters_short & ~exits_short & (weight != 0)
+        long, short = (is_long & ~is_short) * (FLAT | SHORT), (is_short & ~is_long) * (FLAT | LONG)
+        opening = long | short
+        leaving &= ~opening
+        result = [Action("enter_long", long, weight), Action("enter_short", short, -abs(weight))]
     else:
-        _exit(bot, symbol, row)
+        rebalancing = ~leaving & (pd.notna(columns["weight"]) * ANY if "weight" in columns else 0)
+        opening = rebalancing & ((weight > 0) * (FLAT | SHORT) | (weight < 0) * (FLAT | LONG))
+        result = [Action("weight", rebalancing, weight)]
+    fraction = _filled(columns.get("exit_fraction", np.broadcast_to(1.0, rows)), 1)
+    result += [Action("exit_long", leaving & LONG, fraction), Action("exit_short", leaving & SHORT, fraction)]
+    for name in (*STOPS, "enter_tag"):
+        if name in columns:
+            result.append(Action(name, opening * pd.notna(columns[name]), columns[name]))
+    return [each for each in result if each.sides.any()]
 
 
-def _exit(bot: Bot, symbol: str, row: dict[str, Any]) -> bool:
-    for name, side in zip(EXITS, (1, -1), strict=True):
-        if row.get(name) and _side(bot, symbol) == side:
-            bot.close(symbol, fraction=row.get("exit_fraction", 1), because={name: 1})
-            return True
-    return False
+def _filled(values: NDArray[Any], default: float) -> NDArray[Any]:
+    missing = pd.isna(values)
+    return np.where(missing, default, values) if missing.any() else values
 
 
-def _protect(bot: Bot, symbol: str, row: dict[str, Any]) -> None:
-    if "stop_loss" in row:
-        bot.stop_loss(symbol, row["stop_loss"])
-    if "take_profit" in row:
-        bot.take_profit(symbol, row["take_profit"])
-    if "trailing_stop" in row:
-        bot.trailing_stop(symbol, row["trailing_stop"], activation=row.get("trailing_activation"))
+def trade(context: Context, symbol: str, planned: list[Action], row: int) -> None:
+    for column, sides, values in planned:
+        bits = sides.item(row)
+        if bits and (bits >> (context.portfolio().side(context.market.by_symbol[symbol]) + 1) & 1):
+            _request(context, symbol, column, values.item(row))
 
 
-def _side(bot: Bot, symbol: str) -> int:
-    position = bot.position(symbol)
-    return 0 if position.is_flat else 1 if position.quantity > 0 else -1
+def _request(context: Context, symbol: str, column: str, value: Any) -> None:
+    intents = context.intents
+    if column == "enter_long" and value < 0:
+        raise ValueError(f"the column weight must be positive where enter_long is true, but is {value}")
+    if column in (*ENTRIES, "weight"):
+        intents.target_weight(symbol, value, {column: value if column == "weight" else 1})
+    elif column in EXITS:
+        intents.close(symbol, value, {column: 1})
+    elif column == "enter_tag":
+        intents.tag(symbol, value)
+    elif column == "trailing_stop":
+        intents.trailing_stop(symbol, value)
+    elif column == "trailing_activation":
+        intents.trailing_activation(symbol, value)
+    else:
+        intents.exit_price(symbol, column, value)

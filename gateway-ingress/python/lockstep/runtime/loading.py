@@ -28,7 +28,7 @@ def load_module(path: str | Path) -> ModuleType:
     module = ModuleType(f"_user_{file.stem}" if file.stem in sys.modules else file.stem)
     module.__file__ = str(file)
     sys.modules[module.__name__] = module
-    sys.path.insert(0, str(file.parent))
+    sys.path[:] = dict.fromkeys([str(file.parent), *sys.path])
     # Without cached bytecode, which misses an edit that keeps the file's size within the same second.
     exec(compile(file.read_bytes(), str(file), "exec", dont_inherit=True), module.__dict__)
     return module

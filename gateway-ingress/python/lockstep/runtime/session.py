@@ -13,7 +13,7 @@ from lockstep.bot import Bot
 from lockstep.bridge import protocol
 from lockstep.bridge.intents import Intents
 from lockstep.bridge.market import Leg, Market
-from lockstep.bridge.portfolio import LEG_FIELDS, TRADE_FIELDS, Portfolio, known_price, quote_of
+from lockstep.bridge.portfolio import Portfolio, known_price, quote_of
 from lockstep.bridge.protocol import Channel, read_text, text, words
 from lockstep.errors import DefinitionError, collect_warnings
 from lockstep.events import Bar, Cause, Fill, Order, Rejection, Side, Trade, time_of
@@ -56,6 +56,8 @@ class Session:
         self._saved = self._restored.encode()
         self._closed: list[list[Bar]] = [[] for _ in spec.timeframes]
         self._is_ahead = False
+        self._is_pipelined = False
+        self._is_view_due = False
         self._steps = 0
         self._has_old_rules = False
         self.warnings = collect_warnings()
@@ -67,8 +69,7 @@ class Session:
             protocol.OPEN: self._on_open,
             protocol.RESTORE: self._on_restore,
             protocol.PARAM: self._on_param,
-            protocol.FUNDS: self._on_funds,
-            protocol.LEG: self._on_leg,
+            protocol.FUNDS: lambda frame, at: self._portfolio.update(frame, at),
             protocol.HISTORY: self._on_history,
             protocol.BAR: self._on_bar,
             protocol.BARS_CLOSED: self._on_bars_closed,
@@ -82,8 +83,8 @@ class Session:
             protocol.CHECKPOINT: self._on_checkpoint,
             protocol.END: self._on_end,
             protocol.BAR_LENGTH: self._on_bar_length,
-            protocol.OPEN_TRADE: self._on_open_trade,
             protocol.OLD_RULES: self._on_old_rules,
+            protocol.PLAN: self._on_plan,
         }
 
     def run(self) -> None:
@@ -94,18 +95,25 @@ class Session:
             self._watchdog.is_busy = True
             if self._is_constructed:
                 self.intents.invested.clear()
+            self._is_pipelined = self._is_view_due = bool(frame) and frame[0] == protocol.PIPELINE
             self._apply(frame)
+            if self._is_pipelined:
+                continue
             if "on_timer" in self._spec.callbacks and self._timers.next_ns() != self._wake_ns:
                 self._wake_ns = self._timers.next_ns()
                 self._response += words(protocol.WAKE_AT, self._wake_ns)
             self._respond(protocol.OK)
+            if self._signals and self._signals.is_check_due:
+                self._watchdog.is_busy = True
+                with self._watchdog.loading():
+                    self._signals.check_early()
 
     def _apply(self, request: memoryview) -> None:
         if request and request[0] == protocol.ALL_BARS:
             self.is_backtest = True
             self._all_bars[request[1], request[2]] = np.asarray(request)[3:].reshape(-1, 6)
             return
-        if request and request[0] == protocol.READ_AHEAD:
+        if request and request[0] in (protocol.READ_AHEAD, protocol.PIPELINE):
             request = request[self._on_read_ahead(request, 1) :]
         frame = request.tolist()
         handlers, at, end = self._handlers, 0, len(frame)
@@ -123,7 +131,10 @@ class Session:
             self._is_ahead = False
             self._response[:0] = words(self._steps)
             self._respond(protocol.NEEDS_VIEW)
-            self._apply(self._channel.receive())
+            self._is_view_due = True
+        if self._is_view_due:
+            self._is_view_due = self._watchdog.is_busy = False
+            self._portfolio.update(self._channel.receive().tolist(), 1)
             self._watchdog.is_busy = True
         return self._portfolio
 
@@ -139,13 +150,14 @@ class Session:
         raise RuntimeError("self.align works only within signals")
 
     def _on_read_ahead(self, frame: memoryview, at: int) -> int:
-        self._is_ahead = True
+        self._is_ahead = not self._is_pipelined
+        self._channel.expect_buffered()
         self._steps = 0
-        run = stage_bar_run(self.market, frame, at) if self._is_constructed and not self._signals else None
+        run = stage_bar_run(self.market, frame, at) if self._is_constructed else None
         if run is None:
             return at
         # The same as the records BAR, BARS_CLOSED and STEP, at half their cost.
-        buffers, bot, watchdog, response = run.buffers, self._bot, self._watchdog, self._response
+        buffers, bot, watchdog = run.buffers, self._bot, self._watchdog
         for self.now_ns, close_ns, bars in run.steps:
             for buffer in buffers:
                 buffer.size += 1
@@ -155,20 +167,28 @@ class Session:
                 bot.on_bar(bar)
             if self._has_bars_callback:
                 self._enter(self.now_ns).on_bars(bars[0].timeframe)
-            if not self._is_ahead:
+            if not self._end_step():
                 return len(frame)
-            response += _STEP
-            self.intents.invested.clear()
-            self._steps += 1
         return run.end
 
     def _on_step(self, frame: list[int], at: int) -> int:
-        if not self._is_ahead:  # the host sends the remaining steps again, one at a time
-            return len(frame)
-        self._response += _STEP
+        return at if self._end_step() else len(frame)
+
+    def _end_step(self) -> bool:
+        """Returns False if the bot has just waited for the engine, which then sends the remaining steps again."""
+        if self._is_pipelined:
+            if self._is_view_due:
+                self.portfolio()
+            self._channel.send(protocol.OK, self._response)
+            self._response.clear()
+            self._is_view_due = True
+        elif self._is_ahead:
+            self._response += _STEP
+            self._steps += 1
+        else:
+            return False
         self.intents.invested.clear()
-        self._steps += 1
-        return at
+        return True
 
     def _on_open(self, frame: list[int], at: int) -> int:
         legs = []
@@ -194,6 +214,11 @@ class Session:
             buffer.length_ns = frame[at]
         return at + 1
 
+    def _on_plan(self, frame: list[int], at: int) -> int:
+        if self._signals:
+            self._response += self._signals.plan(frame[at])
+        return at + 1
+
     def _on_end(self, frame: list[int], at: int) -> int:
         if self._signals:
             with self._watchdog.loading():
@@ -211,20 +236,6 @@ class Session:
         name, param = list(self._spec.params.items())[frame[at]]
         setattr(self._bot, name, param.value(frame[at + 1]))
         return at + 2
-
-    def _on_funds(self, frame: list[int], at: int) -> int:
-        self._portfolio.equity_units, self._portfolio.cash_units = frame[at : at + 2]
-        return at + 2
-
-    def _on_leg(self, frame: list[int], at: int) -> int:
-        end = at + 1 + LEG_FIELDS
-        self._portfolio.legs[frame[at]] = frame[at + 1 : end]
-        return end
-
-    def _on_open_trade(self, frame: list[int], at: int) -> int:
-        end = at + 1 + TRADE_FIELDS
-        self._portfolio.trades[frame[at]] = frame[at + 1 : end]
-        return end
 
     def _on_old_rules(self, frame: list[int], at: int) -> int:
         self._has_old_rules = True

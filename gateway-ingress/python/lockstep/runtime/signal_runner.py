@@ -7,11 +7,11 @@ import difflib
 import numpy as np
 from numpy.typing import NDArray
 
-from lockstep.bars import BarBuffer
+from lockstep.bars import BarBuffer, Columns
 from lockstep.bot import Bot
 from lockstep.bridge.market import Market
 from lockstep.errors import DefinitionError, LookAheadError, warn
-from lockstep.runtime import column_orders
+from lockstep.runtime import column_orders, order_plan
 from lockstep.runtime.loading import locate
 from lockstep.runtime.spec import Spec
 from lockstep.runtime.watchdog import Watchdog
@@ -32,6 +32,10 @@ class SignalRunner:
         self._bot = bot
         self._where = locate(spec.cls, "signals")
         self._has_checked_names = False
+        self._actions: dict[BarBuffer, tuple[Columns, list[column_orders.Action]]] = {}
+        self._outcome: LookAheadCheck | Exception | None = None
+        self.is_check_due = False
+        """Whether the engine has the whole plan, and trades it while `check_early` runs."""
 
         def on_call() -> None:
             watchdog.calls += 1
@@ -40,12 +44,42 @@ class SignalRunner:
 
     def trade(self, buffer: BarBuffer) -> None:
         """A source frame's columns do not trade unless the bot defines `signals`."""
-        if "signals" not in self._spec.callbacks:
-            return
-        if not self._has_checked_names:
+        if "signals" in self._spec.callbacks and (actions := self._actions_of(buffer)):
+            row = buffer.signals.row(buffer.close_ns)
+            column_orders.trade(self._bot._lockstep, buffer.instrument.symbol, actions, row)
+
+    def _actions_of(self, buffer: BarBuffer) -> list[column_orders.Action]:
+        signals = buffer.signals
+        if not self._has_checked_names and signals.values:
             self._has_checked_names = True
-            self._check_names([str(name) for name in buffer.signals.values])
-        column_orders.trade(self._bot, buffer.instrument.symbol, buffer.signals, buffer.close_ns)
+            self._check_names([str(name) for name in signals.values])
+        if buffer not in self._actions or self._actions[buffer][0] is not signals:
+            weight = 1 / len(self._bot.symbols)
+            self._actions[buffer] = signals, column_orders.actions(signals.values, len(signals.close_ns), weight)
+        return self._actions[buffer][1]
+
+    def plan(self, leg: int) -> bytes:
+        """Empty unless the engine can trade the columns alone."""
+        if self._spec.callbacks - {"on_start"} != {"signals"}:
+            return b""
+        buffers = self.columns.market.buffers[-1]
+        plan = order_plan.encode(buffers[leg], self._actions_of(buffers[leg]))
+        self.is_check_due = bool(plan) and leg == len(buffers) - 1
+        return plan
+
+    def check_early(self) -> None:
+        """Trades happen where an action begins. An error waits for `check`, because the engine is not listening."""
+        self.is_check_due = False
+        trades = [
+            (buffer.instrument.leg, time_ns)
+            for buffer, (signals, actions) in self._actions.items()
+            for action in actions
+            for time_ns in signals.close_ns[1:][action.sides[1:] > action.sides[:-1]].tolist()
+        ]
+        try:
+            self._outcome = LookAheadCheck(self.columns, trades)
+        except Exception as error:
+            self._outcome = error
 
     def _check_names(self, names: list[str]) -> None:
         if self._spec.callbacks != {"signals"}:
@@ -64,7 +98,9 @@ class SignalRunner:
         """To be called at the end of a backtest."""
         if "signals" not in self._spec.callbacks:
             return
-        check = LookAheadCheck(self.columns, trades)
+        check = self._outcome or LookAheadCheck(self.columns, trades)
+        if isinstance(check, Exception):
+            raise check
         if check.future:
             message = f"{self._where}: look-ahead: these columns depend on the future:"
             message += "".join(f"\n  {example}" for example in check.future.values())

@@ -58,7 +58,7 @@ class Calculation:
         rows = np.searchsorted(closes, nanoseconds(self._index) + self._own.length_ns, "right") - 1
         return take(values, rows, self._index)
 
-    def run(self, cls: type[Bot], attributes: dict[str, Any]) -> dict[str, NDArray[Any]]:
+    def run(self, cls: type[Bot], attributes: dict[str, Any]) -> dict[Any, NDArray[Any]]:
         """Uses a new instance, so that no attribute carries later data to a callback or to another call."""
         bot = object.__new__(cls)
         vars(bot).update(copied(attributes))
@@ -70,13 +70,15 @@ class Calculation:
             raise ValueError("signals must return its DataFrame with the same rows and index: do not drop or sort rows")
         if not result.columns.is_unique:
             raise ValueError(f"signals returned the column {result.columns[result.columns.duplicated()][0]!r} twice")
-        return {name: _array(result[name]) for name in result.columns}
+        return {name: _array(column) for name, column in result.items()}
 
 
 def _array(column: pd.Series[Any]) -> NDArray[Any]:
     """A missing condition becomes false, because NaN would be true in a callback's `if`."""
     values: NDArray[Any]
-    if pd.api.types.infer_dtype(column) == "boolean":
+    if column.dtype in (float, bool):
+        values = np.array(column.values)
+    elif pd.api.types.infer_dtype(column) == "boolean":
         values = column.astype("boolean").to_numpy(bool, na_value=False)
     elif pd.api.types.is_numeric_dtype(column):
         values = column.astype(float).to_numpy()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from functools import cache
 
 import numpy as np
 import pandas as pd
@@ -62,6 +63,7 @@ class SignalColumns:
     def recalculate(self, own: BarBuffer, row: int, *, is_window: bool) -> Columns:
         """Uses a backtest's bars up to a row: all of them, or those that a live bot keeps."""
 
+        @cache
         def source(buffer: BarBuffer) -> pd.DataFrame:
             frame = self._all[buffer]
             end = int(np.searchsorted(nanoseconds(frame.index), own.signals.close_ns[row] - buffer.length_ns, "right"))

@@ -17,6 +17,8 @@ from lockstep.signals.columns import SignalColumns
 
 _TRADE_SAMPLES = 12
 _RANDOM_SAMPLES = 12
+# A recalculation costs time in proportion to its row, so all but a few samples are among this many rows.
+_EARLY_ROWS = 10_000
 _ROUNDING = 1e-9
 _WARM_UP_TOLERANCE = 1e-3
 
@@ -41,18 +43,24 @@ class LookAheadCheck:
             half = len(self._buffers[leg].signals.close_ns) // 2
             firsts[leg] = max(first, min(self._columns.cls._min_checked_rows, half))
         samples = set(firsts.items())
-        for leg, time_ns in rng.sample(trades, min(len(trades), _TRADE_SAMPLES)):
+        ends = {leg: min(len(self._buffers[leg].signals.close_ns), row + _EARLY_ROWS) for leg, row in firsts.items()}
+        ends_ns = {leg: int(self._buffers[leg].signals.close_ns[end - 1]) for leg, end in ends.items()}
+        early = [(leg, time_ns) for leg, time_ns in trades if time_ns <= ends_ns.get(leg, 0)] or trades
+        for leg, time_ns in [*rng.sample(early, min(len(early), _TRADE_SAMPLES)), *trades[-1:]]:
             samples.add((leg, self._buffers[leg].signals.row(time_ns)))
         unusual: dict[str, list[tuple[int, int]]] = {}
         for leg, first in firsts.items():
             signals = self._buffers[leg].signals
             for _ in range(max(1, _RANDOM_SAMPLES // len(firsts))):
-                samples.add((leg, rng.randrange(first, len(signals.close_ns))))
+                samples.add((leg, rng.randrange(first, ends[leg])))
             for name, values in signals.values.items():
+                if name in FIELDS:
+                    continue
                 # Random rows would miss a rare signal, or a rare value that was copied from the next row.
                 changes = _differ(values[first:-1], values[first + 1 :], 0)
                 rows = first + np.flatnonzero(changes if 2 * changes.sum() < len(changes) else ~changes)
-                if len(rows) and name not in FIELDS:
+                if len(rows):
+                    rows = rows[: max(1, int(rows.searchsorted(ends[leg])))]
                     unusual.setdefault(name, []).append((leg, int(rows[rng.randrange(len(rows))])))
         for leg, row in map(rng.choice, unusual.values()):
             samples.update([(leg, row), (leg, row + 1)])
@@ -80,7 +88,7 @@ class LookAheadCheck:
             example = f"{name!r} of {buffer.instrument.symbol} is {values[at]} at the close of {when(at)}"
             if len(rows):
                 self.future.setdefault(name, f"{example}, but {known[at]} without the bars after {when(row)}")
-            elif _differ(known[-len(live) :], live[-len(known) :], _WARM_UP_TOLERANCE)[-1]:
+            elif _is_unsettled(known[-len(live) :], live[-len(known) :]):
                 self.unsettled.setdefault(name, f"{example}, but {live[-1]} on a live bot's {buffer.keep} bars")
             elif values.dtype == float and np.isnan(values[row]):
                 missing = int(np.isnan(values).sum())
@@ -88,11 +96,22 @@ class LookAheadCheck:
                     self.unsettled.setdefault(name, f"{example}, and has its first value at bar {missing + 1}")
 
 
+def _is_unsettled(known: NDArray[Any], live: NDArray[Any]) -> bool:
+    if known.dtype == live.dtype == float and abs(known[-1] - live[-1]) <= _WARM_UP_TOLERANCE * abs(live[-1]):
+        return False  # the common case, without the cost of the column's typical size
+    return bool(_differ(known, live, _WARM_UP_TOLERANCE)[-1])
+
+
 def _differ(first: NDArray[Any], second: NDArray[Any], tolerance: float) -> NDArray[np.bool_]:
     """The tolerance is relative to the value and to the column's typical size, because oscillators cross zero."""
+    if first.dtype == second.dtype == bool:
+        return np.asarray(first != second)
     if first.dtype == second.dtype == float:
+        changed: NDArray[np.bool_] = (first != second) & ~(np.isnan(first) & np.isnan(second))
+        if not tolerance or not changed.any():
+            return changed
         finite = np.abs(first[np.isfinite(first)])
-        scale = float(np.median(finite)) if tolerance and len(finite) else 0
+        scale = float(np.median(finite)) if len(finite) else 0
         return ~np.asarray(np.isclose(first, second, tolerance, tolerance * scale, equal_nan=True), bool)
     # A column's type can depend on whether it has any value yet.
     first, second = (np.where(pd.isna(each), False, each) for each in (first, second))

@@ -15,6 +15,8 @@ public enum ExitType {
     SIGNAL,
     /** The venue closed the position. */
     LIQUIDATION,
+    /** A backtest closed the position at its last price, because the instrument's data had ended. */
+    DELISTING,
     /** The position was still open at the end of the test. */
     OPEN;
 

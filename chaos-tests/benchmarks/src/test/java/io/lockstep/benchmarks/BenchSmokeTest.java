@@ -44,7 +44,11 @@ final class BenchSmokeTest {
                 System.getenv("LOCKSTEP_REQUIRE_SERVICES") != null || Python.isAvailable(), "needs Python with NumPy");
 
         assertThat(run("python", "--quick", "--json", "--backtest-only"))
-                .containsKeys("python.backtest", "python.backtest.bareLoop", "python.backtest.bareLoopRatio")
+                .containsKeys(
+                        "python.backtest",
+                        "python.backtest.bareLoop",
+                        "python.backtest.bareLoopRatio",
+                        "python.backtest.eventByEvent.bareLoopRatio")
                 .allSatisfy((name, figure) -> assertThat(figure).isPositive());
     }
 

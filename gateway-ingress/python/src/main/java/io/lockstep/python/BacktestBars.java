@@ -38,12 +38,11 @@ public final class BacktestBars {
         }
     }
 
-    /** To be called once, before the bot's first event. */
+    /** To be called before the bot's first event. */
     public void sendTo(BotProcess bot) throws BotException {
         for (final RecordWriter[] ofPeriod : requests) {
             for (final RecordWriter request : ofPeriod) {
-                bot.send(request.take());
-                bot.receive();
+                bot.query(request);
             }
         }
     }

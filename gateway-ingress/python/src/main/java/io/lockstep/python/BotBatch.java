@@ -2,20 +2,12 @@ package io.lockstep.python;
 
 /** Joins requests without a view into the steps of one, so that a bot can run ahead of a backtest's engine. */
 public final class BotBatch {
-    private final RecordWriter records = new RecordWriter();
-    private boolean isEmpty = true;
+    private BotBatch() {}
 
-    public void add(byte[] request) {
-        if (isEmpty) {
-            isEmpty = false;
-            records.put(Protocol.READ_AHEAD);
-        }
-        records.putRecords(request).put(Protocol.STEP);
-    }
-
-    /** Returns the request, and starts the next batch. */
-    public byte[] take() {
-        isEmpty = true;
+    /** @param isPipelined whether each step will get a view, and have its own response */
+    public static byte[] of(Iterable<byte[]> requests, boolean isPipelined) {
+        final RecordWriter records = new RecordWriter().put(isPipelined ? Protocol.PIPELINE : Protocol.READ_AHEAD);
+        requests.forEach(request -> records.putRecords(request).put(Protocol.STEP));
         return records.take();
     }
 }

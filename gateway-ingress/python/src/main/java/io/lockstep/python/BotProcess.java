@@ -39,6 +39,7 @@ public final class BotProcess implements AutoCloseable {
     private final Closeable connection;
     private final @Nullable Process child;
     private final BotSpec spec;
+    private final ResponseSpinner spinner = new ResponseSpinner();
 
     private BotProcess(Path file, InputStream in, OutputStream out, Closeable connection, @Nullable Process child)
             throws BotException {
@@ -117,6 +118,11 @@ public final class BotProcess implements AutoCloseable {
     /** Sends a request of {@link BotEvents}, waits for the response, and passes on its intents. */
     public void call(byte[] request, BotIntents intents) throws BotException {
         send(request);
+        try {
+            spinner.await(in);
+        } catch (IOException e) {
+            throw died(e);
+        }
         receive().deliver(intents);
     }
 
@@ -138,6 +144,12 @@ public final class BotProcess implements AutoCloseable {
     public BotResponse receive() throws BotException {
         final Frame frame = readFrame();
         return new BotResponse(frame.records(), frame.status() == Protocol.NEEDS_VIEW);
+    }
+
+    /** For the requests whose response has no intents. */
+    RecordReader query(RecordWriter request) throws BotException {
+        send(request.toArray());
+        return new RecordReader(readFrame().records());
     }
 
     @SuppressWarnings("ArrayRecordComponent")
@@ -201,8 +213,7 @@ public final class BotProcess implements AutoCloseable {
         if (spec.isFirstProtocol()) {
             return List.of();
         }
-        send(new RecordWriter().put(Protocol.END).take());
-        return new RecordReader(readFrame().records()).texts("the number of warnings", Integer.MAX_VALUE);
+        return query(new RecordWriter().put(Protocol.END)).texts("the number of warnings", Integer.MAX_VALUE);
     }
 
     /** Lets an idle bot exit normally, so that its open files are flushed, and then closes it. */

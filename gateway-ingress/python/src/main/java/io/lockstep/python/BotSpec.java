@@ -123,7 +123,7 @@ public record BotSpec(
     }
 
     /** Whether the package predates signal columns and trade management, and must not receive their records. */
-    boolean isFirstProtocol() {
+    public boolean isFirstProtocol() {
         return protocol == Protocol.FIRST_VERSION;
     }
 

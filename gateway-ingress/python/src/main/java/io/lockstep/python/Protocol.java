@@ -60,6 +60,10 @@ final class Protocol {
     static final int OPEN_TRADE = 21;
     /** Precedes START if the engine has trade rules from an earlier start, which the bot must replace. */
     static final int OLD_RULES = 22;
+    /** Requests a leg's part of the {@link OrderPlan}. The response is empty if the bot must be called at each bar. */
+    static final int PLAN = 23;
+    /** Like READ_AHEAD, but for each step a frame with its view follows, and each step has its own response. */
+    static final int PIPELINE = 24;
     // Responses. Their fields are the arguments of BotIntents.
     static final int TARGET_LOTS = 1;
     static final int TARGET_WEIGHT = 2;

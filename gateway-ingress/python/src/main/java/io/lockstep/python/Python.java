@@ -56,9 +56,14 @@ public final class Python {
 
     /** Whether the interpreter is new enough and has NumPy. */
     public static boolean isAvailable() {
+        return isAvailable("numpy");
+    }
+
+    /** Whether the interpreter is new enough and has a module. */
+    public static boolean isAvailable(String module) {
         try {
             final Process process = new ProcessBuilder(
-                            interpreter(), "-c", "import numpy, sys; sys.exit(sys.version_info < (3, 10))")
+                            interpreter(), "-c", "import " + module + ", sys; sys.exit(sys.version_info < (3, 10))")
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             final boolean isAvailable = process.waitFor(1, TimeUnit.MINUTES) && process.exitValue() == 0;

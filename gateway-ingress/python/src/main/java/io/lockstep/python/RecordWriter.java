@@ -34,9 +34,13 @@ final class RecordWriter {
         return this;
     }
 
+    byte[] toArray() {
+        return Arrays.copyOf(buffer.byteArray(), length);
+    }
+
     /** Returns what was written, and starts again. */
     byte[] take() {
-        final byte[] records = Arrays.copyOf(buffer.byteArray(), length);
+        final byte[] records = toArray();
         length = 0;
         return records;
     }

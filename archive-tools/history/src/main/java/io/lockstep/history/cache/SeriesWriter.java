@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -26,6 +27,7 @@ public final class SeriesWriter implements Closeable {
     private final FileChannel lock;
     private Coverage coverage;
     private long rowsAdded;
+    private Coverage empty = Coverage.NONE;
     private final NavigableSet<Long> misalignedMs = new TreeSet<>();
 
     private SeriesWriter(HistoryCache cache, Series series, FileChannel lock) throws IOException {
@@ -102,13 +104,30 @@ public final class SeriesWriter implements Closeable {
         add(period, new SeriesEvents(source, 0, series, misalignedMs::add), (_, rows) -> rows.withoutHoles());
     }
 
-    /** About the rows that were not stored. */
+    public boolean hasRows(TimeRange period) throws IOException {
+        final List<Row> first = new ArrayList<>();
+        cache.read(series, period, row -> !first.add(row));
+        return !first.isEmpty();
+    }
+
+    /** Adds a period for which the venue has no rows to the warnings. */
+    public void noteEmpty(TimeRange period) {
+        empty = empty.with(List.of(period));
+    }
+
+    /** About the rows that were not stored, or do not exist. */
     public List<String> warnings() {
-        return misalignedMs.isEmpty()
-                ? List.of()
-                : List.of(series + ": omitted candles that are not aligned to the interval: " + misalignedMs.size()
-                        + ", from " + TimeRange.text(misalignedMs.first()) + " to "
-                        + TimeRange.text(misalignedMs.last()));
+        final List<String> warnings = new ArrayList<>();
+        if (!misalignedMs.isEmpty()) {
+            warnings.add(series + ": omitted candles that are not aligned to the interval: " + misalignedMs.size()
+                    + ", from " + TimeRange.text(misalignedMs.first()) + " to "
+                    + TimeRange.text(misalignedMs.last()));
+        }
+        if (!empty.isEmpty()) {
+            warnings.add(series + ": the venue has no rows for " + Coverage.text(empty.ranges())
+                    + ", as in an outage or while it is not listed");
+        }
+        return warnings;
     }
 
     private void add(

@@ -15,8 +15,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a gap from a REST API, and stores it chunk by chunk, so that an interrupted download resumes at the chunk. The API is
- * authoritative: a period without rows is recorded as complete, unless it is so recent that rows may still appear.
+ * Fills a gap from a REST API, and stores it chunk by chunk, so that an interrupted download resumes at the chunk. A period without
+ * rows is recorded as complete, with a warning, unless rows may still appear, or the API also lacks the cached rows beside it.
  */
 public final class RestSource implements DownloadSource {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
@@ -67,6 +67,7 @@ public final class RestSource implements DownloadSource {
         final TimeRange available = series.aligned(gap.intersection(new TimeRange(oldestMs, nowMs)));
         final LongFunction<TimeRange> chunks =
                 series.kind() == DataKind.TRADES ? atMs -> TimeRange.step(atMs, HOUR_MS) : series::partition;
+        boolean hasServed = false;
         for (final TimeRange whole : available.periods(chunks)) {
             final TimeRange chunk = whole.intersection(available);
             final List<Row> fetched;
@@ -81,8 +82,56 @@ public final class RestSource implements DownloadSource {
                     .sorted(Comparator.comparingLong(Row::timeMs)
                             .thenComparingLong(row -> row instanceof Row.Trade trade ? trade.id() : 0))
                     .toList();
-            writer.addComplete(chunk.endingBy(settledUntilMs(series, rows, nowMs)), rows);
+            final TimeRange settled = chunk.endingBy(settledUntilMs(series, rows, nowMs));
+            final long firstMs =
+                    rows.isEmpty() ? settled.toMs() : rows.getFirst().timeMs();
+            final boolean beginsEmpty =
+                    rows.isEmpty() ? !settled.isEmpty() : firstMs - chunk.fromMs() >= spacingMs(series);
+            final boolean isBelieved = hasServed || !beginsEmpty || servesNeighbours(writer, gap, oldestMs);
+            final TimeRange complete = isBelieved ? settled : new TimeRange(firstMs, settled.toMs());
+            writer.addComplete(complete, rows);
+            noteEmptyPeriods(writer, complete, rows);
+            hasServed |= !rows.isEmpty();
         }
+    }
+
+    private static void noteEmptyPeriods(SeriesWriter writer, TimeRange period, List<Row> rows) {
+        long fromMs = period.fromMs();
+        for (int i = 0; i <= rows.size(); i++) {
+            final long toMs = i < rows.size() ? rows.get(i).timeMs() : period.toMs();
+            if (toMs - fromMs >= spacingMs(writer.series())) {
+                writer.noteEmpty(new TimeRange(fromMs, toMs));
+            }
+            fromMs = toMs + writer.series().stepMs();
+        }
+    }
+
+    /** A period of this length usually has a row. */
+    private static long spacingMs(Series series) {
+        return switch (series.kind()) {
+            case CANDLES -> series.stepMs();
+            case TRADES -> HOUR_MS;
+            case FUNDING -> 9 * HOUR_MS;
+        };
+    }
+
+    /** An API omits the earlier life of a reused ticker, so its empty reply for that time proves nothing. */
+    private boolean servesNeighbours(SeriesWriter writer, TimeRange gap, long oldestMs) throws IOException {
+        final long lengthMs = spacingMs(writer.series());
+        for (final long fromMs : new long[] {gap.fromMs() - lengthMs, gap.toMs()}) {
+            final TimeRange beside = new TimeRange(fromMs, fromMs + lengthMs);
+            try {
+                if (fromMs >= oldestMs
+                        && writer.hasRows(beside)
+                        && api.fetch(writer.series(), beside, _ -> {}).stream()
+                                .noneMatch(row -> beside.contains(row.timeMs()))) {
+                    return false;
+                }
+            } catch (ExpiredException e) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The latest millisecond with trades may get more of them. */

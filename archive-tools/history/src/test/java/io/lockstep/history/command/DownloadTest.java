@@ -148,6 +148,7 @@ final class DownloadTest {
         venue.archiveHole = new TimeRange(ms("2025-01-09"), ms("2025-01-11"));
         venue.outage = new TimeRange(ms("2025-01-10"), ms("2025-01-11T03:00"));
         succeed(JANUARY);
+        assertThat(output).contains("has no rows for 2025-01-10 to 2025-01-11T03:00");
         assertThat(rows("binance BTCUSDT.spot 1h candles"))
                 .isEqualTo(candles("2025-01-01", "2025-02-01", HOUR).stream()
                         .filter(row -> !venue.outage.contains(row.timeMs()))
@@ -213,6 +214,17 @@ final class DownloadTest {
         succeed(BTC + "--from 2024-08-01 --to 2024-11-01");
         assertThat(output).contains("2024-09.zip cannot be imported");
         assertThat(rows("binance BTCUSDT.spot 1h candles")).isEqualTo(candles("2024-08-01", "2024-11-01", HOUR));
+    }
+
+    @Test
+    void shouldNotBelieveAnApiThatAlsoLacksTheArchivedRows() throws IOException {
+        venue.archiveHole = new TimeRange(ms("2025-01-09T10:00"), ms("2025-01-10"));
+        final Fault empty = new Fault("v3/klines", 200, "", "[]");
+        venue.faults.addAll(List.of(empty, empty));
+        assertThat(download(JANUARY)).isEqualTo(1);
+        assertThat(output).contains("missing: 2025-01-09T10:00 to 2025-01-10");
+        succeed(JANUARY);
+        assertThat(rows("binance BTCUSDT.spot 1h candles")).isEqualTo(candles("2025-01-01", "2025-02-01", HOUR));
     }
 
     @Test

@@ -14,6 +14,8 @@ import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.packed.PackedFile;
 import io.lockstep.marketfiles.text.TextOptions;
 import io.lockstep.python.Python;
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
+import io.lockstep.statemachine.hosting.HostedStrategy;
 import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.BufferedWriter;
@@ -29,7 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 
-/** Measures the manual's moving-average bot, which rebalances on about half of all bars. Neither side counts Python's start. */
+/** Measures moving-average bots beside their peers. Neither side counts Python's start. */
 final class BotBacktestBench {
     private static final long FIRST_OPEN_MS = 946_684_800_000L;
     private static final long HOUR_MS = 3_600_000;
@@ -76,38 +78,65 @@ final class BotBacktestBench {
         }
     }
 
-    /** The two sides take turns, so that a change in the machine's speed affects both. */
+    /** Returns bars per second. */
+    @FunctionalInterface
+    private interface Rate {
+        double measure() throws IOException, InterruptedException;
+    }
+
     void run(Figures figures, int rounds) throws IOException, InterruptedException {
-        final Path bot = copy("cross.py");
-        copy("bare_loop.py");
-        for (int round = 0; round < warmUpRounds; round++) {
-            backtest(bot);
+        for (final String resource : List.of("cross.py", "entries.py", "bare_loop.py", "peers.py")) {
+            copy(resource);
         }
-        final double[] backtest = new double[rounds];
-        final double[] bare = new double[rounds];
-        for (int round = 0; round < rounds; round++) {
-            backtest[round] = backtest(bot);
-            bare[round] = bareLoop();
+        compare(figures, rounds, "python.backtest", () -> backtest("cross.py"), "bareLoop", () -> bareLoop("Cross"));
+        compare(
+                figures,
+                rounds,
+                "python.backtest.eventByEvent",
+                () -> backtest("entries.py:Callbacks"),
+                "bareLoop",
+                () -> bareLoop("Callbacks"));
+        if (!Python.isAvailable("pandas")) {
+            figures.say("python.signals", "not measured: it needs pandas");
+            return;
+        }
+        final StrategyFactory twin = (_, context) -> new HostedStrategy(context, CrossingTwin::new);
+        compare(figures, rounds, "python.signals", () -> backtest("entries.py:Columns"), "java", () -> backtest(twin));
+        if (warmUpRounds > 0) {
+            python("peers", text.toString())
+                    .lines()
+                    .map(line -> line.split(" ", -1))
+                    .forEach(words -> figures.add(words[0], Double.parseDouble(words[1]), words[2]));
+        }
+    }
+
+    /** The two sides take turns, so that a change in the machine's speed affects both. */
+    private void compare(Figures figures, int rounds, String name, Rate bot, String peerName, Rate peer)
+            throws IOException, InterruptedException {
+        final double[] own = new double[rounds];
+        final double[] other = new double[rounds];
+        for (int round = -warmUpRounds; round < rounds; round++) {
+            own[Math.max(0, round)] = bot.measure();
+            other[Math.max(0, round)] = peer.measure();
         }
         final double[] ratios = new double[rounds];
-        Arrays.setAll(ratios, round -> backtest[round] / bare[round]);
-        figures.add("python.backtest", Median.of(backtest), "bars/s");
-        figures.add("python.backtest.bareLoop", Median.of(bare), "bars/s");
-        figures.add("python.backtest.bareLoopRatio", Median.of(ratios), "ratio");
-        // A callback for fills makes the engine wait for Python at each event.
-        final Path waiting = Files.writeString(
-                folder.resolve("waiting.py"), Files.readString(bot) + "\n    def on_fill(self, fill):\n        pass\n");
-        figures.add("python.backtest.eventByEvent", backtest(waiting), "bars/s");
+        Arrays.setAll(ratios, round -> own[round] / other[round]);
+        figures.add(name, Median.of(own), "bars/s");
+        figures.add(name + "." + peerName, Median.of(other), "bars/s");
+        figures.add(name + "." + peerName + "Ratio", Median.of(ratios), "ratio");
     }
 
-    private Path copy(String resource) throws IOException {
+    private void copy(String resource) throws IOException {
         try (InputStream in = Objects.requireNonNull(BotBacktestBench.class.getResourceAsStream(resource))) {
-            return Files.write(folder.resolve(resource), in.readAllBytes());
+            Files.write(folder.resolve(resource), in.readAllBytes());
         }
     }
 
-    private double backtest(Path file) throws IOException {
-        final BotBacktest bot = new BotBacktest(file, null);
+    private double backtest(String file) throws IOException {
+        return backtest(new BotBacktest(folder.resolve(file), null));
+    }
+
+    private double backtest(StrategyFactory bot) throws IOException {
         final long beganNs = System.nanoTime();
         final PastMarket market = Sources.open(List.of(packed.toString()), List.of());
         final Plan plan = new Plan(
@@ -126,15 +155,18 @@ final class BotBacktestBench {
         return (bars - WARM_UP_BARS) * 1e9 / durationNs;
     }
 
-    private double bareLoop() throws IOException, InterruptedException {
-        final ProcessBuilder command =
-                Python.command("bare_loop", text.toString()).redirectError(ProcessBuilder.Redirect.INHERIT);
+    private double bareLoop(String bot) throws IOException, InterruptedException {
+        return Double.parseDouble(python("bare_loop", text.toString(), bot));
+    }
+
+    private String python(String module, String... arguments) throws IOException, InterruptedException {
+        final ProcessBuilder command = Python.command(module, arguments).redirectError(ProcessBuilder.Redirect.INHERIT);
         command.environment().merge("PYTHONPATH", folder.toString(), (others, own) -> own + ":" + others);
         final Process process = command.start();
         final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
-            throw new IOException("the bare Python loop exited with code " + process.exitValue());
+            throw new IOException(module + ".py exited with code " + process.exitValue());
         }
-        return Double.parseDouble(output);
+        return output;
     }
 }

@@ -1,27 +1,85 @@
 package io.lockstep.backtest.bot;
 
+import io.lockstep.backtest.cell.CandleStep;
+import io.lockstep.backtest.cell.PaperCell;
+import io.lockstep.backtest.cell.TickCandle;
 import io.lockstep.backtest.data.PastMarket;
+import io.lockstep.backtest.data.Playback;
 import io.lockstep.backtest.run.Backtest;
+import io.lockstep.backtest.run.Crowd;
 import io.lockstep.backtest.run.Plan;
 import io.lockstep.python.BacktestBars;
-import io.lockstep.python.BotProcess;
+import io.lockstep.python.BotSpec;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** Plays the market without trading, so that signal columns are calculated from exactly the bars that the engine builds. */
 final class BarCollector {
-    private BarCollector() {}
+    private final Map<List<Object>, BacktestBars> collected = new HashMap<>();
 
-    static void sendBars(PastMarket market, Plan plan, Backtest.Span span, BotProcess bot) throws IOException {
+    /** The trials of a search have the same market and span, and share the result. */
+    synchronized BacktestBars bars(PastMarket market, Plan plan, Backtest.Span span, BotSpec spec) throws IOException {
+        final BacktestBars known = collected.get(List.of(market, span));
+        if (known != null) {
+            return known;
+        }
         final List<BacktestBars> bars = new ArrayList<>();
         final StrategyFactory collector = (_, context) -> {
-            final PythonStrategy strategy = new PythonStrategy(context, bot.spec(), Decider.NONE);
+            final PythonStrategy strategy = new PythonStrategy(context, spec, Decider.NONE);
             bars.add(strategy.collectBars());
             return strategy;
         };
-        Backtest.play(market, List.of(plan.with(collector).reportingTo(null)), span, _ -> {}, (_, _, _) -> {});
-        bars.getLast().sendTo(bot);
+        final Plan collecting = plan.with(collector).reportingTo(null);
+        if (!playCandles(market, collecting, span)) {
+            Backtest.play(market, List.of(collecting), span, _ -> {}, (_, _, _) -> {});
+        }
+        collected.put(List.of(market, span), bars.getLast());
+        return bars.getLast();
+    }
+
+    /** Runs only the engine's code for bars, in a third of the time. Returns false if quotes or trades would also shape them. */
+    private static boolean playCandles(PastMarket market, Plan plan, Backtest.Span span) throws IOException {
+        try (Playback playback = market.play(new Crowd())) {
+            if (!playback.next()) {
+                return false;
+            }
+            final PaperCell cell = new PaperCell(playback.timeNs(), plan.settings(market), plan.strategies());
+            final StrategyPortfolio portfolio = Objects.requireNonNull(
+                    Objects.requireNonNull(cell.engine().strategies().find(0)).portfolio());
+            final BitSet traded = new BitSet();
+            long closeNs = 0;
+            do {
+                final CandleStep step = playback.candles();
+                if (step == null) {
+                    return false;
+                }
+                closeBars(portfolio, playback.timeNs(), span);
+                for (int i = 0; !step.isOpening() && i < step.candles().size(); i++) {
+                    final TickCandle candle = step.candles().get(i);
+                    closeNs = candle.closeNs();
+                    if (candle.volumeLots() > 0) {
+                        traded.set(candle.instrumentId());
+                        cell.addToBars(candle);
+                    } else if (!traded.get(candle.instrumentId())) {
+                        return false;
+                    }
+                }
+            } while (playback.next() && playback.timeNs() < span.toNs());
+            closeBars(portfolio, Math.min(closeNs, span.toNs() - 1), span);
+            return closeNs > span.dataFromNs();
+        }
+    }
+
+    private static void closeBars(StrategyPortfolio portfolio, long nowNs, Backtest.Span span) {
+        for (long dueNs = portfolio.nextDueNs(false); dueNs <= nowNs; dueNs = portfolio.nextDueNs(false)) {
+            portfolio.advance(dueNs, dueNs >= span.dataFromNs());
+        }
     }
 }

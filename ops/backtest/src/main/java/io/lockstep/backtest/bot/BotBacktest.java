@@ -24,6 +24,7 @@ public final class BotBacktest implements ExternalStrategy {
     private final Path file;
     private final @Nullable Path freqtradeConfig;
     private final BotSpec spec;
+    private final BarCollector collector = new BarCollector();
 
     /** The process that reported the spec, until the first backtest takes it. */
     private @Nullable BotProcess unused;
@@ -62,7 +63,7 @@ public final class BotBacktest implements ExternalStrategy {
                 throw new BotException(file + " has changed during the search: run it again");
             }
             if (spec.hasColumns()) {
-                BarCollector.sendBars(market, withNumbers(plan), span, bot);
+                collector.bars(market, withNumbers(plan), span, spec).sendTo(bot);
             }
             final Result result;
             if (ReadAhead.suits(spec)) {

@@ -1,9 +1,11 @@
 package io.lockstep.backtest.bot;
 
+import io.lockstep.backtest.cell.BarsOnly;
 import io.lockstep.python.BacktestBars;
 import io.lockstep.python.BotEvents;
 import io.lockstep.python.BotException;
 import io.lockstep.python.BotSpec;
+import io.lockstep.python.OrderPlan;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -19,7 +21,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a bot as a portfolio strategy of a backtest. Virtual time stands still while the bot decides. */
-final class PythonStrategy implements Strategy, PortfolioListener {
+final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly {
     private static final long MAX_CAPITAL_UNITS = 1_000_000_000_000_000_000L;
     private static final int CHECKPOINT_EVERY = 1_024;
 
@@ -30,6 +32,7 @@ final class PythonStrategy implements Strategy, PortfolioListener {
     private final BotEvents events;
     private final IntentApplier intents;
     private @Nullable BacktestBars collected;
+    private @Nullable OrderPlan plan;
     private boolean isStarted;
     private long requests;
 
@@ -66,8 +69,23 @@ final class PythonStrategy implements Strategy, PortfolioListener {
             addView();
             events.start(context.nowNs());
             decide();
+            requestPlan();
         }
         return isStarted;
+    }
+
+    private void requestPlan() {
+        try {
+            plan = plan == null ? decider.plan(portfolio) : plan;
+        } catch (BotException e) {
+            throw new BotFailure(e);
+        }
+    }
+
+    @Override
+    public boolean ignoresCloses() {
+        return collected != null
+                || (isStarted && !events.wants(BotSpec.Callback.QUOTE) && !events.wants(BotSpec.Callback.TRADE));
     }
 
     /** Prepares a callback, and returns whether the bot has it. */
@@ -168,10 +186,19 @@ final class PythonStrategy implements Strategy, PortfolioListener {
 
     @Override
     public void onBars(int closedPeriods) {
-        if (start()) {
+        if (!start()) {
+            return;
+        }
+        if (plan == null) {
             enter(BotSpec.Callback.BAR);
             events.bars(context.nowNs()); // also without a callback, because others read the history
             decide();
+            return;
+        }
+        try {
+            plan.deliver(closedPeriods, context.nowNs(), intents);
+        } catch (BotException e) {
+            throw new BotFailure(e);
         }
     }
 

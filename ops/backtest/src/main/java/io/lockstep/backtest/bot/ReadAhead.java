@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Market events do not depend on the bot's orders. A second thread therefore plays the market through a cell that never trades,
  * and sends the events to Python in batches. The engine applies the decisions of each event when it gets there. Once the bot reads
- * its portfolio, it waits until the engine has caught up, and the rest of the backtest runs event by event. The bot sees events in
- * the same order either way, and never a later one.
+ * its portfolio, it waits until the engine has caught up, and the rest of the backtest is pipelined: the bot responds to each
+ * event, and begins the next while the engine applies that response and sends the new view. The bot sees events in the same order
+ * either way, and never a later one.
  */
 final class ReadAhead implements Decider, AutoCloseable {
     private static final int BATCH_STEPS = 512;
@@ -35,7 +36,7 @@ final class ReadAhead implements Decider, AutoCloseable {
         void play(Decider decider, Runnable checkStopped) throws IOException;
     }
 
-    /** The response to a batch and the batch's requests, or else why there are no more. */
+    /** A batch's requests, with their response unless they are pipelined; or else why there are no more. */
     private record Decisions(
             @Nullable BotResponse response,
             Queue<byte[]> requests,
@@ -47,42 +48,52 @@ final class ReadAhead implements Decider, AutoCloseable {
     private volatile boolean isStopped;
     private Decisions current = new Decisions(null, new ArrayDeque<>(), null);
     private boolean hasCaughtUp;
+    private boolean isBatchSent;
 
     ReadAhead(BotProcess bot, Player player) {
         this.bot = bot;
         thread = Thread.ofPlatform().name("bot-read-ahead").daemon().start(() -> new Sender().run(player));
     }
 
-    /** Whether the bot receives nothing but market events. */
+    /** Whether the bot receives nothing but market events, and has no columns, which depend on its positions. */
     static boolean suits(BotSpec spec) {
-        return EnumSet.of(BotSpec.Callback.BAR, BotSpec.Callback.QUOTE, BotSpec.Callback.TRADE)
-                .containsAll(spec.callbacks());
+        return !spec.hasColumns()
+                && EnumSet.of(BotSpec.Callback.BAR, BotSpec.Callback.QUOTE, BotSpec.Callback.TRADE)
+                        .containsAll(spec.callbacks());
     }
 
     @Override
     public boolean needsView() {
-        return hasCaughtUp;
+        return hasCaughtUp && bot.spec().isFirstProtocol(); // that package cannot pipeline
     }
 
     @Override
     public void decide(BotEvents events, BotIntents intents) throws BotException {
-        if (hasCaughtUp) {
+        if (needsView()) {
             bot.call(events.take(), intents);
             return;
         }
         if (current.requests().isEmpty()) {
             current = take();
+            isBatchSent = false;
         }
         final BotResponse response = current.response();
-        if (response == null) {
+        if (current.requests().isEmpty()) {
             throw current.end() instanceof BotException failure
                     ? failure
                     : new BotException("reading ahead for the bot ended early: " + current.end());
         }
+        if (hasCaughtUp && !isBatchSent) {
+            isBatchSent = true;
+            bot.send(BotBatch.of(current.requests(), true));
+        }
         if (!Arrays.equals(events.take(), current.requests().remove())) {
             throw new BotException("the market data has changed while the backtest was reading it: run it again");
         }
-        if (response.nextStepNeedsView()) {
+        if (hasCaughtUp || response == null) {
+            events.view();
+            bot.call(events.take(), intents);
+        } else if (response.nextStepNeedsView()) {
             hasCaughtUp = true;
             events.view(); // before the callback's first intents take effect
             response.deliver(intents);
@@ -115,7 +126,9 @@ final class ReadAhead implements Decider, AutoCloseable {
 
     /** Runs on the second thread. It collects the next batch while Python works on the previous one. */
     private final class Sender implements Decider {
-        private final BotBatch batch = new BotBatch();
+        /** Whether the engine's thread has taken over the bot. */
+        private boolean isPipelined;
+
         private Queue<byte[]> collected = new ArrayDeque<>();
         private Queue<byte[]> sent = new ArrayDeque<>();
 
@@ -151,9 +164,7 @@ final class ReadAhead implements Decider, AutoCloseable {
 
         @Override
         public void decide(BotEvents events, BotIntents intents) throws BotException {
-            final byte[] request = events.take();
-            batch.add(request);
-            collected.add(request);
+            collected.add(events.take());
             if (collected.size() == BATCH_STEPS) {
                 exchange();
             }
@@ -161,19 +172,16 @@ final class ReadAhead implements Decider, AutoCloseable {
 
         private void exchange() throws BotException {
             checkStopped();
-            final BotResponse response = sent.isEmpty() ? null : bot.receive();
-            final boolean needsView = response != null && response.needsView();
-            if (!needsView && !collected.isEmpty()) {
-                bot.send(batch.take());
+            final BotResponse response = sent.isEmpty() || isPipelined ? null : bot.receive();
+            isPipelined |= response != null && response.needsView();
+            if (!isPipelined && !collected.isEmpty()) {
+                bot.send(BotBatch.of(collected, false));
             }
-            if (response != null) {
+            if (!sent.isEmpty()) {
                 put(new Decisions(response, sent, null));
             }
             sent = collected;
             collected = new ArrayDeque<>();
-            if (needsView) {
-                throw new BotException("the engine's thread has taken over the bot");
-            }
         }
 
         private void put(Decisions decisions) {

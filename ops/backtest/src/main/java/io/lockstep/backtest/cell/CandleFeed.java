@@ -136,6 +136,11 @@ final class CandleFeed {
                 candle.quoteLots());
     }
 
+    /** Only builds bars. */
+    void addToBars(TickCandle candle) throws IOException {
+        addToBars(instrument(candle), candle);
+    }
+
     private void addToBars(SimulatedInstrument instrument, TickCandle candle) throws IOException {
         final long lengthNs = candle.closeNs() - candle.openNs();
         final long barNs = engine.addToBars(

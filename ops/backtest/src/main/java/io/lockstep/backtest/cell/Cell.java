@@ -3,6 +3,7 @@ package io.lockstep.backtest.cell;
 import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
 import java.io.IOException;
@@ -35,6 +36,9 @@ public interface Cell {
 
     /** Publishes the close of candles to the strategies. To be called at their closing time, after {@link #trade}. */
     default void publish(CandleStep step) {}
+
+    /** Closes a shard's position at its last price, if its size allows that, and ends the instrument's market data. */
+    default void delist(Shard shard) {}
 
     /** The number of candles that reached both the stop and the target of a position, and were resolved as a stop. */
     default long ambiguousCandles() {

@@ -19,7 +19,7 @@ final class ClosePublisher {
     private final Slots<SimulatedInstrument> instruments;
 
     /** Portfolio strategies without {@code onQuote}. They still need quotes until they have started. */
-    private final List<HostedStrategy> barsOnly = new ArrayList<>();
+    private final List<BarsOnly> barsOnly = new ArrayList<>();
 
     private boolean needsTrades;
     private boolean needsQuotes;
@@ -40,7 +40,9 @@ final class ClosePublisher {
             needsTrades |= overrides(slot.strategy(), Strategy.class, "onTrade");
             if (slot.strategy() instanceof HostedStrategy hosted
                     && !overrides(hosted.strategy(), PortfolioStrategy.class, "onQuote")) {
-                barsOnly.add(hosted);
+                barsOnly.add(hosted::hasStarted);
+            } else if (slot.strategy() instanceof BarsOnly strategy) {
+                barsOnly.add(strategy);
             } else {
                 needsQuotes = true;
             }
@@ -78,7 +80,7 @@ final class ClosePublisher {
     private boolean isIgnored() {
         boolean isIgnored = !needsQuotes;
         for (int i = 0; isIgnored && i < barsOnly.size(); i++) {
-            isIgnored = barsOnly.get(i).hasStarted();
+            isIgnored = barsOnly.get(i).ignoresCloses();
         }
         return isIgnored;
     }

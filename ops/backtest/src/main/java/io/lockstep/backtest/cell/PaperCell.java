@@ -1,12 +1,14 @@
 package io.lockstep.backtest.cell;
 
 import io.lockstep.codecs.log.FeedState;
+import io.lockstep.commands.ClosePosition;
 import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
@@ -54,6 +56,7 @@ public final class PaperCell implements Cell {
     private final VirtualLog log;
     private final PaperVenue venue;
     private final VirtualFeed feed;
+    private final Latency latency;
     private final VirtualDesk desk;
     private final Commands commands;
     private final List<PaperGateway> gateways = new ArrayList<>();
@@ -74,6 +77,7 @@ public final class PaperCell implements Cell {
                 startNs, makers, strategies instanceof BacktestWorkers.Strategies served ? served.workers() : null);
         venue = PaperVenue.unwritten(
                 startNs, new Listings(settings.instruments), settings.fees, settings.latency, settings.startUnits);
+        latency = settings.latency;
         venueDesk = venue.backtestControls();
         margins = new MarginMonitor(venueDesk);
         feed = new VirtualFeed(log, venue.marketData(), instruments);
@@ -178,9 +182,34 @@ public final class PaperCell implements Cell {
         candles.trade(step);
     }
 
+    /** Adds a candle to the strategies' open bars, without moving the clock, prices or orders. */
+    public void addToBars(TickCandle candle) throws IOException {
+        candles.addToBars(candle);
+    }
+
     @Override
     public void publish(CandleStep step) {
         closes.publish(step.candles());
+    }
+
+    @Override
+    public void delist(Shard shard) {
+        final int id = shard.instrument().instrumentId();
+        final long ticks = instruments.get(id).toVenue(shard.book().bidTicks(), -1);
+        final long nowNs = log.nowNs();
+        final long lots = shard.instrument().maxQuantityLots();
+        latency.suspend(true);
+        feed.feedState(id, FeedState.SYNCED);
+        feed.bestQuote(nowNs, id, Long.MAX_VALUE, ticks, lots, ticks + 1, lots);
+        advance(nowNs); // the strategy's own sale may be waiting for this price
+        try {
+            commands.execute(new ClosePosition(String.valueOf(shard.shardId()), false));
+        } catch (IOException e) {
+            // Nothing is left, or too little to trade. The result notes a position that stays open.
+        }
+        advance(nowNs);
+        latency.suspend(false);
+        feed.feedState(id, FeedState.STALE);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.history.cache.Candles;
 import io.lockstep.marketfiles.events.EventText;
 import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketEvent;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 
 /** Follows one instrument through the data: rejects events from after its delisting, and reports what is missing in the tested period. */
 final class InstrumentHistory {
+    private static final long MS_NS = 1_000_000;
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
     /** Longer than a long weekend. */
@@ -23,8 +25,8 @@ final class InstrumentHistory {
     private final long fromNs;
     private final long toNs;
     private final Defect gaps = new Defect("gaps in the candles of %s, during which no stop can trigger");
-    private final Defect offGrid =
-            new Defect("candles of %s that are not aligned to UTC, and count toward the bar in which they close");
+    private final Defect offGrid = new Defect(
+            "candles of %s that are not aligned to UTC (weeks to Monday), and count toward the bar in which they close");
     private final Defect dead =
             new Defect("skipped flat candles of %s after four days without volume, as of a delisted instrument");
     private final Defect unpriced = new Defect("skipped funding payments of %s at times without prices");
@@ -110,10 +112,10 @@ final class InstrumentHistory {
         }
         hasVolumes |= candle.volume() > 0;
         candleNs = Math.max(candleNs, lengthNs);
-        if (pricedNs != 0 && openNs - pricedNs >= candleNs) {
+        if (pricedNs != 0 && openNs - pricedNs >= candleNs - candleNs / 8) { // days and months vary in length
             gaps.add(pricedNs, openNs);
         }
-        if (lengthNs == candleNs && lengthNs > 0 && openNs % lengthNs != 0 && DAY_NS % lengthNs == 0) {
+        if (isOffGrid(openNs / MS_NS, lengthNs / MS_NS)) {
             offGrid.add(openNs, closeNs);
         }
         if (isIdle) {
@@ -121,6 +123,14 @@ final class InstrumentHistory {
             return true;
         }
         return acceptTraded(openNs, closeNs, candle.open(), candle.close());
+    }
+
+    /** Calendar months, and candles that an outage has cut short, have no grid. */
+    private static boolean isOffGrid(long openMs, long lengthMs) {
+        final long dayMs = DAY_NS / MS_NS;
+        final boolean hasGrid =
+                lengthMs > 0 && (dayMs % lengthMs == 0 || (lengthMs % dayMs == 0 && lengthMs < 28 * dayMs));
+        return hasGrid && Candles.floor(openMs, lengthMs) != openMs;
     }
 
     private boolean acceptTraded(long beginNs, long endNs, long first, long last) {
@@ -150,7 +160,7 @@ final class InstrumentHistory {
     /** @param endNs the time of the last price of all instruments */
     List<String> warnings(long endNs) {
         final List<String> warnings = new ArrayList<>();
-        final String frozen = "a position in it stays open at its last price";
+        final String frozen = "a position in it keeps its last price";
         if (breakNs != 0) {
             warnings.add(instrument.symbol() + " resumes at " + EventText.time(breakNs)
                     + " with an unrelated price, as a reused ticker does. Its later data is skipped, and " + frozen

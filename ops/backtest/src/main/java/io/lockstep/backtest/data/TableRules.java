@@ -1,11 +1,14 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.marketfiles.events.SourceInstrument;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Infers the tick and lot size of an instrument without known trading rules from its data. There is no minimum notional. */
@@ -31,7 +34,7 @@ final class TableRules {
 
     private TableRules() {}
 
-    static FeedInstrument of(int number, SourceInstrument instrument, Sample sample, Venue venue) {
+    static FeedInstrument of(int number, SourceInstrument instrument, Sample sample, Venue venue) throws IOException {
         final String symbol = instrument.symbol();
         final String quoteAsset = QUOTE_ASSETS.stream()
                 .filter(asset -> symbol.length() > asset.length() && symbol.endsWith(asset))
@@ -39,12 +42,18 @@ final class TableRules {
                 .orElse("");
         final boolean isSpot = VenueRegistry.isSpot(venue);
         final String settleAsset = quoteAsset.isEmpty() ? USUAL_ASSET : quoteAsset;
+        final String baseAsset = symbol.substring(0, symbol.length() - quoteAsset.length());
+        if (baseAsset.getBytes(StandardCharsets.UTF_8).length > InstrumentDefinedEncoder.baseAssetLength()) {
+            throw new IOException("the asset " + baseAsset + " of " + symbol + " is longer than "
+                    + InstrumentDefinedEncoder.baseAssetLength()
+                    + " bytes: give the data a shorter symbol, or select other instruments with --symbol");
+        }
         return new FeedInstrument(
                 number,
                 venue,
                 isSpot ? InstrumentKind.SPOT : InstrumentKind.LINEAR_PERPETUAL,
                 symbol,
-                symbol.substring(0, symbol.length() - quoteAsset.length()),
+                baseAsset,
                 settleAsset,
                 priceExponent(instrument, sample),
                 quantityExponent(instrument, sample),

@@ -6,6 +6,7 @@ import io.lockstep.archivetools.figures.Tables;
 import io.lockstep.backtest.result.Funnel;
 import io.lockstep.backtest.result.Result;
 import java.io.IOException;
+import java.time.Instant;
 
 /** A backtest's result as JSON. */
 public final class ResultJson {
@@ -17,6 +18,13 @@ public final class ResultJson {
             json.field("command", command);
             json.texts("warnings", result.warnings());
             json.generator().writeBooleanField("halted", result.isHalted());
+            json.generator()
+                    .writeStringField(
+                            "haltedAt",
+                            result.isHalted()
+                                    ? Instant.ofEpochSecond(0, result.haltedNs())
+                                            .toString()
+                                    : null);
             json.generator().writeNumberField("ambiguousCandles", result.ambiguousCandles());
             json.generator().writeNumberField("liquidations", result.liquidations());
             funnel(result.funnel(), json.generator());

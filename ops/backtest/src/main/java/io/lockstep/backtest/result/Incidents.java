@@ -12,19 +12,25 @@ final class Incidents {
     private final Map<String, String> firstMisses = new LinkedHashMap<>();
     private final Map<String, Long> missCounts = new LinkedHashMap<>();
 
+    private long haltedNs;
+    private long missedNs;
+
     /** Only the first halt of each subject is reported. */
     void onHalt(long timeNs, String subject, String cause) {
+        haltedNs = haltedNs == 0 ? timeNs : haltedNs;
         halts.computeIfAbsent(
                 subject, _ -> "trading of " + subject + " was halted at " + Words.millisecond(timeNs) + ": " + cause);
     }
 
     void onMissedTarget(long timeNs, String symbol, String reason) {
+        missedNs = missedNs == 0 ? timeNs : missedNs;
         firstMisses.computeIfAbsent(reason, _ -> symbol + " at " + Words.millisecond(timeNs));
         missCounts.merge(reason, 1L, Long::sum);
     }
 
-    boolean isHalted() {
-        return !halts.isEmpty();
+    /** 0 without a halt. A gateway that has stopped sending shows as a missed target, or else at the end. */
+    long haltedNs(boolean isGateClosed, long endNs) {
+        return haltedNs != 0 || !isGateClosed ? haltedNs : missedNs != 0 ? missedNs : endNs;
     }
 
     List<String> warnings() {

@@ -87,6 +87,11 @@ public final class Measurements {
         hasBenchmark = true;
     }
 
+    /** While it is set, fills count as the settlement of a delisted instrument. */
+    public void setSettling(boolean isSettling) {
+        recorder.setSettling(isSettling);
+    }
+
     public boolean hasBegun() {
         return startNs != 0;
     }
@@ -158,7 +163,7 @@ public final class Measurements {
                 Stream.concat(Notes.merge(notes, symbols).stream(), warnings.stream())
                         .toList(),
                 warnings,
-                recorder.incidents().isHalted() || !cell.closedGates().isEmpty());
+                recorder.incidents().haltedNs(!cell.closedGates().isEmpty(), endNs));
     }
 
     private static void noteTruncation(List<String> notes, String what, long count, int kept) {

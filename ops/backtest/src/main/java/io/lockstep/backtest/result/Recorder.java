@@ -70,6 +70,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private final Valuation valuation;
     private final Days days;
     private boolean hasBegun;
+    private boolean isSettling;
 
     // The fill whose position change comes next; fillLots is 0 if there is none.
     private long fillLots;
@@ -95,6 +96,10 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     /** Market events and proposals are counted from now on. */
     void begin() {
         hasBegun = true;
+    }
+
+    void setSettling(boolean value) {
+        isSettling = value;
     }
 
     Incidents incidents() {
@@ -322,6 +327,8 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private ExitType exitType() {
         if (isFillForced) {
             return ExitType.LIQUIDATION;
+        } else if (isSettling) {
+            return ExitType.DELISTING;
         }
         final SyntheticOrder order = engine.orders().find(fillOrderId);
         return order == null ? ExitType.SIGNAL : ExitType.of(order);

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param buyAndHold PnL over time of the benchmark, in 10^-8 of the asset
  * @param parameters of each strategy, at the end of the test
  * @param notes assumptions and warnings
- * @param isHalted whether a halt, a liquidation or an exception ended some of the trading early
+ * @param haltedNs when a halt, a liquidation or an exception ended some of the trading early; 0 if none did
  */
 public record Result(
         String asset,
@@ -43,10 +43,14 @@ public record Result(
         List<Setting> parameters,
         List<String> notes,
         List<String> warnings,
-        boolean isHalted)
+        long haltedNs)
         implements Performance {
     /** A strategy's parameter. */
     public record Setting(String strategy, String name, String value) {}
+
+    public boolean isHalted() {
+        return haltedNs != 0;
+    }
 
     /** The same figures, with other texts. */
     public Result with(List<Setting> settings, List<String> moreWarnings) {
@@ -68,7 +72,7 @@ public record Result(
                 settings,
                 notes,
                 Stream.concat(warnings.stream(), moreWarnings.stream()).toList(),
-                isHalted);
+                haltedNs);
     }
 
     /** For JSON and HTML: the first closed trades, and all open ones. */

@@ -6,7 +6,7 @@ import io.lockstep.gatewayingress.feed.MarketData;
 import java.util.List;
 
 /** Everybody who is told what the market does. */
-public final class Crowd implements MarketData {
+public class Crowd implements MarketData {
     private MarketData[] all = {};
 
     public void set(List<MarketData> everybody) {

@@ -1,5 +1,7 @@
 package io.lockstep.backtest.run;
 
+import io.lockstep.backtest.cell.PaperCell;
+import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.result.SampleListener;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
@@ -49,5 +51,11 @@ public record Plan(
 
     public Plan reportingTo(@Nullable SampleListener listener) {
         return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, listener);
+    }
+
+    /** Of a cell whose strategies are not started yet. */
+    public PaperCell.Settings settings(PastMarket market) {
+        return new PaperCell.Settings(
+                market.instruments(), Run.stopped(cell), fees, new Latency(latency, 1), capitalUnits);
     }
 }

@@ -4,7 +4,6 @@ import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.cell.CandleStep;
 import io.lockstep.backtest.cell.Cell;
-import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.result.Measurements;
 import io.lockstep.backtest.result.Result;
@@ -16,7 +15,6 @@ import io.lockstep.statemachine.engine.portfolio.PortfolioHost;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
-import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +41,7 @@ final class Run {
     private final Cell cell;
     private final Parameters parameters;
     private final Measurements measurements;
+    private final Delistings delistings;
     private final Readiness readiness;
     private final List<String> notes = new ArrayList<>();
     private final List<Parameters.Of> toStart = new ArrayList<>();
@@ -72,15 +71,7 @@ final class Run {
         longGapNs = Math.max(LONG_GAP_NS, 2 * market.pauseNs());
         notes.addAll(market.notes());
         dataWarnings = market::warnings;
-        cell = cells.open(
-                startNs,
-                new PaperCell.Settings(
-                        market.instruments(),
-                        stopped(plan.cell()),
-                        plan.fees(),
-                        new Latency(plan.latency(), 1),
-                        plan.capitalUnits()),
-                plan.strategies());
+        cell = cells.open(startNs, plan.settings(market), plan.strategies());
         final List<Parameters.Of> strategies = new ArrayList<>();
         for (final CellConfig.Strategy each : plan.cell().strategies()) {
             final StrategyContext context = Objects.requireNonNull(
@@ -98,6 +89,7 @@ final class Run {
         if (plan.samples() != null) {
             measurements.reportTo(plan.samples());
         }
+        delistings = new Delistings(market, span.toNs(), cell, measurements);
         readiness = new Readiness(toStart.stream().map(Parameters.Of::context).toList());
         isWarmingUp = span.warmUpNs() > 0;
         if (isWarmingUp) {
@@ -134,6 +126,7 @@ final class Run {
             longestGapNs = Math.max(longestGapNs, newNowNs - nowNs);
         }
         moveTo(newNowNs);
+        delistings.review(nowNs);
         if (nowNs >= dataFromNs && !toStart.isEmpty()) {
             start();
         }
@@ -273,6 +266,7 @@ final class Run {
                     + UnitWords.duration(longestGapNs)
                     + ", during which positions stay open at the last price: select a period with --from and --to");
         }
+        warnings.addAll(delistings.warnings());
         noteEndedData();
         cell.shortfalls().forEach(why -> notes.add("orders without funds were not sent: " + why));
         if (cell.ambiguousCandles() > 0) {

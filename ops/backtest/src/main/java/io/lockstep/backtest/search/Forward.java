@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Walks forward: in each part of the time trades the combination that had earned most before it. What these earn together is
- * nearer to what a search is worth than what the best of all earned.
+ * Walk-forward estimate: each part of the period is traded by the combination that had earned most before it, among those that had
+ * not been halted by then.
  *
  * @param chosen for each part but the first
  */
@@ -19,7 +19,8 @@ public record Forward(List<Trial> chosen, long profitUnits) {
         for (int part = 1; part < PARTS; part++) {
             final int end = part;
             final Trial best = trials.stream()
-                    .max(Comparator.comparingLong((Trial trial) -> before(trial, end)))
+                    .max(Comparator.comparing((Trial trial) -> !trial.halted() || trial.haltedPart() >= end)
+                            .thenComparingLong(trial -> before(trial, end)))
                     .orElseThrow();
             chosen.add(best);
             profitUnits += best.partUnits().get(part);

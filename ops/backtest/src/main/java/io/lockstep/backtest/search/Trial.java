@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param values of the parameters that vary
  * @param returns null if the period is too short for statistics
  * @param partUnits the profit in each of {@link Forward#PARTS} equal parts of the period
+ * @param haltedPart the part in which it was halted, if it was
  */
 public record Trial(
         int number,
@@ -28,6 +29,7 @@ public record Trial(
         @Nullable Returns returns,
         List<Long> partUnits,
         boolean halted,
+        int haltedPart,
         List<String> warnings) {
     static Trial of(int number, Map<String, String> values, Result result) {
         final Equity equity = result.equity();
@@ -44,6 +46,9 @@ public record Trial(
                 equity.isLongEnough() ? equity.returns() : null,
                 parts(result),
                 result.isHalted(),
+                (int) (Forward.PARTS
+                        * (double) Math.max(0, result.haltedNs() - result.fromNs())
+                        / (result.toNs() - result.fromNs())),
                 result.warnings());
     }
 

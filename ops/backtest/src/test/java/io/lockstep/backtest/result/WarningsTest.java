@@ -1,6 +1,7 @@
 package io.lockstep.backtest.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.lockstep.backtest.data.PastMarket;
@@ -156,6 +157,34 @@ final class WarningsTest {
         assertThat(result.warnings()).anyMatch(each -> each.contains("reused ticker"));
         span = new Backtest.Span(hourNs(60), Long.MAX_VALUE);
         assertThat(hold(0.5).toNs()).isEqualTo(hourNs(100));
+    }
+
+    @Test
+    void shouldCloseADelistedPositionButNotASuspendedOne() throws IOException {
+        for (final String each : List.of("spot", "usdm")) {
+            market = each;
+            files.clear();
+            candles("ETHUSDT", 200, _ -> flat(100, 9_999));
+            candles("OLDUSDT", 10, hour -> flat(hour < 5 ? 100 : 80, 9_999));
+            candles("LUNAUSDT", 200, hour -> hour < 10 ? flat(2, 99_999) : hour < 60 ? "" : flat(900, 99_999));
+            candles("SOLUSDT", 200, hour -> hour < 10 ? flat(100, 9_999) : hour < 190 ? "" : flat(50, 9_999));
+            final int side = each.equals("spot") ? 1 : -1;
+            final Result result = hold(side * 0.1);
+            assertThat(result.trades().all())
+                    .extracting(trade -> trade.exitType().label())
+                    .containsExactly("delisting", "delisting", "open", "open");
+            assertThat(result.equity().profitPart())
+                    .isCloseTo(side * -0.063, within(0.001)); // 9 coins each, at -20 and -50
+            assertThat(result.warnings()).anyMatch(warning -> warning.contains("counts as delisted"));
+            assertThat(result.isHalted()).isFalse();
+        }
+    }
+
+    @Test
+    void shouldNameAnAssetThatIsTooLong() throws IOException {
+        candles("1000000BABYDOGEUSDT", 3, _ -> flat(1, 9_999));
+        assertThatThrownBy(() -> hold(0.1))
+                .hasMessageContaining("1000000BABYDOGE of 1000000BABYDOGEUSDT is longer than 12");
     }
 
     @Test

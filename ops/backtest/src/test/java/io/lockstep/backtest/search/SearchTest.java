@@ -112,6 +112,7 @@ final class SearchTest {
                 null,
                 List.of(),
                 false,
+                0,
                 List.of());
     }
 
@@ -123,6 +124,10 @@ final class SearchTest {
 
         assertThat(forward.chosen()).containsExactly(early, early, late, late);
         assertThat(forward.profitUnits()).isEqualTo(10 - 50 + 2 + 3);
+
+        final Trial halted =
+                new Trial(2, Map.of(), 500, 0, Map.of(), null, List.of(500L, 0L, 0L, 0L, 0L), true, 1, List.of());
+        assertThat(Forward.of(List.of(early, late, halted)).chosen()).containsExactly(halted, early, late, late);
     }
 
     private static Trial trial(int number, Long... parts) {
@@ -135,6 +140,7 @@ final class SearchTest {
                 null,
                 List.of(parts),
                 false,
+                0,
                 List.of());
     }
 
