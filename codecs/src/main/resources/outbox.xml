@@ -120,6 +120,7 @@
             <validValue name="GATE_CLOSED">8</validValue>
             <validValue name="LOG_LOSS">9</validValue>
             <validValue name="SEND_JOURNAL_LOSS">10</validValue>
+            <validValue name="BACKSTOP_MISSING">11</validValue>
         </enum>
         <enum name="AnomalyKind" encodingType="uint8" description="Something that should not happen and was dealt with.">
             <validValue name="IMPOSSIBLE_TRANSITION" description="first: state, second: execution kind">1</validValue>
@@ -584,6 +585,9 @@
         <field name="stopTicks" id="4" type="Ticks" description="0 is none."/>
         <field name="stopState" id="5" type="uint8" description="The ordinal of the engine's StopState."/>
         <field name="hasStalePrices" id="6" type="uint8" description="1 or 0."/>
+        <field name="backstopState" id="7" type="uint8" description="The ordinal of the engine's BackstopState."/>
+        <field name="backstopTicks" id="8" type="Ticks" description="The trigger that the venue has confirmed; 0 is none."/>
+        <field name="backstopLots" id="9" type="Lots"/>
     </sbe:message>
 
     <sbe:message name="PositionsEnd" id="96" description="Ends the response to PositionsQuery.">

@@ -23,6 +23,7 @@
             <validValue name="ORDER_EXPIRY">3</validValue>
             <validValue name="ORDER_SLICE">4</validValue>
             <validValue name="RISK_REVIEW">5</validValue>
+            <validValue name="BACKSTOP_REVIEW">6</validValue>
         </enum>
         <enum name="Rate" encodingType="uint8" description="What is counted in a window.">
             <validValue name="ORDERS">1</validValue>
@@ -475,6 +476,14 @@
     <sbe:message name="RecoveryExitsRow" id="87" sinceVersion="4" description="How a halt for recovery affects exits.">
         <field name="hasEarlyExits" id="1" type="uint8" description="1 if the cell adopted the exit rules of level 8 at level 7."/>
         <field name="hasEarlierKill" id="2" type="uint8" description="1 if the halt replaced a kill."/>
+    </sbe:message>
+
+    <sbe:message name="BackstopRow" id="120" sinceVersion="4" description="The pacing of a shard's backstops, which are order rows.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="failures" id="2" type="uint8"/>
+        <field name="timerId" id="3" type="int64"/>
+        <field name="placedNs" id="4" type="TimeNs"/>
+        <field name="deferredSinceNs" id="5" type="TimeNs"/>
     </sbe:message>
 
     <sbe:message name="LostStopRow" id="80" sinceVersion="4" description="The cancelled stop of a position that is still open.">

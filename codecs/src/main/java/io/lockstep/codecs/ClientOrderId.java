@@ -26,6 +26,11 @@ public record ClientOrderId(int cell, int shardId, long orderId, int attempt) {
         }
     }
 
+    /** How logs and reports name an attempt. */
+    public static String attemptName(int attempt) {
+        return attempt == STOP_ATTEMPT ? "backstop" : "EA-" + attempt;
+    }
+
     public String text() {
         final StringBuilder text = new StringBuilder();
         appendTo(text);

@@ -2,6 +2,7 @@ package io.lockstep.archivetools.state;
 
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.text.UnitWords;
+import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -71,9 +72,16 @@ public final class StateView {
 
     private Part orders() {
         final Part orders = Part.of("orders");
-        for (SyntheticOrder order = state.orders().firstOpen();
-                order != null;
-                order = state.orders().after(order)) {
+        addOrders(orders, state.orders().firstOpen());
+        for (int id = 0; id < state.shards().end(); id++) {
+            final Shard shard = state.shards().find(id);
+            addOrders(orders, shard == null ? null : shard.backstops().first());
+        }
+        return orders;
+    }
+
+    private void addOrders(Part orders, @Nullable SyntheticOrder first) {
+        for (SyntheticOrder order = first; order != null; order = state.orders().after(order)) {
             final int shardId = order.shard().shardId();
             final boolean isSent = order.attempt().number() > 0;
             orders.with(Part.of(Long.toString(order.orderId()))
@@ -85,7 +93,9 @@ public final class StateView {
                     .with("filled", names.quantity(shardId, order.filledLots()))
                     .with("state", order.state().name())
                     .with("by", owner(order.strategyId()))
-                    .with("attempt", isSent ? "EA-" + order.attempt().number() : null)
+                    .with(
+                            "attempt",
+                            isSent ? ClientOrderId.attemptName(order.attempt().number()) : null)
                     .with("attemptState", isSent ? order.attempt().state().name() : null)
                     .with(
                             "goal",
@@ -93,7 +103,6 @@ public final class StateView {
                                     ? null
                                     : order.goal().name()));
         }
-        return orders;
     }
 
     private String owner(int strategyId) {
@@ -190,6 +199,7 @@ public final class StateView {
             case LEASE_EXPIRY -> "account " + subject;
             case STRATEGY -> names.strategy((int) (subject >>> 48));
             case ORDER_EXPIRY, ORDER_SLICE -> "order " + subject;
+            case BACKSTOP_REVIEW -> names.shard((int) subject);
             case RISK_REVIEW -> null;
         };
     }

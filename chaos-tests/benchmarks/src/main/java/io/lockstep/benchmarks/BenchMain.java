@@ -1,6 +1,7 @@
 package io.lockstep.benchmarks;
 
 import io.lockstep.benchmarks.backtest.BacktestCommand;
+import io.lockstep.benchmarks.cell.BackstopCommand;
 import io.lockstep.benchmarks.cell.CellCommand;
 import io.lockstep.benchmarks.cell.FailoverCommand;
 import io.lockstep.benchmarks.cell.ScaleCommand;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Command;
             GatewayCommand.class,
             StreamCommand.class,
             FailoverCommand.class,
+            BackstopCommand.class,
             DurabilityCommand.class,
             DataCommand.class,
             BacktestCommand.class,

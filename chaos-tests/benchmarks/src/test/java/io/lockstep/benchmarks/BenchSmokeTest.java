@@ -124,6 +124,14 @@ final class BenchSmokeTest {
         assertThat(figures.get("failover.orders")).isGreaterThan(50);
     }
 
+    @Test
+    @Timeout(value = 180, unit = TimeUnit.SECONDS)
+    @Tag("long")
+    void shouldMeasureBackstops() {
+        assertThat(run("backstop", "--quick", "--json").get("backstop.p50Millis"))
+                .isPositive();
+    }
+
     /** As above, the exit code says that the audit was clean. */
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)

@@ -27,6 +27,8 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.protection.Backstop;
+import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.LimitUse;
@@ -173,6 +175,22 @@ final class EngineSample {
                 position.state().name());
         if (position.stopTicks() != 0) {
             addKnown(TradingGauge.STOP_PRICE, position.stopTicks(), instrument.priceExponent(), shard, owner);
+        }
+        final Backstop backstop = position.backstop();
+        if (backstop.state() != BackstopState.NONE) {
+            addKnown(
+                    TradingGauge.BACKSTOP_QUANTITY,
+                    backstop.lots(),
+                    instrument.quantityExponent(),
+                    shard,
+                    owner,
+                    backstop.state().name());
+        }
+        if (backstop.ticks() != 0) {
+            addKnown(TradingGauge.BACKSTOP_PRICE, backstop.ticks(), instrument.priceExponent(), shard, owner);
+        }
+        if (backstop.state() == BackstopState.FAILING) {
+            add(TradingGauge.POSITION_UNPROTECTED, 1, shard, owner, "BACKSTOP_FAILING");
         }
         if (position.state().isUnprotected()) {
             add(

@@ -13,6 +13,8 @@ enum TradingGauge {
     POSITION("Signed position of a shard", "shard", "unit"),
     OWNED_POSITION("Signed position of one owner, with the state of its stop", "shard", "owner", "stop_state"),
     STOP_PRICE("Trigger price of a position's nearest stop", "shard", "owner"),
+    BACKSTOP_QUANTITY("Quantity of a position that a confirmed stop at the venue covers", "shard", "owner", "state"),
+    BACKSTOP_PRICE("Trigger price of a position's confirmed stop at the venue", "shard", "owner"),
     POSITION_UNPROTECTED("1 for each position whose stop cannot work", "shard", "owner", "cause"),
     PNL("PnL of a scope since the log began, after fees and funding, as its loss limits measure it", "scope"),
     SHARD_PNL("Signed components of a shard's PnL: realised, unrealised, funding, fees", "shard", "asset", "component"),

@@ -85,13 +85,18 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         lostOrders = new LostOrders(journal, reports);
         bookings = new Bookings(reports, gate, statistics, shards.values());
         session = venue.open(this);
-        tradeReader =
-                new TradeReader(settings.cell(), journal.knowsSinceNs(), session, this::report, lostOrders::check);
+        tradeReader = new TradeReader(
+                settings.cell(),
+                journal.knowsSinceNs(),
+                session,
+                new TriggeredStops(session, this::orders),
+                this::report,
+                lostOrders::check);
         doubts = new Doubts(
                 settings.absenceMarginNs(),
                 session.unknownOrderCode(),
                 new Inquiry(session, shards, tradeReader, this::orders));
-        cancels = new Cancels(session, shards, this::onCancelRefused, this::doubt);
+        cancels = new Cancels(session, shards, (id, code) -> orders().cancelRefused(id, code), this::doubt);
         orders = new KnownOrders(reports, tradeReader, doubts, cancels, shards, gate::onEnded);
         sender = new Sender(session, journal, gate, statistics, orders);
         killSwitch = new KillSwitch(gate.killFiles(), session, shards, orders, this::doubt, this::send);
@@ -290,27 +295,21 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     @Override
     public void onTrade(VenueShard shard, VenueTrade trade) {
-        final AttemptId id = tradeReader.attempt(shard, trade.clientOrderId());
-        tradeReader.learn(trade.venueOrderId(), id, trade.origin());
-        tradeReader.onTold(shard.shardId(), trade);
-        sender.onTrade(id, shard, trade);
-        report(id, trade);
+        final AttemptId id = tradeReader.onStreamed(shard, trade);
+        if (id != null) {
+            sender.onTrade(id, shard, trade);
+            report(id, trade);
+        }
     }
 
     @Override
     public void onOrder(VenueShard shard, VenueOrder order, long venueTimeNs) {
-        final AttemptId id = tradeReader.attempt(shard, order.clientOrderId());
-        if (id.orderId() != 0) {
-            orders.tell(id, order);
-        }
+        tradeReader.ifOurs(shard, order.clientOrderId(), id -> orders.tell(id, order));
     }
 
     @Override
     public void onUnclear(VenueShard shard, String clientOrderId) {
-        final AttemptId id = tradeReader.attempt(shard, clientOrderId);
-        if (id.orderId() != 0) {
-            doubt(id);
-        }
+        tradeReader.ifOurs(shard, clientOrderId, this::doubt);
     }
 
     private void report(AttemptId id, VenueTrade trade) {
@@ -318,12 +317,8 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         bookings.trade(id, trade);
     }
 
-    private void onCancelRefused(AttemptId id, int venueCode) {
-        orders.cancelRefused(id, venueCode);
-    }
-
     private void doubt(AttemptId id) {
-        doubts.add(id, nowNs);
+        orders.doubt(id);
     }
 
     @Override

@@ -45,6 +45,9 @@ final class KnownOrders implements Sender.Outcome {
         }
     });
 
+    /** Stops that may have changed since the query that is in progress. */
+    private final Set<AttemptId> changedStops = new LinkedHashSet<>();
+
     private long nowNs;
 
     /** @param free is told of each order that ended, and not by trading all of it */
@@ -66,6 +69,7 @@ final class KnownOrders implements Sender.Outcome {
     /** A new lease: what the engine believes to be on the book. */
     void onLease(List<AttemptId> believedOnBook) {
         onTheWay.clear();
+        changedStops.clear();
         onBook.clear();
         onBook.addAll(believedOnBook);
         believedOnBook.forEach(ended::remove);
@@ -81,6 +85,26 @@ final class KnownOrders implements Sender.Outcome {
 
     void at(long newNowNs) {
         nowNs = newNowNs;
+        if (!changedStops.isEmpty()) {
+            changedStops.removeIf(this::startQuery);
+        }
+    }
+
+    /** Queries an order whose state is unclear. */
+    void doubt(AttemptId id) {
+        if (!id.isStop()) {
+            doubts.add(id, nowNs);
+        } else if (!startQuery(id)) {
+            changedStops.add(id);
+        }
+    }
+
+    private boolean startQuery(AttemptId stop) {
+        if (onTheWay.contains(stop) || doubts.contains(stop)) {
+            return false;
+        }
+        doubts.add(stop, nowNs);
+        return true;
     }
 
     long nowNs() {
@@ -124,6 +148,9 @@ final class KnownOrders implements Sender.Outcome {
         tradeReader.learn(order.venueOrderId(), id);
         if (order.status() == VenueOrder.Status.FILLED) {
             shrunk.onFilled(id, order);
+            if (id.isStop() && tradeReader.stops().onFilled(id, order.venueOrderId(), nowNs)) {
+                reports.report(id, ExecutionKind.EXPIRED, order.venueOrderId(), 0);
+            }
         }
         if (order.status() != VenueOrder.Status.OPEN) {
             end(id);

@@ -39,6 +39,7 @@ final class TradeReader {
     private final long sinceNs;
     private final VenueSession session;
     private final Sink sink;
+    private final TriggeredStops stops;
     private final Consumer<AttemptId> seen;
     private final Map<Integer, TradeCursor> cursors = new HashMap<>();
 
@@ -68,7 +69,9 @@ final class TradeReader {
      *     position: it may be the end of one that a person had
      * @param seen takes each attempt whose name the venue has
      */
-    TradeReader(int cell, long sinceNs, VenueSession session, Sink sink, Consumer<AttemptId> seen) {
+    TradeReader(
+            int cell, long sinceNs, VenueSession session, TriggeredStops stops, Sink sink, Consumer<AttemptId> seen) {
+        this.stops = stops;
         this.seen = seen;
         this.cell = cell;
         this.sinceNs = sinceNs;
@@ -116,8 +119,37 @@ final class TradeReader {
         return new AttemptId(shard.shardId(), 0, 0);
     }
 
+    /** A waiting stop's number can be from another series than those of orders. */
     void learn(long venueOrderId, AttemptId id) {
-        learn(venueOrderId, id, FillOrigin.ORDER);
+        if (!id.isStop()) {
+            learn(venueOrderId, id, FillOrigin.ORDER);
+        }
+    }
+
+    /** Returns the attempt for which to report a streamed fill. Null if it may be that of a triggered stop: a read then reports it. */
+    @Nullable
+    AttemptId onStreamed(VenueShard shard, VenueTrade trade) {
+        final AttemptId stop = stops.find(shard, trade);
+        final AttemptId id = stop == null ? attempt(shard, trade.clientOrderId()) : stop;
+        if (id.isStop()) {
+            stops.queryAll(shard);
+        } else if (id.orderId() == 0 && trade.origin() == FillOrigin.ORDER && stops.queryAll(shard)) {
+            return null;
+        }
+        learn(trade.venueOrderId(), id, trade.origin());
+        onTold(shard.shardId(), trade);
+        return id;
+    }
+
+    void ifOurs(VenueShard shard, String clientOrderId, Consumer<AttemptId> action) {
+        final AttemptId id = attempt(shard, clientOrderId);
+        if (id.orderId() != 0) {
+            action.accept(id);
+        }
+    }
+
+    TriggeredStops stops() {
+        return stops;
     }
 
     void learn(long venueOrderId, AttemptId id, FillOrigin origin) {
@@ -134,6 +166,10 @@ final class TradeReader {
     private @Nullable Owner owner(VenueShard shard, VenueTrade trade) {
         if (trade.venueOrderId() == 0 || trade.origin() != FillOrigin.ORDER) {
             return new Owner(foreign(shard), trade.origin());
+        }
+        final AttemptId stop = stops.find(shard, trade);
+        if (stop != null) {
+            return new Owner(stop, FillOrigin.ORDER);
         }
         return trade.clientOrderId().isEmpty()
                 ? owners.get(new OrderKey(shard.shardId(), trade.venueOrderId()))
@@ -158,7 +194,21 @@ final class TradeReader {
                         then.run();
                     }
                 };
-                learnAll(nowNs, shard, trades, () -> handOn(nowNs, shard, trades, 0, advance, failed));
+                final List<VenueTrade> unreported = trades.stream()
+                        .filter(trade -> !trade.isOfOtherSide() && !cursor.isReported(trade))
+                        .toList();
+                if (unreported.isEmpty()) {
+                    advance.run();
+                } else {
+                    stops.identify(
+                            shard,
+                            () -> learnAll(
+                                    nowNs,
+                                    shard,
+                                    unreported,
+                                    () -> handOn(nowNs, shard, unreported, 0, advance, failed)),
+                            failed);
+                }
             } else {
                 failed.run();
             }
@@ -168,7 +218,6 @@ final class TradeReader {
     /** Names that are not known, where they are many: one list has most of them. What it lacks is asked for one by one. */
     private void learnAll(long nowNs, VenueShard shard, List<VenueTrade> trades, Runnable then) {
         final long[] unknown = trades.stream()
-                .filter(trade -> !cursor(shard.shardId()).isReported(trade))
                 .filter(trade -> owner(shard, trade) == null)
                 .mapToLong(VenueTrade::venueOrderId)
                 .distinct()

@@ -22,6 +22,6 @@ public record AttemptId(int shardId, long orderId, int attempt) {
     /** As in {@code archive log}. */
     @Override
     public String toString() {
-        return orderId + (isStop() ? "/backstop" : "/EA-" + attempt) + " on shard " + shardId;
+        return orderId + "/" + ClientOrderId.attemptName(attempt) + " on shard " + shardId;
     }
 }

@@ -2,6 +2,8 @@ package io.lockstep.gatewayegress.venue;
 
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.outbox.PositionSide;
+import io.lockstep.gatewayegress.outbox.VenueShard;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,5 +109,20 @@ public record VenueTrade(
                         venueTimeNs,
                         newOrigin,
                         originalIds);
+    }
+
+    /**
+     * Venues list the fills of both position sides together. One of the other side becomes a placeholder without a quantity, which only advances the shard's place in that list.
+     *
+     * @param positionSide the venue's name of the fill's side
+     */
+    public VenueTrade listedFor(VenueShard shard, @Nullable String positionSide) {
+        return shard.positionSide() == PositionSide.NET || shard.positionSide() == VenueShard.positionSide(positionSide)
+                ? this
+                : new VenueTrade("", 0, tradeId, side, 0, 0, 0, "", isMaker, venueTimeNs, origin, originalIds);
+    }
+
+    public boolean isOfOtherSide() {
+        return venueOrderId == 0 && quantityLots == 0 && priceTicks == 0;
     }
 }

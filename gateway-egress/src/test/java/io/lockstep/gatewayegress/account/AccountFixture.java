@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -78,6 +79,8 @@ abstract class AccountFixture {
             } else if (text.contains("sign-of-life")) {
                 events.add(
                         () -> session.onText(nowNs, channel, "{\"id\":\"sign-of-life\",\"status\":200,\"result\":{}}"));
+            } else if (text.contains("\"algoOrder.cancel")) {
+                asked.add("algoOrder.cancel");
             } else if (text.contains("\"order.")) {
                 answer(text);
             }
@@ -118,6 +121,11 @@ abstract class AccountFixture {
         public void get(long requestId, String pathAndQuery, Map<String, String> headers) {
             final String path = pathAndQuery.replaceFirst("[?].*", "").replaceFirst(".*/", "");
             gets.add(path);
+            final RestAnswer scripted = responses.get(path);
+            if (scripted != null) {
+                events.add(() -> session.onRest(nowNs, requestId, scripted));
+                return;
+            }
             if (!unlisted.isEmpty() && pathAndQuery.contains("symbol=" + unlisted)) {
                 final String refusal = "{\"code\":-1121,\"msg\":\"Invalid symbol.\"}";
                 events.add(() -> session.onRest(nowNs, requestId, VenueWire.RestAnswer.of(400, refusal)));
@@ -162,6 +170,10 @@ abstract class AccountFixture {
     Path directory;
 
     final Queue<Runnable> events = new ArrayDeque<>();
+    /** Replaces the usual response, by the last part of the path. */
+    final Map<String, VenueWire.RestAnswer> responses = new HashMap<>();
+
+    final List<String> fills = new ArrayList<>();
     final List<String> incomes = new ArrayList<>();
     final NavigableMap<Long, String> trades = new TreeMap<>();
     final List<String> open = new ArrayList<>();
@@ -317,6 +329,9 @@ abstract class AccountFixture {
                     + (report.tradeId() == 0 && report.quantityLots() > 0
                             ? " with " + report.quantityLots() + " lots"
                             : ""));
+            if (report.tradeId() != 0) {
+                fills.add(report.tradeId() + " of order " + report.orderId() + " on shard " + report.shardId());
+            }
             if (report.venueCode() > 0) {
                 notSentCauses.add(NotSentCause.of(report.venueCode()));
             }

@@ -25,6 +25,9 @@ final class TradeReaderTest {
             1,
             0,
             venue,
+            new TriggeredStops(venue, () -> {
+                throw new AssertionError("this venue does not rename stops");
+            }),
             (id, trade) -> told.add(trade.tradeId() + " of " + id.orderId() + " " + trade.origin()),
             _ -> {});
 

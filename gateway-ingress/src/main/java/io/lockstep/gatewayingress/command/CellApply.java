@@ -6,9 +6,11 @@ import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.cell.Directory;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.io.IOException;
@@ -80,6 +82,9 @@ public final class CellApply {
         (prune ? removed.stop(commands) : removed.report()).forEach(line -> notes.add("\n" + line));
         for (CellConfig.Shard shard : known()) {
             define(shard);
+        }
+        if (!cell.backstop().isEmpty()) {
+            execute("backstop", backstopOf(cell));
         }
         int strategies = 0;
         int started = 0;
@@ -215,6 +220,10 @@ public final class CellApply {
                         Integer.toString(shard.instrumentId()),
                         shard.positionSide()));
         execute("limits of shard " + id, limitsOf(shard));
+    }
+
+    static SetLimit backstopOf(CellConfig cell) {
+        return new SetLimit(RiskLimit.BACKSTOP_PPM, cell.backstop(), false, null, null, null);
     }
 
     static SetShardLimits limitsOf(CellConfig.Shard shard) {

@@ -9,6 +9,7 @@ import io.lockstep.commands.DefineShard;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The settings that all members share, in user units; {@code ops/config/cell.conf} documents them. Quantities
  * and money are decimal text, durations nanoseconds, parameters as {@link Unit} reads them.
+ *
+ * @param backstop the distance of backstops from their stops; empty leaves the engine's setting as it is
  */
-public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies) {
+public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies, String backstop) {
     /** In place of a number where a strategy has one leg only. */
     public static final int NO_SHARD = 65_535;
 
@@ -128,6 +131,24 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
         strategies = List.copyOf(strategies);
     }
 
+    public CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies) {
+        this(instruments, shards, strategies, "");
+    }
+
+    /** A bare number would be in ppm, and put the backstop right at the stop. */
+    private static String backstop(String distance) {
+        if (distance.isEmpty()) {
+            return distance;
+        }
+        if (!Character.isDigit(distance.charAt(0))
+                || Character.isDigit(distance.charAt(distance.length() - 1))
+                || !RiskLimit.BACKSTOP_PPM.permits(Unit.PPM.parse("backstop", distance))) {
+            throw new IllegalArgumentException("backstop must be above 0% and at most 50%, with its unit, but is \""
+                    + distance + "\". To turn backstops off, see ops/docs/trading/backstops.md");
+        }
+        return distance;
+    }
+
     /** @throws RuntimeException that names the invalid setting */
     public static CellConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("cell", file, settings);
@@ -136,7 +157,8 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
                 config.getConfigList("shards").stream().map(CellConfig::shard).toList(),
                 config.getConfigList("strategies").stream()
                         .map(CellConfig::strategy)
-                        .toList());
+                        .toList(),
+                backstop(config.getString("backstop").strip()));
     }
 
     /** Reads only the instruments, for a feed, which rereads the file while it runs. */

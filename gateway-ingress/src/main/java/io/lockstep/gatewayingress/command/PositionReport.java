@@ -59,10 +59,14 @@ final class PositionReport {
         final Directory.Shard shard = directory.shard(position.shardId());
         final Directory.Strategy owner = directory.findStrategy(position.strategyId());
         return OwnedPositions.text(
-                shard.name(),
-                owner == null ? OwnedPosition.UNASSIGNED : owner.name(),
-                shard.quantities().format(position.lots()),
-                position.stopTicks() == 0 ? "" : shard.prices().number(position.stopTicks()),
-                position.state());
+                        shard.name(),
+                        owner == null ? OwnedPosition.UNASSIGNED : owner.name(),
+                        shard.quantities().format(position.lots()),
+                        position.stopTicks() == 0 ? "" : shard.prices().number(position.stopTicks()),
+                        position.state())
+                + OwnedPositions.backstopText(
+                        position.backstop().state(),
+                        shard.quantities().format(position.backstop().lots()),
+                        shard.prices().number(position.backstop().ticks()));
     }
 }

@@ -92,7 +92,7 @@ final class RiskCommands {
                 description = {
                     "GROSS_EXPOSURE_UNITS, NET_EXPOSURE_UNITS, OPEN_ORDERS, ORDERS_PER_WINDOW, CANCELS_PER_WINDOW,"
                             + " EXECUTIONS_PER_WINDOW, WINDOW_NS, DUPLICATE_WINDOW_NS, DAILY_LOSS_UNITS, DRAWDOWN_UNITS,"
-                            + " CLOSE_ON_LOSS, MARGIN_USE_PPM, LIQUIDATION_DISTANCE_PPM, FUNDS_UNITS.",
+                            + " CLOSE_ON_LOSS, MARGIN_USE_PPM, LIQUIDATION_DISTANCE_PPM, FUNDS_UNITS, BACKSTOP_PPM.",
                     "For an account also DIFFERENCE_UNITS. For a shard also MAX_ORDER_LOTS, MAX_ORDER_NOTIONAL_UNITS,"
                             + " PRICE_COLLAR_PPM, MAX_POSITION_LOTS, STALE_AFTER_NS and PLACE_WITHIN_NS."
                 })

@@ -113,6 +113,8 @@ final class RiskReport {
             case DRAWDOWN -> "raise DRAWDOWN_UNITS, then ";
             case LOG_LOSS, SEND_JOURNAL_LOSS ->
                 "review the recovery (ops/docs/operations/backup.md#resume-trading), then ";
+            case BACKSTOP_MISSING ->
+                "find the venue's reason in the gateway's log (ops/docs/trading/backstops.md), then ";
             case GATE_CLOSED -> "read the gateway's log and restart it, then ";
             default -> "";
         };

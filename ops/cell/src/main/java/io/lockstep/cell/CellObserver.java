@@ -185,7 +185,7 @@ public final class CellObserver implements AutoCloseable {
         return new CellView(
                 host.position(),
                 host.inputCount(),
-                state.orders().openCount(),
+                state.orders().openCount() + state.orders().backstopCount(),
                 inDoubt,
                 exiting(state.strategies()),
                 ordersPlaced,

@@ -199,6 +199,14 @@ public enum Behaviour {
             8,
             "A fill of a lost attempt goes to the strategy of its order. If the order is lost too, the shard's strategies may only close positions until an operator assigns or closes the recovered one.",
             "After a restore, a strategy bought its position again."),
+    BACKSTOPS(
+            8,
+            "With BACKSTOP_PPM, a stop also has an order at the venue. The attempt number 65535 is reserved for these orders.",
+            "No stop worked while the cell was down."),
+    HEDGED_FUNDING(
+            8,
+            "In hedge mode, funding is booked to the side whose position paid or received it.",
+            "The first shard of a symbol got the funding of both sides."),
     STUCK_LEGS(
             8,
             "A portfolio's purchases wait at most 10 s for the order that reduces another leg.",

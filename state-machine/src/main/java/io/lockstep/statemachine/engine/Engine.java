@@ -14,6 +14,9 @@ import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.ledger.Reconciliation;
 import io.lockstep.statemachine.engine.ledger.Tolerances;
 import io.lockstep.statemachine.engine.market.Books;
+import io.lockstep.statemachine.engine.order.BackstopOrders;
+import io.lockstep.statemachine.engine.order.Backstops;
+import io.lockstep.statemachine.engine.order.DeferredAttempts;
 import io.lockstep.statemachine.engine.order.Executions;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.ProposalDesk;
@@ -88,6 +91,7 @@ public final class Engine implements Inputs {
     private final ProposalDesk proposalDesk;
     private final Rebalancer rebalancer;
     private final Recovery recovery;
+    private final Backstops backstops;
     private final MarketHandler market;
     private final GatewayHandler gateways;
     private final ConfigurationHandler configuration;
@@ -111,8 +115,15 @@ public final class Engine implements Inputs {
         final Corrections corrections = new Corrections(assets, ledger, shards, bookkeeper, tolerances, desk, out);
         final Reconciliation reconciliation =
                 new Reconciliation(limits, assets, ledger, bookkeeper, levels, shards, tolerances, supervision, out);
-        final Executions executions =
-                new Executions(limits, assets, orders, desk, bookkeeper, supervision, out, strategies, levels);
+        final BackstopOrders backstopOrders = new BackstopOrders(clock, orders, outbox, desk, supervision, out);
+        final Executions executions = new Executions(
+                limits, assets, orders, desk, bookkeeper, supervision, out, strategies, backstopOrders, levels);
+        backstops = new Backstops(
+                clock,
+                timers,
+                backstopOrders,
+                new DeferredAttempts(clock, outbox, risk.exitRules(), executions),
+                desk.backstopAgenda());
         leases = new Leases(clock, timers, accounts, shards, orders, outbox, scopes.budget(), levels, out, executions);
         final Flattening flattening = new Flattening(limits, shards, orders, strategies, proposalDesk, portfolio, risk);
         lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, flattening, levels);
@@ -136,7 +147,14 @@ public final class Engine implements Inputs {
                 scopes,
                 strategies,
                 leases);
-        commands = new CommandHandler(
+        commands = newCommandHandler(flattening, out);
+        ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
+        bots = new BotDesk(strategies, sessions, out);
+        budgets = new BudgetDesk(state(), configuration, out);
+    }
+
+    private CommandHandler newCommandHandler(Flattening flattening, Outputs out) {
+        return new CommandHandler(
                 clock,
                 books,
                 shards,
@@ -152,9 +170,6 @@ public final class Engine implements Inputs {
                 recoveryState,
                 levels,
                 out);
-        ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
-        bots = new BotDesk(strategies, sessions, out);
-        budgets = new BudgetDesk(state(), configuration, out);
     }
 
     /** What a snapshot holds. */
@@ -201,6 +216,7 @@ public final class Engine implements Inputs {
                 case STRATEGY -> strategies.onTimer(subject);
                 case ORDER_EXPIRY -> desk.onExpiryTimer(subject);
                 case ORDER_SLICE -> desk.onSliceTimer(subject);
+                case BACKSTOP_REVIEW -> backstops.onTimer(shards.get((int) subject));
                 case RISK_REVIEW -> {
                     lossReview.onTimer();
                     budgets.reportExpiry();
@@ -278,7 +294,7 @@ public final class Engine implements Inputs {
     @Override
     public RejectReason carryOutProposals() {
         final RejectReason reason = proposalDesk.carryOutAll();
-        for (int pass = 0; rebalancer.work(pass); pass++) {
+        for (int pass = 0; rebalancer.work(pass) || backstops.work(); pass++) {
             proposalDesk.carryOutAll();
         }
         return reason;

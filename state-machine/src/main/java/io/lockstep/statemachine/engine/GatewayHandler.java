@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.ledger.Reconciliation;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.order.ExecutionKind;
@@ -101,7 +102,26 @@ final class GatewayHandler implements GatewayInputs {
         if (shard == null) {
             return RejectReason.UNKNOWN_SHARD;
         }
-        return reconciliation.onFunding(shard, transactionId, amountUnits, venueTimeNs);
+        return reconciliation.onFunding(fundedSide(shard, amountUnits), transactionId, amountUnits, venueTimeNs);
+    }
+
+    /** Venues report funding by symbol. If both of its sides are open, the signs of the amount and the rate select one. */
+    private Shard fundedSide(Shard reported, long amountUnits) {
+        if (reported.positionSide() == PositionSide.NET || !levels.has(Behaviour.HEDGED_FUNDING)) {
+            return reported;
+        }
+        final boolean isOfLong = (amountUnits < 0) == (reported.book().fundingRatePpb() >= 0);
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard other = shards.find(id);
+            if (other != null
+                    && other.book() == reported.book()
+                    && other.account() == reported.account()
+                    && other.position().lots() != 0
+                    && (reported.position().lots() == 0 || (other.position().lots() > 0) == isOfLong)) {
+                return other;
+            }
+        }
+        return reported;
     }
 
     @Override

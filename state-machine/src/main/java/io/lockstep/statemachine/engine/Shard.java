@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
+import io.lockstep.statemachine.engine.order.ShardBackstops;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.portfolio.ShardOwners;
@@ -44,6 +45,7 @@ public final class Shard {
     private final ShardOwners owners = new ShardOwners();
     private final LostStops lostStops = new LostStops();
     private long reportedFeePpm = NOT_REPORTED;
+    private final ShardBackstops backstops = new ShardBackstops();
     private int inDoubt;
     private int reduceOnlyOrders;
 
@@ -94,6 +96,10 @@ public final class Shard {
     /** The portfolio strategies that trade it. */
     public ShardOwners owners() {
         return owners;
+    }
+
+    public ShardBackstops backstops() {
+        return backstops;
     }
 
     public LostStops lostStops() {

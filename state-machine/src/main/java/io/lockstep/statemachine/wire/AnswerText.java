@@ -2,6 +2,7 @@ package io.lockstep.statemachine.wire;
 
 import static io.lockstep.statemachine.wire.LogLine.other;
 
+import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.DirectoryEndDecoder;
 import io.lockstep.codecs.outbox.InputAckDecoder;
@@ -183,7 +184,8 @@ final class AnswerText {
                         + names.shard(m.shardId())
                         + " " + m.side() + " " + terms(m.shardId(), m.quantityLots(), m.priceTicks()) + " "
                         + m.orderType()
-                        + " " + m.timeInForce() + (m.flags().postOnly() ? " POST_ONLY" : "")
+                        + " " + m.timeInForce()
+                        + (m.flags().postOnly() && m.attempt() != ClientOrderId.STOP_ATTEMPT ? " POST_ONLY" : "")
                         + (m.flags().reduceOnly() ? " REDUCE_ONLY" : "")
                         + (m.flags().offsetExit() ? " OFFSET_EXIT" : "") + " epoch " + m.epoch());
     }
@@ -193,6 +195,6 @@ final class AnswerText {
     }
 
     private static String attempt(long orderId, int attempt) {
-        return orderId + "/EA-" + attempt;
+        return orderId + "/" + ClientOrderId.attemptName(attempt);
     }
 }

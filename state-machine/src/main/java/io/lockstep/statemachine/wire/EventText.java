@@ -3,6 +3,7 @@ package io.lockstep.statemachine.wire;
 import static io.lockstep.statemachine.wire.LogLine.other;
 import static io.lockstep.statemachine.wire.LogLine.units;
 
+import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.outbox.AnomalyDecoder;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.ChangeProposedDecoder;
@@ -236,7 +237,7 @@ final class EventText {
     }
 
     private static String attempt(long orderId, int attempt) {
-        return orderId + "/EA-" + attempt;
+        return orderId + "/" + ClientOrderId.attemptName(attempt);
     }
 
     static String code(int venueCode) {

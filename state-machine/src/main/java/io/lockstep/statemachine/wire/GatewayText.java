@@ -3,6 +3,7 @@ package io.lockstep.statemachine.wire;
 import static io.lockstep.statemachine.wire.LogLine.other;
 import static io.lockstep.statemachine.wire.LogLine.units;
 
+import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
@@ -117,8 +118,8 @@ final class GatewayText implements InputText.Family {
                 "ExecutionReport",
                 m.shardId(),
                 m.orderId(),
-                "report " + m.orderId() + "/EA-" + m.attempt() + " " + names.shard(m.shardId()) + " " + m.kind()
-                        + what);
+                "report " + m.orderId() + "/" + ClientOrderId.attemptName(m.attempt()) + " " + names.shard(m.shardId())
+                        + " " + m.kind() + what);
     }
 
     private LogLine margin(MarginReportDecoder m) {

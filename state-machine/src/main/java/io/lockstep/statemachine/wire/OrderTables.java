@@ -5,6 +5,8 @@ import static io.lockstep.statemachine.wire.SnapshotRows.flag;
 import static io.lockstep.statemachine.wire.WireEnums.code;
 import static io.lockstep.statemachine.wire.WireEnums.require;
 
+import io.lockstep.codecs.snapshot.BackstopRowDecoder;
+import io.lockstep.codecs.snapshot.BackstopRowEncoder;
 import io.lockstep.codecs.snapshot.OrderRowDecoder;
 import io.lockstep.codecs.snapshot.OrderRowEncoder;
 import io.lockstep.codecs.snapshot.OutboxRowDecoder;
@@ -19,6 +21,7 @@ import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.RequestState;
+import io.lockstep.statemachine.engine.order.ShardBackstops;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.TimeInForce;
@@ -42,8 +45,25 @@ final class OrderTables {
 
         void write(EngineState state) {
             orders(state, state.orders().firstOpen());
+            backstops(state);
             orders(state, state.orders().firstEnded());
             outbox(state);
+        }
+
+        private void backstops(EngineState state) {
+            for (int id = 0; id < state.shards().end(); id++) {
+                final Shard shard = state.shards().find(id);
+                if (shard != null && shard.backstops().hasState()) {
+                    final ShardBackstops backstops = shard.backstops();
+                    rows.done(rows.begin(new BackstopRowEncoder())
+                            .shardId(id)
+                            .failures((short) backstops.failures())
+                            .timerId(backstops.timerId())
+                            .placedNs(backstops.placedNs())
+                            .deferredSinceNs(backstops.deferredSinceNs()));
+                    orders(state, backstops.first());
+                }
+            }
         }
 
         private void orders(EngineState state, @Nullable SyntheticOrder first) {
@@ -160,7 +180,7 @@ final class OrderTables {
         readAttempt(row, order.attempt());
         final Shard owner = latest(state.shards().find(row.shardId()));
         state.orders().restored(order, owner, row.strategyId(), row.reservedLots());
-        if (!order.isEnded()) {
+        if (!order.isEnded() && !order.isBackstop()) {
             state.scopes().changeOpenOrders(owner, row.strategyId(), 1);
         }
         if (order.isArmed()) {
@@ -198,13 +218,23 @@ final class OrderTables {
 
     static int readOutbox(OutboxRowDecoder row, EngineState state) {
         final Account owner = latest(state.accounts().find(row.accountId()));
-        final SyntheticOrder order = latest(state.orders().findOpen(row.orderId()));
+        final SyntheticOrder order = latest(state.orders().find(row.orderId()));
+        if (order.isEnded()) {
+            throw new CorruptSnapshotException("the outbox has a request for the ended order " + row.orderId());
+        }
         final OutboxEntry entry = state.outbox()
                 .restore(owner, row.sequence(), require(OutboxKind.values(), row.kindRaw()), order, row.attempt());
         state.outbox()
                 .restoreOrigin(
                         entry, row.epoch(), row.gatewayId(), row.committedNs(), row.deadlineNs(), row.causeTimeNs());
         order.attempt().restoreRequest(entry);
+        return row.encodedLength();
+    }
+
+    static int readBackstops(BackstopRowDecoder row, EngineState state) {
+        latest(state.shards().find(row.shardId()))
+                .backstops()
+                .restore(row.failures(), row.timerId(), row.placedNs(), row.deferredSinceNs());
         return row.encodedLength();
     }
 }

@@ -285,7 +285,10 @@ public final class OutputEncoder extends ExternalEncoder implements Outputs {
                 .shardId(order.shard().shardId())
                 .attempt(entry.attempt())
                 .side(wire(order.side()))
-                .orderType(wire(order.terms().type().sent()))
+                .orderType(wire(
+                        order.isBackstop()
+                                ? order.terms().type()
+                                : order.terms().type().sent()))
                 .timeInForce(wire(order.terms().timeInForce().sent()))
                 .sequence(entry.sequence())
                 .previousSequence(previousSequence)
@@ -296,10 +299,11 @@ public final class OutputEncoder extends ExternalEncoder implements Outputs {
                 .committedTimeNs(entry.committedNs())
                 .deadlineNs(entry.deadlineNs())
                 .causeTimeNs(entry.causeTimeNs());
+        // A gateway of an older build sends a backstop as a limit order. Post-only makes the venue reject that.
         placeOrder
                 .flags()
                 .clear()
-                .postOnly(order.terms().isPostOnly())
+                .postOnly(order.terms().isPostOnly() || order.isBackstop())
                 .reduceOnly(entry.isReduceOnly())
                 .offsetExit(entry.isOffsetExit());
         say(account.holderSessionId(), placeOrder.encodedLength());

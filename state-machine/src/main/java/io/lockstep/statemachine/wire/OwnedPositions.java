@@ -2,6 +2,8 @@ package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.outbox.OwnedPositionInfoDecoder;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.protection.Backstop;
+import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.StopState;
 
@@ -16,7 +18,8 @@ public final class OwnedPositions {
                 m.positionLots(),
                 m.stopTicks(),
                 StopState.values()[m.stopState()],
-                m.hasStalePrices() != 0);
+                m.hasStalePrices() != 0,
+                new Backstop(BackstopState.values()[m.backstopState()], m.backstopTicks(), m.backstopLots()));
     }
 
     public static String owner(Names names, OwnedPosition position) {
@@ -30,11 +33,15 @@ public final class OwnedPositions {
     public static String text(Names names, OwnedPosition position) {
         final int id = position.shardId();
         return text(
-                names.shard(id),
-                owner(names, position),
-                names.quantity(id, position.lots()),
-                position.stopTicks() == 0 ? "" : names.price(id, position.stopTicks()),
-                position.state());
+                        names.shard(id),
+                        owner(names, position),
+                        names.quantity(id, position.lots()),
+                        position.stopTicks() == 0 ? "" : names.price(id, position.stopTicks()),
+                        position.state())
+                + backstopText(
+                        position.backstop().state(),
+                        names.quantity(id, position.backstop().lots()),
+                        names.price(id, position.backstop().ticks()));
     }
 
     /** @param stop empty without a price */
@@ -43,5 +50,15 @@ public final class OwnedPositions {
         return quantity + " on " + shard + " (" + owner + "), "
                 + (state == StopState.NONE ? "no stop" : label + " " + state)
                 + (state.isUnprotected() ? ": " + state.meaning() : "");
+    }
+
+    /** The end of a position's line; empty without backstops. */
+    public static String backstopText(BackstopState state, String quantity, String price) {
+        return switch (state) {
+            case NONE -> "";
+            case CONFIRMED -> "; backstop " + price;
+            case PARTIAL -> "; backstop " + price + " for only " + quantity;
+            case MISSING, FAILING -> "; backstop " + state;
+        };
     }
 }

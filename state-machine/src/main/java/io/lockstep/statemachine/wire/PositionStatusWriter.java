@@ -84,7 +84,10 @@ final class PositionStatusWriter {
                     .positionLots(each.lots())
                     .stopTicks(each.stopTicks())
                     .stopState((short) each.state().ordinal())
-                    .hasStalePrices((short) (each.hasStalePrices() ? 1 : 0));
+                    .hasStalePrices((short) (each.hasStalePrices() ? 1 : 0))
+                    .backstopState((short) each.backstop().state().ordinal())
+                    .backstopTicks(each.backstop().ticks())
+                    .backstopLots(each.backstop().lots());
             out.say(sessionId, info.encodedLength());
         }
         out.say(

@@ -61,8 +61,10 @@ final class ScopeTables {
                     .dayStartUnits(scope.dayStartUnits())
                     .peakUnits(scope.peakUnits());
             // Builds before level 8 cannot read a longer list.
-            final int count =
-                    scope.limits().has(RiskLimit.CLOSE_ON_LOSS) ? LIMITS.length : RiskLimit.CLOSE_ON_LOSS.ordinal();
+            final int count = scope.limits().has(RiskLimit.CLOSE_ON_LOSS)
+                            || scope.limits().has(RiskLimit.BACKSTOP_PPM)
+                    ? LIMITS.length
+                    : RiskLimit.CLOSE_ON_LOSS.ordinal();
             final ScopeRowEncoder.LimitsEncoder limits = row.limitsCount(count);
             for (int i = 0; i < count; i++) {
                 limits.next().value(scope.limits().of(LIMITS[i]));

@@ -5,6 +5,7 @@ import static io.lockstep.statemachine.wire.WireEnums.require;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.snapshot.AccountRowDecoder;
 import io.lockstep.codecs.snapshot.AssetRowDecoder;
+import io.lockstep.codecs.snapshot.BackstopRowDecoder;
 import io.lockstep.codecs.snapshot.BookingRowDecoder;
 import io.lockstep.codecs.snapshot.BracketsRowDecoder;
 import io.lockstep.codecs.snapshot.BudgetRowDecoder;
@@ -62,8 +63,6 @@ import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.Scope;
-import io.lockstep.statemachine.engine.session.Role;
-import io.lockstep.statemachine.engine.session.Sources;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -89,8 +88,9 @@ public final class SnapshotReader {
     private boolean heartbeatRunning;
     private final MarketTables.Reader market;
     private final ScopeTables.Reader scopes;
+    private final SessionRowReader sessions;
     private final StrategyTables.Reader strategies;
-    private Sources.@Nullable Source source;
+
     private @Nullable Account account;
     private @Nullable Shard shard;
 
@@ -100,6 +100,7 @@ public final class SnapshotReader {
         state = host.state();
         market = new MarketTables.Reader(engine, state);
         scopes = new ScopeTables.Reader(state);
+        sessions = new SessionRowReader(state);
         strategies = new StrategyTables.Reader(engine, state);
     }
 
@@ -173,10 +174,10 @@ public final class SnapshotReader {
             case MemberRowDecoder.TEMPLATE_ID -> member(wrap(new MemberRowDecoder(), buffer, at));
             case DiskRowDecoder.TEMPLATE_ID -> disk(wrap(new DiskRowDecoder(), buffer, at));
             case LimitRowDecoder.TEMPLATE_ID -> limit(wrap(new LimitRowDecoder(), buffer, at));
-            case SessionRowDecoder.TEMPLATE_ID -> session(wrap(new SessionRowDecoder(), buffer, at));
-            case SourceRowDecoder.TEMPLATE_ID -> source(wrap(new SourceRowDecoder(), buffer, at));
-            case RefusalsRowDecoder.TEMPLATE_ID -> refusals(wrap(new RefusalsRowDecoder(), buffer, at));
-            case WritersRowDecoder.TEMPLATE_ID -> writers(wrap(new WritersRowDecoder(), buffer, at));
+            case SessionRowDecoder.TEMPLATE_ID -> sessions.session(wrap(new SessionRowDecoder(), buffer, at));
+            case SourceRowDecoder.TEMPLATE_ID -> sessions.source(wrap(new SourceRowDecoder(), buffer, at));
+            case RefusalsRowDecoder.TEMPLATE_ID -> sessions.refusals(wrap(new RefusalsRowDecoder(), buffer, at));
+            case WritersRowDecoder.TEMPLATE_ID -> sessions.writers(wrap(new WritersRowDecoder(), buffer, at));
             case InstrumentRowDecoder.TEMPLATE_ID -> market.instrument(wrap(new InstrumentRowDecoder(), buffer, at));
             case FeedsRowDecoder.TEMPLATE_ID -> market.feeds(wrap(new FeedsRowDecoder(), buffer, at));
             case DepthRowDecoder.TEMPLATE_ID -> market.depth(wrap(new DepthRowDecoder(), buffer, at));
@@ -235,6 +236,8 @@ public final class SnapshotReader {
                 SpotFundsTable.read(wrap(new SpotFundsRowDecoder(), buffer, at), state.shards());
             case RecoveryExitsRowDecoder.TEMPLATE_ID ->
                 RecoveryTables.read(wrap(new RecoveryExitsRowDecoder(), buffer, at), state);
+            case BackstopRowDecoder.TEMPLATE_ID ->
+                OrderTables.readBackstops(wrap(new BackstopRowDecoder(), buffer, at), state);
             case LostStopRowDecoder.TEMPLATE_ID ->
                 LostStopTable.read(wrap(new LostStopRowDecoder(), buffer, at), state.shards());
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
@@ -276,37 +279,6 @@ public final class SnapshotReader {
             throw corrupt("unknown limit " + row.limitId());
         }
         must(state.limits().set(limits[row.limitId()], row.value()));
-        return row.encodedLength();
-    }
-
-    private int session(SessionRowDecoder row) {
-        state.sessions().open(row.sessionId(), require(Role.values(), row.roleRaw()), row.person());
-        return row.encodedLength();
-    }
-
-    private int source(SourceRowDecoder row) {
-        source = state.sources().restore(row.sourceId(), row.sessionId(), row.writerId(), row.lastSequence());
-        return row.encodedLength();
-    }
-
-    private int refusals(RefusalsRowDecoder row) {
-        final Sources.Source current = latest(source);
-        final RefusalsRowDecoder.RefusalsDecoder refusals = row.refusals();
-        while (refusals.hasNext()) {
-            refusals.next();
-            final RejectReason reason = require(RejectReason.values(), refusals.reason() + 1);
-            current.refusals().add(refusals.sequence(), reason, refusals.changeId());
-        }
-        return row.encodedLength();
-    }
-
-    private int writers(WritersRowDecoder row) {
-        final Sources.Source current = latest(source);
-        final WritersRowDecoder.TurnsDecoder turns = row.turns();
-        while (turns.hasNext()) {
-            turns.next();
-            current.writers().add(turns.writerId(), turns.firstSequence());
-        }
         return row.encodedLength();
     }
 

@@ -31,6 +31,7 @@ final class Targets {
     boolean exists(RiskLimit limit) {
         return switch (limit) {
             case BUDGET_LIFETIME_NS -> state.levels().has(Behaviour.FIRM_BUDGETS);
+            case BACKSTOP_PPM -> state.levels().has(Behaviour.BACKSTOPS);
             case CLOSE_ON_LOSS -> state.levels().has(Behaviour.PROTECTED_POSITIONS);
             default -> true;
         };

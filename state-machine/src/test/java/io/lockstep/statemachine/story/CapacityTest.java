@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.codecs.log.LimitSetEncoder;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.market.DepthSide;
+import io.lockstep.statemachine.engine.order.Attempt;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -113,13 +114,13 @@ final class CapacityTest {
     @Test
     void shouldEndAnOrderThatHasUsedAllItsAttempts() {
         say("submit 0 BUY 1@99 retries=65535");
-        for (int attempt = 1; attempt < Limit.ATTEMPTS_PER_ORDER.standard(); attempt++) {
+        for (int attempt = 1; attempt < (Attempt.BACKSTOP - 1); attempt++) {
             assertThat(say("report 1/EA-" + attempt + " EXPIRED")).hasSize(3);
             if (attempt % 5_000 == 0) {
                 say("time +1ms");
             }
         }
-        assertThat(say("report 1/EA-" + Limit.ATTEMPTS_PER_ORDER.standard() + " EXPIRED"))
+        assertThat(say("report 1/EA-" + (Attempt.BACKSTOP - 1) + " EXPIRED"))
                 .last()
                 .asString()
                 .endsWith("because ATTEMPTS_EXHAUSTED");

@@ -23,6 +23,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.Attempt;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.recorded.InputRecorder;
@@ -442,7 +443,8 @@ public final class StoryWorld {
     }
 
     private ExecutionReportEncoder execution(String[] w, ExecutionKind kind) {
-        final String[] parts = w[1].split("/EA-");
+        final String[] parts =
+                w[1].replace("backstop", "EA-" + Attempt.BACKSTOP).split("/EA-");
         final long epoch = epoch((int) option(w, "shard", 0));
         return log.begin(log.executionReport)
                 .shardId((int) option(w, "shard", 0))

@@ -278,7 +278,11 @@ public final class World implements AutoCloseable {
 
     /** Whether, besides, no order is open, and all that was said is in the log. */
     public boolean isQuiet() {
-        return cluster.isUpToDate() && engine().orders().openCount() == 0 && isCalm() && isAnswered();
+        return cluster.isUpToDate()
+                && engine().orders().openCount() == 0
+                && engine().orders().backstopCount() == 0
+                && isCalm()
+                && isAnswered();
     }
 
     /** Whether all of the operator's commands are in the log. */

@@ -2,6 +2,7 @@ package io.lockstep.edge.model;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lockstep.commands.json.Doc;
+import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
 import java.util.List;
 import java.util.Map;
@@ -46,5 +47,13 @@ public record ShardPosition(
             StopState stopState,
 
             @Doc("Why the stop cannot work; absent if it can, or if none is set") @Nullable
-            String problem) {}
+            String problem,
+
+            @Doc("The state of the stop order at the venue") BackstopState backstopState,
+
+            @Doc("Trigger price of the backstop; absent until the venue has confirmed one") @Nullable
+            Decimal backstop,
+
+            @Doc("The quantity that the confirmed backstop covers") @Nullable
+            Decimal backstopQuantity) {}
 }

@@ -16,6 +16,7 @@ import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.ledger.Tolerances;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.protection.Backstop;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.PendingChange;
@@ -81,12 +82,16 @@ public final class Accounts {
     }
 
     private static ShardPosition.Owner owner(EngineState state, Instrument instrument, OwnedPosition position) {
+        final Backstop backstop = position.backstop();
         return new ShardPosition.Owner(
                 OwnedPositions.owner(new Names(state), position),
                 Decimal.quantity(instrument, position.lots()),
                 position.stopTicks() == 0 ? null : Decimal.price(instrument, position.stopTicks()),
                 position.state(),
-                position.state().isUnprotected() ? position.state().meaning() : null);
+                position.state().isUnprotected() ? position.state().meaning() : null,
+                backstop.state(),
+                Decimal.optionalPrice(instrument, backstop.ticks()),
+                backstop.lots() == 0 ? null : Decimal.quantity(instrument, backstop.lots()));
     }
 
     /** A fee in the base asset may leave a fraction of a lot. */

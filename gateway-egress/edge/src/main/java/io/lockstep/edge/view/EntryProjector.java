@@ -1,5 +1,6 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.Unit;
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.JournalEntry;
@@ -120,6 +121,9 @@ final class EntryProjector {
 
     private void onAttempt(AttemptUpdated attempt) {
         changedOrders.add(attempt.orderId());
+        if (attempt.attempt() == ClientOrderId.STOP_ATTEMPT) {
+            changedPositions.add(attempt.shard().id());
+        }
         final OrderTracker.Progress progress = new OrderTracker.Progress(
                 attempt.state(),
                 EngineUnits.lots(instrument(attempt.shard()), attempt.filled()),
@@ -254,9 +258,12 @@ final class EntryProjector {
 
     /** Tracks the open orders of a snapshot, without publishing them as events. */
     void restoreOpenOrders() {
-        for (SyntheticOrder order = state.orders().firstOpen();
-                order != null;
-                order = state.orders().after(order)) {
+        restore(state.orders().firstOpen());
+        Section.all(state.shards()).forEach(shard -> restore(shard.backstops().first()));
+    }
+
+    private void restore(@Nullable SyntheticOrder first) {
+        for (SyntheticOrder order = first; order != null; order = state.orders().after(order)) {
             final OrderTracker tracker = history.orders().tracker(order.orderId(), nowNs);
             tracker.restore(order.attempt());
             tracker.update(order, names, nowNs);

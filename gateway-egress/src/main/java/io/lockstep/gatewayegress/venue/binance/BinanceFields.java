@@ -23,8 +23,8 @@ enum BinanceFields implements KnownFields {
 
     /** USD-M: what became of an order. */
     ORDER_TRADE_UPDATE(
-            "e o.s o.c o.S o.x o.X o.i o.l o.L o.n o.N o.T o.t o.m o.z",
-            terms("o.o o.f o.q o.p o.sp o.ot o.wt o.cp o.AP o.cr o.pP o.R o.ps o.V o.pm o.gtd o.er"),
+            "e o.s o.c o.S o.x o.X o.i o.l o.L o.n o.N o.T o.t o.m o.z o.ps",
+            terms("o.o o.f o.q o.p o.sp o.ot o.wt o.cp o.AP o.cr o.pP o.R o.V o.pm o.gtd o.er"),
             sums("o.ap"),
             new Ignored("send and working times: the time of the trade or update is used", "E T o.W"),
             new Ignored("notional of all open orders: the engine computes it", "o.a o.b"),
@@ -53,10 +53,10 @@ enum BinanceFields implements KnownFields {
                     "the same trade is reported again with its fee, and only that report is used",
                     "E T s q p m c S L l t i st")),
     ALGO_UPDATE(
-            "e T o.caid o.aid o.s o.X",
+            "e T o.caid o.aid o.s o.ps o.X",
             new Ignored(
                     "the terms are constant, and the triggered order is queried",
-                    "E o.at o.o o.S o.ps o.f o.q o.ai o.ap o.aq o.act o.tp o.p o.V o.wt o.pm o.cp o.pP o.R o.tt o.gtd o.rm o.ia st")),
+                    "E o.at o.o o.S o.f o.q o.ai o.ap o.aq o.act o.tp o.p o.V o.wt o.pm o.cp o.pP o.R o.tt o.gtd o.rm o.ia st")),
     ALGO_ORDER(
             "algoId clientAlgoId algoStatus actualOrderId",
             terms("algoType orderType symbol side positionSide timeInForce quantity triggerPrice price icebergQuantity"
@@ -104,10 +104,10 @@ enum BinanceFields implements KnownFields {
                     "order times: the times of its trades are used",
                     "time updateTime transactTime workingTime isWorking")),
     TRADE(
-            "id orderId price qty commission commissionAsset isBuyer isMaker buyer maker time",
+            "id orderId price qty commission commissionAsset isBuyer isMaker buyer maker time positionSide",
             new Ignored(
                     "duplicates another field",
-                    "symbol pair side quoteQty baseQty marginAsset isBestMatch positionSide orderListId"),
+                    "symbol pair side quoteQty baseQty marginAsset isBestMatch orderListId"),
             new Ignored("the venue's PnL: the ledger computes it independently", "realizedPnl")),
     INCOME(
             "symbol tranId income time asset incomeType",

@@ -129,7 +129,9 @@ final class BinanceQueries implements AccountQueries {
                 params,
                 BinanceFields.TRADE,
                 then,
-                documents -> BinanceLists.read(documents, document -> dialect.trade(document, shard)));
+                documents -> BinanceLists.read(
+                        documents,
+                        document -> dialect.trade(document, shard).listedFor(shard, document.find("positionSide"))));
     }
 
     @Override

@@ -45,7 +45,7 @@ enum OkxFields implements KnownFields {
 
     FILL(
             "code msg data data.#.clOrdId data.#.ordId data.#.tradeId data.#.billId data.#.side data.#.fillPx"
-                    + " data.#.fillSz data.#.fee data.#.feeCcy data.#.execType data.#.fillTime data.#.ts data.#.subType",
+                    + " data.#.fillSz data.#.fee data.#.feeCcy data.#.execType data.#.fillTime data.#.ts data.#.subType data.#.posSide",
             new Ignored("asked for by it", "data.#.instId data.#.instType"),
             new Ignored(
                     "the venue's PnL and valuation: the ledger computes them independently",
@@ -53,7 +53,7 @@ enum OkxFields implements KnownFields {
                             "data.#.",
                             "fillPnl fillPxVol fillPxUsd fillMarkVol fillFwdPx fillMarkPx fillIdxPx feeRate"
                                     + " tradeQuoteCcy")),
-            new Ignored("the cell's orders carry only a client order id", "data.#.tag data.#.posSide")),
+            new Ignored("the cell's orders carry only a client order id", "data.#.tag")),
 
     BILL(
             "code msg data data.#.instId data.#.ccy data.#.billId data.#.balChg data.#.ts data.#.type",

@@ -169,8 +169,10 @@ final class OkxQueries implements AccountQueries {
     public void trades(long nowNs, VenueShard shard, long fromTradeId, Consumer<VenueAnswer<List<VenueTrade>>> then) {
         final Map<String, String> params = params("instType", dialect.name());
         params.put("instId", shard.symbol());
-        final Element<VenueTrade> fill =
-                new Element<>(OkxFields.FILL, BILL, (json, p) -> OkxDialect.trade(json, p, shard));
+        final Element<VenueTrade> fill = new Element<>(
+                OkxFields.FILL,
+                BILL,
+                (json, p) -> OkxDialect.trade(json, p, shard).listedFor(shard, json.find(p + "posSide")));
         final Predicate<VenueTrade> isBefore = trade -> trade.tradeId() > 0 && trade.tradeId() < fromTradeId;
         final Consumer<VenueAnswer<List<VenueTrade>>> sorted = answer -> then.accept(
                 answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var trades)

@@ -143,4 +143,8 @@ public final class CommandValidator {
     public List<String> changes(SetShardLimits command) {
         return new LimitValidator(cell, new Arguments(conventions)).changes(command);
     }
+
+    public List<String> changes(SetLimit command) {
+        return new LimitValidator(cell, new Arguments(conventions)).changes(command);
+    }
 }

@@ -98,13 +98,23 @@ final class LimitValidator {
 
     List<String> changes(SetShardLimits set) {
         final Target shard = Target.of(cell.directory().shard(set.shard()));
-        final Map<RiskLimit, Long> current = cell.limits(shard);
+        return changes(shard, limits(shard, set));
+    }
+
+    List<String> changes(SetLimit set) {
+        final Target target = arguments.target(set, cell);
+        final String text = arguments.require("value", set.value(), "setting a limit");
+        return changes(target, Map.of(set.limit(), value("value", text, set.limit(), unit(set.limit(), target))));
+    }
+
+    private List<String> changes(Target target, Map<RiskLimit, Long> limits) {
+        final Map<RiskLimit, Long> current = cell.limits(target);
         final List<String> changes = new ArrayList<>();
-        limits(shard, set).forEach((limit, wanted) -> {
+        limits.forEach((limit, wanted) -> {
             final Long value = current.get(limit);
             if (!wanted.equals(value)) {
-                final Unit unit = unit(limit, shard);
-                changes.add(shard.name() + ": " + limit + " " + (value == null ? "none" : unit.format(value)) + " → "
+                final Unit unit = unit(limit, target);
+                changes.add(target.name() + ": " + limit + " " + (value == null ? "none" : unit.format(value)) + " → "
                         + unit.format(wanted));
             }
         });
@@ -130,7 +140,12 @@ final class LimitValidator {
 
     private long value(String field, String text, RiskLimit limit, Unit unit) {
         final long value = arguments.setting(field, limit.name(), text, unit, 0, Long.MAX_VALUE);
-        if (!limit.permits(value)) {
+        if (limit == RiskLimit.BACKSTOP_PPM && !limit.permits(value)) {
+            throw arguments.invalid(
+                    field,
+                    "must be above 0% and at most 50%, but is " + unit.format(value),
+                    "To turn backstops off, remove the limit.");
+        } else if (!limit.permits(value)) {
             throw arguments.invalid(
                     field,
                     "is too large for " + limit + ": " + unit.format(value),

@@ -32,7 +32,8 @@ public final class RejectionRemedies {
             case OPEN_ORDERS -> "Cancel open orders, or raise the limit.";
             case INSTRUMENT_CLOSED -> "Wait until the exchange opens the instrument again.";
             case EXPIRY_PASSED -> "Choose a later expiry.";
-            case UNKNOWN_ORDER -> "Check the order's ID.";
+            case UNKNOWN_ORDER ->
+                "Check the order's ID. A backstop ends with its stop, and cannot be changed by its own ID.";
             case UNKNOWN_ACCOUNT, UNKNOWN_SCOPE, UNKNOWN_SHARD -> "Check its name or number.";
             case SAME_PERSON -> "Ask another operator to approve the change.";
             case UNKNOWN_CHANGE -> "Check the list of changes that are pending approval.";

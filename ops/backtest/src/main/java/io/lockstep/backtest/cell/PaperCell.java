@@ -87,7 +87,10 @@ public final class PaperCell implements Cell {
         closes = new ClosePublisher(log, instruments);
         desk = new VirtualDesk(log);
         try {
-            new CellApply(desk, settings.cell, ANSWERED_NS).apply();
+            // A backtest has no outages, so it runs without backstops.
+            final CellConfig cell = settings.cell;
+            new CellApply(desk, new CellConfig(cell.instruments(), cell.shards(), cell.strategies()), ANSWERED_NS)
+                    .apply();
         } catch (IOException e) {
             throw makers.explain(e);
         }

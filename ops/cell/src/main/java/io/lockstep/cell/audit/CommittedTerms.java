@@ -41,8 +41,20 @@ record CommittedTerms(
     boolean isWhatArrived(VenueLedgerFile.Line order, int priceExponent, int quantityExponent) {
         return order.text("side").equals(side.name())
                 && order.quantity(quantityExponent) == quantityLots
-                && isInTime(order)
-                && (type == OrderType.MARKET ? order.text("type").equals("MARKET") : isLimit(order, priceExponent));
+                && (!order.text("algoId").isEmpty()
+                        || isInTime(order)) // the ledger has no window of a conditional order
+                && switch (type) {
+                    case MARKET -> order.text("type").equals("MARKET");
+                    case STOP_MARKET -> isStop(order, priceExponent);
+                    default -> isLimit(order, priceExponent);
+                };
+    }
+
+    private boolean isStop(VenueLedgerFile.Line order, int priceExponent) {
+        final boolean isConditional = order.text("type").equals("STOP_MARKET");
+        return (isConditional || order.text("type").equals("STOP_LOSS"))
+                && Decimals.parse(order.text(isConditional ? "triggerPrice" : "stopPrice"), priceExponent)
+                        == priceTicks;
     }
 
     /** Binance is told when it was committed and how long it may take; OKX only the end of that. */

@@ -2,6 +2,7 @@ package io.lockstep.cell.audit;
 
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.outbox.OrderState;
+import io.lockstep.codecs.outbox.OrderType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +37,7 @@ public final class OrderAudit {
     private final Set<String> lost = new TreeSet<>();
     private final Set<String> invented = new TreeSet<>();
     private final List<String> duplicates = new ArrayList<>();
+    private final Set<String> rejectedOnTrigger = new HashSet<>();
     private final Set<String> accepted = new HashSet<>();
     private final Map<String, Long> arrivals = new HashMap<>();
 
@@ -57,7 +59,7 @@ public final class OrderAudit {
     /** @param cell the number of the cell in the orders' names; orders of others are left alone */
     public static OrderAudit of(List<VenueLedgerFile.Line> ledger, CommittedOrders committed, int cell) {
         final OrderAudit audit = new OrderAudit(committed);
-        for (VenueLedgerFile.Line line : ledger) {
+        for (VenueLedgerFile.Line line : ConditionalLines.fold(ledger)) {
             if (line.isOrder() && isOf(cell, line.clientOrderId())) {
                 audit.onVenueOrder(line);
             } else if (audit.orders.containsKey(line.orderId())) {
@@ -111,6 +113,9 @@ public final class OrderAudit {
             final long lots = line.quantity(quantityExponent(name));
             left.computeIfPresent(order.orderId(), (_, before) -> Progress.ifOpen(lots, before.filledLots));
         } else if (line.isEnd()) {
+            if (line.text("fact").equals("rejected") && !order.text("algoId").isEmpty()) {
+                rejectedOnTrigger.add(name);
+            }
             left.remove(order.orderId());
         } else if (line.isFill()) {
             final long lots = line.quantity(quantityExponent(name));
@@ -133,7 +138,9 @@ public final class OrderAudit {
                 lost.add(name + ": still " + attempt.state() + " in the log");
             } else if (!hasArrived && !mayBeAbsent(attempt)) {
                 lost.add(name + ": " + attempt.state() + " in the log, and never arrived at the venue");
-            } else if (attempt.state() == OrderState.REJECTED && accepted.contains(name)) {
+            } else if (attempt.state() == OrderState.REJECTED
+                    && accepted.contains(name)
+                    && !rejectedOnTrigger.contains(name)) {
                 invented.add(name + ": REJECTED in the log, and accepted by the venue");
             } else if (attempt.state() == OrderState.NOT_SENT && accepted.contains(name)) {
                 invented.add(name + ": NOT_SENT in the log, and accepted by the venue");
@@ -145,9 +152,12 @@ public final class OrderAudit {
         });
     }
 
+    /** The ledger does not record a conditional order that the venue rejects on arrival. */
     private static boolean mayBeAbsent(CommittedOrders.Attempt attempt) {
         return attempt.state() == OrderState.NOT_SENT
-                || (attempt.state() == OrderState.REJECTED && TURNED_AWAY.contains(attempt.venueCode()));
+                || (attempt.state() == OrderState.REJECTED
+                        && (TURNED_AWAY.contains(attempt.venueCode())
+                                || attempt.terms().type() == OrderType.STOP_MARKET));
     }
 
     private void compareFills() {

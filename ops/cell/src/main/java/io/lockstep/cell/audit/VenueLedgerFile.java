@@ -101,7 +101,7 @@ public final class VenueLedgerFile {
             return fields.getOrDefault(name, "");
         }
 
-        private boolean hasNumber(String name) {
+        boolean hasNumber(String name) {
             return NUMBER.matcher(text(name)).matches();
         }
 

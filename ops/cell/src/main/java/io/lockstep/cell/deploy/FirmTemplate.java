@@ -57,6 +57,9 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
                   daily-loss = 500
                 }
 
+                # Each stop also has an order at the exchange, this far beyond it: ops/docs/trading/backstops.md.
+                cell.backstop = "1%%"
+
                 # Coins that the paper accounts begin with would count towards those limits.
                 venue.balances { BTC = "0", ETH = "0" }
 

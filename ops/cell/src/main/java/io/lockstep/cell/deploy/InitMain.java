@@ -212,6 +212,9 @@ public final class InitMain implements Callable<Integer> {
                   zookeeper = %s
                 }
 
+                # Each stop also has an order at the exchange, this far beyond it: ops/docs/trading/backstops.md.
+                cell.backstop = "1%%"
+
                 # Any other setting goes into its process's section: ops/docs/reference/settings.md.
                 # node.durability = forced
 

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Assets;
+import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.LimitUse;
@@ -61,7 +62,7 @@ final class RiskConditions {
             }
         }
         for (final OwnedPosition position : new Protection(state).positions()) {
-            if (position.state().isUnprotected()) {
+            if (position.state().isUnprotected() || position.backstop().state() == BackstopState.FAILING) {
                 alerts.add(unprotected(position));
             }
         }
@@ -114,6 +115,7 @@ final class RiskConditions {
             case GATE_CLOSED -> "the gateway's pre-trade check failed";
             case LOG_LOSS -> "the log may have lost its end";
             case SEND_JOURNAL_LOSS -> "a gateway lost its send journal";
+            case BACKSTOP_MISSING -> "the venue rejects or cancels its backstop";
         };
     }
 

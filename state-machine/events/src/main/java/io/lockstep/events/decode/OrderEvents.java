@@ -1,5 +1,6 @@
 package io.lockstep.events.decode;
 
+import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
@@ -99,7 +100,7 @@ final class OrderEvents {
                 EngineEnums.of(place.side()),
                 EngineEnums.of(place.orderType()),
                 EngineEnums.of(place.timeInForce()),
-                place.flags().postOnly(),
+                place.flags().postOnly() && place.attempt() != ClientOrderId.STOP_ATTEMPT,
                 place.flags().reduceOnly(),
                 EngineUnits.optionalPrice(instrument, place.priceTicks()),
                 EngineUnits.quantity(instrument, place.quantityLots()),

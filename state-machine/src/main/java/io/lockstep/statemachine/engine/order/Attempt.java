@@ -1,11 +1,15 @@
 package io.lockstep.statemachine.engine.order;
 
+import io.lockstep.statemachine.engine.outbox.Outbox;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.outbox.OutboxKind;
 import org.jspecify.annotations.Nullable;
 
 /** The latest attempt of a synthetic order: what was, or may have been, sent to the venue for it. */
 public final class Attempt {
+    /** The number of a backstop's only attempt, by which gateways recognise it. */
+    public static final int BACKSTOP = 65_535;
+
     int number;
     OrderState state = OrderState.NOT_SENT;
     long priceTicks;
@@ -118,5 +122,22 @@ public final class Attempt {
 
     boolean isWorthRetrying() {
         return state == OrderState.EXPIRED || state == OrderState.NOT_SENT;
+    }
+
+    /** Whether it is kept out of the outbox until a backstop has been cancelled. */
+    public boolean isDeferred() {
+        return state == OrderState.PENDING && placeEntry == null;
+    }
+
+    /** Removes the requests from the outbox that its current state answers. */
+    void settleAnswered(Outbox outbox) {
+        if (placeEntry != null && state != OrderState.PENDING && state != OrderState.IN_DOUBT) {
+            outbox.settle(placeEntry);
+            placeEntry = null;
+        }
+        if (cancelEntry != null && (state.isFinal() || cancelRequest == RequestState.REFUSED)) {
+            outbox.settle(cancelEntry);
+            cancelEntry = null;
+        }
     }
 }

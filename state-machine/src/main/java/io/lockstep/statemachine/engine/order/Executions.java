@@ -37,6 +37,7 @@ public final class Executions implements Leases.Listener {
     private final OrderListener listener;
     private final Levels levels;
     private final RecoveredFills recovered;
+    private final BackstopOrders backstops;
 
     public Executions(
             Limits limits,
@@ -47,7 +48,9 @@ public final class Executions implements Leases.Listener {
             Supervision supervision,
             Outputs out,
             StrategyRuntime strategies,
+            BackstopOrders backstops,
             Levels levels) {
+        this.backstops = backstops;
         this.limits = limits;
         this.assets = assets;
         this.orders = orders;
@@ -76,6 +79,9 @@ public final class Executions implements Leases.Listener {
         final Attempt attempt = order.attempt;
         if (report.attempt() != attempt.number) {
             return RejectReason.OUT_OF_SEQUENCE; // an earlier attempt: it has ended
+        }
+        if (order.isBackstop() && order.isEnded()) {
+            return RejectReason.NONE; // a conditional order and the order that it triggers both report an end
         }
         final ExecutionKind kind = wasShrunk(attempt, report) ? ExecutionKind.EXPIRED : report.kind();
         final OrderState next =
@@ -196,8 +202,15 @@ public final class Executions implements Leases.Listener {
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             if (order.shard().account() == account) {
                 desk.worker().requestCancel(order);
+                desk.backstopAgenda().onOrder(order);
             }
         }
+    }
+
+    /** Ends a deferred attempt, which no gateway has seen. */
+    void withdraw(SyntheticOrder order) {
+        order.attempt.venueCode = NotSentCause.BACKSTOP.code();
+        enter(order, OrderState.NOT_SENT, ExecutionKind.NOT_SENT);
     }
 
     private @Nullable SyntheticOrder ours(Shard shard, ExecutionReport fill) {
@@ -205,7 +218,10 @@ public final class Executions implements Leases.Listener {
         if (order != null && order.orderId < orders.firstSafeId() && order.terms.side != fill.side()) {
             return null; // an order in the lost part of the log had the same id
         }
-        return order != null && order.shard() == shard && fill.attempt() > 0 && fill.attempt() <= order.attempt.number
+        return order != null
+                        && order.shard() == shard
+                        && fill.attempt() >= (order.isBackstop() ? Attempt.BACKSTOP : 1)
+                        && fill.attempt() <= order.attempt.number
                 ? order
                 : null;
     }
@@ -221,7 +237,11 @@ public final class Executions implements Leases.Listener {
             anomaly(AnomalyKind.OVERFILL, order, fill.tradeId(), -order.leavesLots());
         }
         listener.onFill(order, fill.priceTicks(), fill.quantityLots());
-        desk.worker().lists().onFill(order, fill.quantityLots());
+        if (order.isBackstop()) {
+            backstops.onFill(order, fill.quantityLots());
+        } else {
+            desk.worker().lists().onFill(order, fill.quantityLots());
+        }
         if (fill.attempt() < attempt.number) {
             goOn(order);
             return;
@@ -247,19 +267,16 @@ public final class Executions implements Leases.Listener {
         if (next.isFinal() && !from.isFinal()) {
             LiveAttempts.quote(order, -1);
         }
-        if (next != OrderState.PENDING && next != OrderState.IN_DOUBT) {
-            desk.worker().settlePlace(attempt);
-        }
-        if (next.isFinal() || attempt.cancelRequest == RequestState.REFUSED) {
-            desk.worker().settleCancel(attempt);
-        }
+        desk.worker().settleAnswered(attempt);
         final boolean requestsChanged = placeBefore != attempt.placeRequest || cancelBefore != attempt.cancelRequest;
         if (from != next || next == OrderState.PARTIALLY_FILLED || requestsChanged) {
             out.attemptChanged(order);
         }
         final Shard shard = order.shard();
         final boolean releasesExit = next.isFinal() && Brackets.isExit(order);
-        if (event == ExecutionKind.CANCEL_REJECTED && !order.isEnded()) {
+        if (order.isBackstop() && !order.isEnded()) {
+            backstops.onAttempt(order, event);
+        } else if (event == ExecutionKind.CANCEL_REJECTED && !order.isEnded()) {
             desk.worker().changed(order); // it lives on, or its end is on its way: asking again would not help
         } else {
             goOn(order);
@@ -275,7 +292,9 @@ public final class Executions implements Leases.Listener {
         } else if (order.leavesLots() <= 0 && order.state != OrderState.FILLED) {
             order.state = OrderState.FILLED;
             out.orderChanged(order);
-            listener.onOrder(order);
+            if (!order.isBackstop()) {
+                listener.onOrder(order);
+            }
         }
     }
 

@@ -20,7 +20,8 @@ public enum NotSentCause {
     GATE_CLOSED(17, "the gateway's last check was breached"),
     DISK_FULL(18, "the gateway's disk was nearly full"),
     FIRM_BUDGET(19, "the gateway found the firm's budget expired or used up"),
-    FUNDS(20, "the venue reports too little available balance; other orders there may lock it");
+    FUNDS(20, "the venue reports too little available balance; other orders there may lock it"),
+    BACKSTOP(21, "the engine withdrew it while it waited for the cancellation of a backstop");
 
     private static final NotSentCause[] ALL = values();
 
@@ -61,7 +62,7 @@ public enum NotSentCause {
             case UNKNOWN -> RejectReason.NONE;
             case OVER_BUDGET, THROTTLED -> RejectReason.VENUE_RATE_LIMIT;
             case DISCONNECTED, ABSENT -> RejectReason.VENUE_UNREACHABLE;
-            case DEADLINE_PASSED -> RejectReason.SEND_DEADLINE;
+            case DEADLINE_PASSED, BACKSTOP -> RejectReason.SEND_DEADLINE;
             case LEASE_CHANGED, SHUTDOWN, NOT_READY -> RejectReason.GATEWAY_FAILOVER;
             case KILL_FILE, GATE_CLOSED, DISK_FULL -> RejectReason.GATEWAY_BLOCKED;
             case FUNDS -> RejectReason.BALANCE;

@@ -66,6 +66,10 @@ public final class OrderDesk {
         return closingOrders;
     }
 
+    public BackstopAgenda backstopAgenda() {
+        return worker.backstops;
+    }
+
     OrderWorker worker() {
         return worker;
     }
@@ -103,6 +107,7 @@ public final class OrderDesk {
             remember(opened[leg]);
         }
         link(kind, count);
+        worker.backstops.keepSpotTargetInEngine(opened[count - 1]);
         for (int leg = 0; leg < count; leg++) {
             worker.begin(opened[leg], isFirstHeld || isHeld(kind, leg));
         }
@@ -265,6 +270,7 @@ public final class OrderDesk {
     /** To be called after a trade or a correction, with the lots of the shard and of its shared part before it. */
     public void endExits(Shard shard, long netBefore, long sharedBefore) {
         worker.lists().exits.onTrade(shard, netBefore, sharedBefore);
+        worker.backstops.onTrade(shard);
     }
 
     /** A strategy acts no more: what it has open is cancelled, but for the stops and targets of a position that it leaves. */

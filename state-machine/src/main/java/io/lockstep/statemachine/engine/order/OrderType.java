@@ -22,6 +22,11 @@ public enum OrderType {
         return this != MARKET && this != LIMIT;
     }
 
+    /** Whether it triggers when the price moves against a position. */
+    public boolean isStop() {
+        return this == STOP_MARKET || this == STOP_LIMIT || this == TRAILING_STOP;
+    }
+
     /** Whether it is sent without a price. */
     public boolean isAtMarket() {
         return this != LIMIT && this != STOP_LIMIT && this != TAKE_PROFIT_LIMIT;

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.order;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.Limits;
@@ -35,6 +36,8 @@ final class OrderWorker {
     private final OrderListener listener;
     private final OrderLists lists;
     private final UnsentOrders unsent;
+    private final Levels levels;
+    final BackstopAgenda backstops;
 
     OrderWorker(
             EngineClock clock,
@@ -58,6 +61,8 @@ final class OrderWorker {
         this.outbox = outbox;
         this.out = out;
         this.listener = listener;
+        this.levels = levels;
+        backstops = new BackstopAgenda(orders, scopes);
         lists = new OrderLists(orders, this, risk, levels);
         unsent = new UnsentOrders(clock, timers, levels, this);
     }
@@ -289,18 +294,8 @@ final class OrderWorker {
         }
     }
 
-    void settlePlace(Attempt attempt) {
-        if (attempt.placeEntry != null) {
-            outbox.settle(attempt.placeEntry);
-            attempt.placeEntry = null;
-        }
-    }
-
-    void settleCancel(Attempt attempt) {
-        if (attempt.cancelEntry != null) {
-            outbox.settle(attempt.cancelEntry);
-            attempt.cancelEntry = null;
-        }
+    void settleAnswered(Attempt attempt) {
+        attempt.settleAnswered(outbox);
     }
 
     /** Asks the venue to take an attempt off the book that is to go, unless it is asked already. */
@@ -349,7 +344,7 @@ final class OrderWorker {
     }
 
     private boolean hasAttemptsLeft(SyntheticOrder order) {
-        return order.attempt.number < limits.of(Limit.ATTEMPTS_PER_ORDER);
+        return order.attempt.number < limits.of(Limit.ATTEMPTS_PER_ORDER) - (levels.has(Behaviour.BACKSTOPS) ? 1 : 0);
     }
 
     void sendAttempt(SyntheticOrder order, long lots) {
@@ -364,7 +359,9 @@ final class OrderWorker {
         order.reserve(order.leavesLots());
         scopes.count(Rate.ORDERS, shard, order.strategyId, clock.nowNs());
         LiveAttempts.quote(order, 1);
-        order.attempt.placeEntry = outbox.place(order, shard.limit(RiskLimit.PLACE_WITHIN_NS));
+        if (!backstops.defers(order)) {
+            order.attempt.placeEntry = outbox.place(order, shard.limit(RiskLimit.PLACE_WITHIN_NS));
+        }
         changed(order);
     }
 
@@ -386,6 +383,7 @@ final class OrderWorker {
     }
 
     void changed(SyntheticOrder order) {
+        backstops.onOrder(order);
         out.orderChanged(order);
         listener.onOrder(order);
     }

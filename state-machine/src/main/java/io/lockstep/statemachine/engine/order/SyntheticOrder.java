@@ -205,6 +205,11 @@ public final class SyntheticOrder {
                 && attempt.quantityLots <= closableLots - othersLots;
     }
 
+    /** Whether it is a stop that the engine has placed at the venue. No other order is sent before it triggers. */
+    public boolean isBackstop() {
+        return attempt.number == Attempt.BACKSTOP && !triggered;
+    }
+
     /** Whether it has ended. */
     public boolean isEnded() {
         return state.isFinal();

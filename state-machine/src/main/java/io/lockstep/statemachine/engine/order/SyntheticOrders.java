@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The synthetic orders: the open ones in the order they were opened, and the latest ended ones in the order they ended,
- * so that a late fill finds its order.
+ * so that a late fill finds its order. Open backstops are listed only by their shards.
  */
 public final class SyntheticOrders {
     /** Of {@link #highestOpenedId}: snapshots of earlier behaviour levels do not record it. */
@@ -19,6 +19,7 @@ public final class SyntheticOrders {
     private final OrderList ended = new OrderList();
     private @Nullable SyntheticOrder free;
     private @Nullable SyntheticOrder inUse;
+    private int backstopCount;
     private long nextOrderId = 1;
     private long highestOpenedId = UNTRACKED;
     private long firstSafeId;
@@ -41,10 +42,10 @@ public final class SyntheticOrders {
         return byId.find(orderId);
     }
 
-    /** @return null for an order that is not open */
+    /** @return null for an order that is not open, and for a backstop */
     public @Nullable SyntheticOrder findOpen(long orderId) {
         final SyntheticOrder order = byId.find(orderId);
-        return order == null || order.isEnded() ? null : order;
+        return order == null || order.isEnded() || order.isBackstop() ? null : order;
     }
 
     /** The open order that was opened first; the others follow by {@link #after}. */
@@ -63,6 +64,11 @@ public final class SyntheticOrders {
 
     public int openCount() {
         return open.size();
+    }
+
+    /** The open backstops, which {@link #openCount} does not include. */
+    public int backstopCount() {
+        return backstopCount;
     }
 
     public int endedCount() {
@@ -128,9 +134,12 @@ public final class SyntheticOrders {
         order.strategyId = strategyId;
         order.reserve(reservedLots);
         shard.changeInDoubt(order.attempt.state == OrderState.IN_DOUBT ? 1 : 0);
+        if (order.isBackstop()) {
+            moveToBackstops(order);
+        }
         if (order.isEnded()) {
             moveToEnded(order);
-        } else {
+        } else if (!order.isBackstop()) {
             shard.countReduceOnly(order.terms.reduceOnly ? 1 : 0);
             if (order.attempt.number > 0 && !order.attempt.state.isFinal()) {
                 LiveAttempts.quote(order, 1);
@@ -138,9 +147,16 @@ public final class SyntheticOrders {
         }
     }
 
+    void moveToBackstops(SyntheticOrder order) {
+        open.remove(order);
+        order.shard().backstops().open.append(order);
+        backstopCount++;
+    }
+
     /** To be called when an order has ended. */
     public void moveToEnded(SyntheticOrder order) {
-        open.remove(order);
+        (order.isBackstop() ? order.shard().backstops().open : open).remove(order);
+        backstopCount -= order.isBackstop() ? 1 : 0;
         ended.append(order);
         if (ended.size() > limits.of(Limit.ENDED_ORDERS)) {
             forget(ended.removeFirst());

@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who may act for which account: one gateway session at a time, under an epoch that only rises. A lease ends when it
@@ -195,8 +196,17 @@ public final class Leases {
 
     /** Counts the account's attempts that should be on the venue's book, and tells them if wanted. */
     private int onBook(Account account, boolean tell) {
+        int count = onBook(orders.firstOpen(), account, tell);
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            count += shard == null ? 0 : onBook(shard.backstops().first(), account, tell);
+        }
+        return count;
+    }
+
+    private int onBook(@Nullable SyntheticOrder first, Account account, boolean tell) {
         int count = 0;
-        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+        for (SyntheticOrder order = first; order != null; order = orders.after(order)) {
             if (order.shard().account() == account && order.attempt().state().isOnBook()) {
                 count++;
                 if (tell) {

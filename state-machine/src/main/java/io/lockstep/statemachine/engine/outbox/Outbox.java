@@ -85,7 +85,8 @@ public final class Outbox {
             out.cancelAttempt(account, entry, previousSequence);
         } else if (entry.epoch == account.epoch) {
             final SyntheticOrder order = entry.order();
-            entry.reduceOnly = (order.terms().isReduceOnly()
+            entry.reduceOnly = order.isBackstop()
+                    || (order.terms().isReduceOnly()
                             && !(levels.has(Behaviour.PROTECTED_POSITIONS)
                                     && order.shard().owners().isOffset(order)))
                     || (levels.has(Behaviour.CLOSING_ORDERS) && order.onlyCloses());

@@ -74,6 +74,14 @@ public final class PortfolioLeg {
         markChanged();
     }
 
+    /** The venue has triggered the stop, so whatever its order leaves is closed too. */
+    public void onBackstopFill() {
+        if (!target.isClosingOut()) {
+            exits.clearLevels();
+            closeOut(Target.CloseOut.EXIT_TRIGGERED);
+        }
+    }
+
     void closeOut(Target.CloseOut cause) {
         target.set(Target.Kind.NONE, 0, portfolio.nowNs(), portfolio.orders().nextOrderId());
         target.setCloseOut(cause);

@@ -132,7 +132,7 @@ public final class Target {
         return CLOSE_OUTS[(int) state[CLOSE_OUT]];
     }
 
-    boolean isClosingOut() {
+    public boolean isClosingOut() {
         return state[CLOSE_OUT] != 0;
     }
 

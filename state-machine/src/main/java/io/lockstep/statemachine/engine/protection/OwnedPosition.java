@@ -7,7 +7,13 @@ package io.lockstep.statemachine.engine.protection;
  * @param stopTicks of the stop that triggers first; 0 if there is none
  */
 public record OwnedPosition(
-        int shardId, int strategyId, long lots, long stopTicks, StopState state, boolean hasStalePrices) {
+        int shardId,
+        int strategyId,
+        long lots,
+        long stopTicks,
+        StopState state,
+        boolean hasStalePrices,
+        Backstop backstop) {
     /** The owner's name for the part that no portfolio strategy or bot holds. */
     public static final String UNASSIGNED = "unassigned";
 }

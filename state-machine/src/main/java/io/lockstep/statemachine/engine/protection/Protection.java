@@ -11,7 +11,6 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.OrderState;
-import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
@@ -31,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Protection {
     private final Slots<Shard> shards;
     private final RiskScopes scopes;
+    private final SyntheticOrders orders;
     private final long nowNs;
     private final boolean exitsSurviveHalts;
     /** The stop that triggers first, by shard and owner. */
@@ -51,6 +51,7 @@ public final class Protection {
         exitsSurviveHalts = levels.has(Behaviour.PROTECTED_POSITIONS);
         this.shards = shards;
         this.scopes = scopes;
+        this.orders = orders;
         this.nowNs = nowNs;
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             if (isStop(order)) {
@@ -77,8 +78,7 @@ public final class Protection {
 
     /** Whether an order is a stop-loss or trailing stop of its owner's position. */
     public static boolean isStop(SyntheticOrder order) {
-        final OrderType type = order.terms().type();
-        return (type == OrderType.STOP_MARKET || type == OrderType.STOP_LIMIT || type == OrderType.TRAILING_STOP)
+        return order.terms().type().isStop()
                 && !order.isHeld()
                 && !order.awaitsActivation()
                 && order.goal() != SyntheticOrder.Goal.CANCEL
@@ -168,13 +168,16 @@ public final class Protection {
                             ? StopState.BELOW_MINIMUM
                             : StopState.CANCELLED;
         }
+        final boolean needsBackstop = (stop != null || (leg != null && leg.reliesOnStop()))
+                && scopes.backstopPpm(shard, stop == null ? ownerId : stop.strategyId()) > 0;
         found.add(new OwnedPosition(
                 shard.shardId(),
                 ownerId,
                 lots,
                 ticks,
                 shard.owners().unowned().includes(ownerId) ? StopState.UNOWNED : state,
-                hasStalePrices(shard, nowNs)));
+                hasStalePrices(shard, nowNs),
+                Backstop.of(orders, shard, ownerId, lots, needsBackstop)));
     }
 
     private StopState stateOf(SyntheticOrder stop, long lots) {
@@ -231,11 +234,12 @@ public final class Protection {
         return scope != null && (exitsSurviveHalts ? scope.suspendsExits() : scope.state() == TradingState.HALTED);
     }
 
-    private static boolean isBelowMinimum(Shard shard, long signedLots, long ticks) {
+    public static boolean isBelowMinimum(Shard shard, long signedLots, long ticks) {
         final Instrument instrument = shard.instrument();
         final long lots = Math.abs(signedLots);
         final boolean isExempt = !instrument.kind().isSpot()
                 && Long.signum(signedLots) * shard.position().lots() >= lots;
+
         final long units = instrument.notionalUnits(ticks, lots);
         final boolean hasMinNotional = !isExempt && instrument.filters().marketHasMinNotional();
         return lots

@@ -187,6 +187,8 @@ public final class ChangeDesk {
         out.riskLimitChanged(scope, limit, oldValue, value);
         if (LossReview.isReviewed(limit)) {
             lossReview.ensureRunning();
+        } else if (limit == RiskLimit.BACKSTOP_PPM) {
+            supervision.reviewBackstops();
         }
     }
 

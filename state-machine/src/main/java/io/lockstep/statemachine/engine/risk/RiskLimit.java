@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.risk;
 
+import io.lockstep.statemachine.engine.Money;
+
 /**
  * What can be limited in a scope. The first eight a shard must have, and they are set together: without them it may do
  * nothing. The others, and the rate of attempts, any scope may have; without a value they do not limit.
@@ -28,7 +30,9 @@ public enum RiskLimit {
     DIFFERENCE_UNITS(false, "accounts only: tolerance of the settlement asset; for other assets at most 0.00001"),
     BUDGET_LIFETIME_NS(
             false, "whole cell only: new risk needs a budget from the firm's risk service, which lasts this long"),
-    CLOSE_ON_LOSS(true, "1: a loss limit of the same scope also closes its positions; 0: it does not");
+    CLOSE_ON_LOSS(true, "1: a loss limit of the same scope also closes its positions; 0: it does not"),
+    BACKSTOP_PPM(
+            false, "each stop also has a stop-market order at the venue, this far beyond it; above 0 and at most 50%");
 
     /** In place of a value: no limit. */
     public static final long NONE = -1;
@@ -62,6 +66,9 @@ public enum RiskLimit {
 
     /** Whether a value makes sense. */
     public boolean permits(long value) {
+        if (this == BACKSTOP_PPM) {
+            return value == NONE || (value > 0 && value <= Money.PPM / 2);
+        }
         if (this == CLOSE_ON_LOSS) {
             return value >= NONE && value <= 1;
         }

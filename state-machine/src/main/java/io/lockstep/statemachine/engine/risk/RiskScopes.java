@@ -96,6 +96,11 @@ public final class RiskScopes {
         return state;
     }
 
+    /** The smallest distance that any scope of an order sets; {@link RiskLimit#NONE} if backstops are off. */
+    public long backstopPpm(Shard shard, int strategyId) {
+        return RiskLimit.BACKSTOP_PPM.tightestOf(of(shard, strategyId));
+    }
+
     /** It happened in all scopes of an order. */
     public void count(Rate rate, Shard shard, int strategyId, long nowNs) {
         for (RiskScope scope : of(shard, strategyId)) {

@@ -21,5 +21,7 @@ public enum StateCause {
     /** The log has lost its end, or may have: it was restored from a backup, or its members lost power. */
     LOG_LOSS,
     /** A gateway started with an empty send journal under an id that was used before. */
-    SEND_JOURNAL_LOSS
+    SEND_JOURNAL_LOSS,
+    /** The venue has repeatedly rejected or cancelled a backstop. */
+    BACKSTOP_MISSING
 }

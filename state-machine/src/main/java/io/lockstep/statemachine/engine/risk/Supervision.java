@@ -68,4 +68,8 @@ public final class Supervision {
             }
         }
     }
+
+    void reviewBackstops() {
+        desk.backstopAgenda().addAll();
+    }
 }

@@ -11,5 +11,7 @@ public enum TimerKind {
     /** Subject: order id. */
     ORDER_SLICE,
     /** No subject: profit and loss of all scopes are reviewed. */
-    RISK_REVIEW
+    RISK_REVIEW,
+    /** Subject: shard id. */
+    BACKSTOP_REVIEW
 }

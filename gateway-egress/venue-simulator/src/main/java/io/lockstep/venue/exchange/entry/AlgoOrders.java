@@ -1,5 +1,6 @@
 package io.lockstep.venue.exchange.entry;
 
+import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.OrderTable;
 import io.lockstep.venue.exchange.book.MarketTape;
 import io.lockstep.venue.exchange.book.OrderRecorder;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -330,6 +332,9 @@ public final class AlgoOrders implements MarketTape.Listener {
             final Fact.Received order = recorder.receive(algo.listing().market(), algo.account(), parameters);
             try {
                 final OrderTerms terms = entry.checkOnArrival(algo.listing().market(), order, parameters);
+                final Holding holding = Objects.requireNonNull(table.openAccount(algo.account()))
+                        .holding(algo.listing());
+                ReduceOnlyRules.displacedBy(holding, terms).forEach(resting -> entry.cancel(resting, null));
                 entry.place(order, terms);
                 end(algo, AlgoOrder.Status.TRIGGERED, order.orderId());
             } catch (Refusal refusal) {

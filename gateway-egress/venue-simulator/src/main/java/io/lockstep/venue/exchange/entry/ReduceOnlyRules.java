@@ -47,16 +47,24 @@ public final class ReduceOnlyRules implements OrderRecorder.Settling {
                 : terms;
     }
 
+    /** The resting orders that give way to a triggered stop, because they have reserved its whole position. */
+    static List<PaperOrder> displacedBy(Holding holding, OrderTerms terms) {
+        return !terms.mustReduce() || leftLots(holding, terms) > 0
+                ? List.of()
+                : holding.open().stream()
+                        .filter(order -> competes(order.terms(), terms))
+                        .toList();
+    }
+
+    private static boolean competes(OrderTerms other, OrderTerms terms) {
+        return other.mustReduce() && other.side() == terms.side() && other.positionSide() == terms.positionSide();
+    }
+
     /** What of the position no other such order is there for. */
     private static long leftLots(Holding holding, OrderTerms terms) {
         long lots = holding.position(terms.positionSide()).closableLots(terms.side());
         for (final PaperOrder order : holding.open()) {
-            final OrderTerms other = order.terms();
-            if (terms.stop() == null
-                    && !order.isDormant()
-                    && other.mustReduce()
-                    && other.side() == terms.side()
-                    && other.positionSide() == terms.positionSide()) {
+            if (terms.stop() == null && !order.isDormant() && competes(order.terms(), terms)) {
                 lots -= order.leavesLots();
             }
         }

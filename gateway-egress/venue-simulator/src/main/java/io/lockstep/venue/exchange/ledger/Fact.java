@@ -34,7 +34,8 @@ public sealed interface Fact {
             "selfTradePreventionMode",
             "newClientOrderId",
             "tag",
-            "dialectType");
+            "dialectType",
+            "spot");
 
     /** By the venue's own clock, in nanoseconds since the Unix epoch. */
     long timeNs();

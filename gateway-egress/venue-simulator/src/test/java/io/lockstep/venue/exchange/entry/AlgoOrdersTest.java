@@ -129,4 +129,18 @@ final class AlgoOrdersTest {
                 .isEqualTo(-2021);
         assertThat(code(place("SELL", "STOP", "triggerPrice=95", "price=94"))).isZero();
     }
+
+    @Test
+    void shouldRejectASecondClosingStopInOneDirection() throws Refusal {
+        final String[] stop = {
+            "symbol=BTCUSDT",
+            "algoType=CONDITIONAL",
+            "side=SELL",
+            "type=STOP_MARKET",
+            "triggerPrice=95",
+            "closePosition=true"
+        };
+        assertThat(ask(AlgoRequest.PLACE, stop)).isInstanceOf(Outcome.Algos.class);
+        assertThat(code(ask(AlgoRequest.PLACE, stop))).isEqualTo(-4130);
+    }
 }

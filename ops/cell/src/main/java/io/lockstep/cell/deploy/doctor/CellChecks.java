@@ -34,6 +34,7 @@ final class CellChecks {
     private static final String CLOCKS = "clocks";
     private static final String PROCESSES = "processes";
     private static final String MISMATCH = "consistency";
+    private static final String BACKSTOPS = "backstops";
     private static final String LIMITS = "limits";
 
     /** An order's deadline is one second after its commit, by the leader's clock. */
@@ -192,6 +193,22 @@ final class CellChecks {
                     "correct that, and run ./lockstep doctor again");
         }
         findings.otherwiseOk(LIMITS, "the engine has the file's shards, limits, strategies and parameters");
+    }
+
+    void backstops() {
+        final String distance;
+        try {
+            distance = CellConfig.load(deployment.file(), List.of()).backstop();
+        } catch (RuntimeException _) {
+            return; // the check of the settings has reported it
+        }
+        if (distance.isBlank()) {
+            findings.warn(
+                    BACKSTOPS,
+                    "the file sets no backstops, so no stop works while the cell is down",
+                    "at behaviour level 8, add cell.backstop = \"1%\" and run ./lockstep command apply: ops/docs/trading/backstops.md");
+        }
+        findings.otherwiseOk(BACKSTOPS, distance + " beyond each stop");
     }
 
     void consistency(List<Principals.Principal> secrets) {

@@ -54,6 +54,7 @@ public final class Doctor {
             cell.processes();
             cell.clocks(Shell.withTimeout(Duration.ofSeconds(5)));
             cell.engine();
+            cell.backstops();
             cell.consistency(secrets);
         }
         return findings;

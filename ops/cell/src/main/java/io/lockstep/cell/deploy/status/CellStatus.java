@@ -8,6 +8,7 @@ import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import java.io.IOException;
@@ -57,7 +58,10 @@ public record CellStatus(
             String owner,
             String quantity,
             @Nullable String stop,
-            StopState stopState) {}
+            StopState stopState,
+            BackstopState backstopState,
+            @Nullable String backstop,
+            @Nullable String backstopQuantity) {}
 
     public static CellStatus query(Deployment deployment, ProcessProbe client) {
         final List<Row> rows = client.forAll(process -> row(process, client));
@@ -172,7 +176,11 @@ public record CellStatus(
                         each.owner(),
                         each.quantity(),
                         Objects.toString(each.stop(), ""),
-                        each.stopState())));
+                        each.stopState())
+                + OwnedPositions.backstopText(
+                        each.backstopState(),
+                        Objects.toString(each.backstopQuantity(), ""),
+                        Objects.toString(each.backstop(), ""))));
         restrictions.forEach(restriction -> lines.accept("trading: " + restriction));
         processes.forEach(row -> row.warnings().forEach(warning -> lines.accept(row.name() + ": " + warning)));
     }

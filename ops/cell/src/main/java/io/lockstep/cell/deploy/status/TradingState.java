@@ -3,6 +3,7 @@ package io.lockstep.cell.deploy.status;
 import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.StatusJson;
+import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,6 +35,11 @@ final class TradingState {
             "(?m)^lockstep_owned_position\\{shard=\"(.*?)\",owner=\"(.*?)\",stop_state=\"(.*?)\",?} (\\S+)");
     private static final Pattern STOP =
             Pattern.compile("(?m)^lockstep_stop_price\\{shard=\"(.*?)\",owner=\"(.*?)\",?} (\\S+)");
+
+    private static final Pattern BACKSTOP_PRICE =
+            Pattern.compile("(?m)^lockstep_backstop_price\\{shard=\"(.*?)\",owner=\"(.*?)\",?} (\\S+)");
+    private static final Pattern BACKSTOP = Pattern.compile(
+            "(?m)^lockstep_backstop_quantity\\{shard=\"(.*?)\",owner=\"(.*?)\",state=\"(.*?)\",?} (\\S+)");
 
     private final @Nullable String metrics;
 
@@ -121,16 +128,29 @@ final class TradingState {
     }
 
     List<CellStatus.Position> positions() {
-        final Map<List<String>, String> stops = new LinkedHashMap<>();
-        samples(STOP).forEach(stop -> stops.put(List.of(stop.group(1), stop.group(2)), plain(stop.group(3))));
+        final var stops = byOwner(STOP, each -> plain(each.group(3)));
+        final var states = byOwner(BACKSTOP, each -> BackstopState.valueOf(each.group(3)));
+        final var prices = byOwner(BACKSTOP_PRICE, each -> plain(each.group(3)));
+        final var quantities = byOwner(BACKSTOP, each -> plain(each.group(4)));
         return samples(POSITION)
                 .map(each -> new CellStatus.Position(
                         each.group(1),
                         each.group(2),
                         plain(each.group(4)),
-                        stops.get(List.of(each.group(1), each.group(2))),
-                        StopState.valueOf(each.group(3))))
+                        stops.get(owner(each)),
+                        StopState.valueOf(each.group(3)),
+                        states.getOrDefault(owner(each), BackstopState.NONE),
+                        prices.get(owner(each)),
+                        quantities.get(owner(each))))
                 .toList();
+    }
+
+    private <T> Map<List<String>, T> byOwner(Pattern metric, Function<MatchResult, T> value) {
+        return samples(metric).collect(Collectors.toMap(TradingState::owner, value, (first, _) -> first));
+    }
+
+    private static List<String> owner(MatchResult sample) {
+        return List.of(sample.group(1), sample.group(2));
     }
 
     private static String plain(String sample) {

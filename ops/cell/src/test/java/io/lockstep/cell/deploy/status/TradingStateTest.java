@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gatewayegress.GatewayStatus;
+import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,11 +117,29 @@ final class TradingStateTest {
         final String metrics = """
         lockstep_owned_position{shard="BTCUSDT.spot#0",owner="trend",stop_state="KILLED",} 1.0E-4
         lockstep_owned_position{shard="BTCUSDT.spot#0",owner="unassigned",stop_state="NONE",} 2.0
+        lockstep_backstop_quantity{shard="BTCUSDT.spot#0",owner="trend",state="CONFIRMED",} 1.0E-4
+        lockstep_backstop_price{shard="BTCUSDT.spot#0",owner="trend",} 940.5
         lockstep_stop_price{shard="BTCUSDT.spot#0",owner="trend",} 950.0
         """;
         assertThat(new TradingState(metrics, List.of()).positions())
                 .containsExactly(
-                        new CellStatus.Position("BTCUSDT.spot#0", "trend", "0.0001", "950", StopState.KILLED),
-                        new CellStatus.Position("BTCUSDT.spot#0", "unassigned", "2", null, StopState.NONE));
+                        new CellStatus.Position(
+                                "BTCUSDT.spot#0",
+                                "trend",
+                                "0.0001",
+                                "950",
+                                StopState.KILLED,
+                                BackstopState.CONFIRMED,
+                                "940.5",
+                                "0.0001"),
+                        new CellStatus.Position(
+                                "BTCUSDT.spot#0",
+                                "unassigned",
+                                "2",
+                                null,
+                                StopState.NONE,
+                                BackstopState.NONE,
+                                null,
+                                null));
     }
 }

@@ -1,0 +1,123 @@
+package io.lockstep.gatewayegress.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.venue.protocol.VenueWire;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A backstop that the gateway has inherited at USD-M. */
+final class BackstopsTest extends AccountFixture {
+    private static final AttemptId STOP = new AttemptId(3, 41, ClientOrderId.STOP_ATTEMPT);
+
+    @Override
+    AccountSettings settings() {
+        return new AccountSettings(1, SECOND_NS, 60 * SECOND_NS, 10 * SECOND_NS, false);
+    }
+
+    private static String algo(String name, String status, String orderId) {
+        return "{\"algoId\":7,\"clientAlgoId\":\"%s\",\"algoStatus\":\"%s\",\"actualOrderId\":\"%s\"}"
+                .formatted(name, status, orderId);
+    }
+
+    private void respond(String path, String body) {
+        responses.put(path, VenueWire.RestAnswer.of(200, body));
+    }
+
+    private void takeOver(List<AttemptId> known) {
+        lastTradeId = 1;
+        respond("algoOrder", algo(STOP.clientOrderId(1), "NEW", ""));
+        respond("openAlgoOrders", "[" + algo(STOP.clientOrderId(1), "NEW", "") + "]");
+        gateway.onLease(7, List.of(shard(3, "BTC")), known);
+        run(2);
+        assertThat(gateway.isTrading()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldAttributeAFillWithoutTheTriggersEvent(boolean isStreamed) {
+        takeOver(List.of(STOP));
+        respond("algoOrder", algo(STOP.clientOrderId(1), "FINISHED", "7"));
+        respond("openAlgoOrders", "[]");
+        foundAs = "\"status\":\"FILLED\"";
+        trade(5, isStreamed);
+        run(isStreamed ? 1 : 30);
+        assertThat(fills).containsExactly("5 of order 41 on shard 3");
+    }
+
+    @Test
+    void shouldNotGiveItTheFillOfAnOrderWithTheSameNumber() {
+        takeOver(List.of(STOP));
+        trade(5, true);
+        run(2);
+        assertThat(fills).containsExactly("5 of order 40 on shard 3");
+    }
+
+    /** Freqtrade #12681. */
+    @Test
+    void shouldKeepAListedStopThatQueriesDoNotFind() {
+        takeOver(List.of(STOP));
+        responses.put("algoOrder", VenueWire.RestAnswer.of(400, "{\"code\":-2013,\"msg\":\"Order does not exist.\"}"));
+        gateway.onUnclear(shard(3, "BTC"), STOP.clientOrderId(1));
+        run(10);
+        assertThat(executions).containsExactly("ACCEPTED of 41-65535");
+        respond("openAlgoOrders", "[]");
+        run(30);
+        assertThat(executions).last().isEqualTo("CANCELLED of 41-65535");
+    }
+
+    @Test
+    void shouldCancelAnOrphan() {
+        takeOver(List.of());
+        assertThat(asked).contains("algoOrder.cancel");
+    }
+
+    @Test
+    void shouldReportAForeignConditionalOrder() {
+        takeOver(List.of(STOP));
+        respond("openAlgoOrders", "[" + algo("by-hand", "NEW", "") + "]");
+        run(20);
+        assertThat(executions).containsOnlyOnce("ACCEPTED of 0-0");
+        assertThat(asked).doesNotContain("algoOrder.cancel");
+    }
+
+    @Test
+    void shouldSurviveAKillFileAndAShutdown() throws IOException {
+        takeOver(List.of(STOP));
+        Files.createFile(directory.resolve("kill"));
+        gateway.shutdown().cancelOrders();
+        run(2);
+        assertThat(asked).doesNotContain("algoOrder.cancel");
+        assertThat(gateway.shutdown().hasOpenOrders()).isFalse();
+    }
+
+    @Test
+    void shouldStopAnInheritedCountdownOnce() {
+        takeOver(List.of(STOP, ATTEMPT));
+        run(30);
+        assertThat(asked)
+                .filteredOn(each -> each.contains("countdown"))
+                .singleElement()
+                .asString()
+                .endsWith("countdownTime=0");
+    }
+
+    @Test
+    void shouldEndAFilledStopWhoseFillsNeverCome() {
+        takeOver(List.of(STOP));
+        respond("algoOrder", algo(STOP.clientOrderId(1), "FINISHED", "7"));
+        respond("openAlgoOrders", "[]");
+        foundAs = "\"status\":\"FILLED\"";
+        run(60);
+        assertThat(executions).isEmpty();
+        gateway.onUnclear(shard(3, "BTC"), STOP.clientOrderId(1));
+        run(2);
+        assertThat(executions).containsExactly("EXPIRED of 41-65535");
+    }
+}
