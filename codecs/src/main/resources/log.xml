@@ -594,7 +594,7 @@
         <field name="quantityLots" id="12" type="Lots" description="Of a fill. With ACCEPTED, if not 0: the quantity with which the venue completed the attempt."/>
         <field name="feeUnits" id="13" type="Units" description="Of a fill; negative is a rebate."/>
         <field name="venueTimeNs" id="14" type="TimeNs"/>
-        <field name="venueCode" id="15" type="VenueCode" description="Of a rejection, negative. Of NOT_SENT and ABSENT, the positive code of a NotSentCause."/>
+        <field name="venueCode" id="15" type="VenueCode" description="Of a rejection, negative. Of NOT_SENT and ABSENT, the positive code of a NotSentCause. Of a fill, 1000 if it is no whole number of ticks and lots."/>
         <field name="fillOrigin" id="16" type="FillOrigin" description="Of a fill; ORDER otherwise."/>
         <field name="feeAsset" id="17" type="Asset" description="Of a fill; empty is the instrument's settlement asset."/>
     </sbe:message>

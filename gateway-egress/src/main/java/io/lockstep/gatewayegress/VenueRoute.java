@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param certificates a PEM file, or null for the certificates that Java trusts
  */
-record VenueRoute(@Nullable Proxy proxy, @Nullable Path certificates) {
+public record VenueRoute(@Nullable Proxy proxy, @Nullable Path certificates) {
     static VenueRoute of(Config config, Secrets secrets) {
         final String certificates = config.getString("certificates");
         return new VenueRoute(
@@ -25,7 +25,7 @@ record VenueRoute(@Nullable Proxy proxy, @Nullable Path certificates) {
     }
 
     /** @throws IOException if the hosts use TLS and the certificates cannot be read */
-    Route to(VenueHosts hosts) throws IOException {
+    public Route to(VenueHosts hosts) throws IOException {
         final boolean usesTls = Stream.of(hosts.rest(), hosts.orders(), hosts.user())
                 .anyMatch(uri -> "https".equals(uri.getScheme()) || "wss".equals(uri.getScheme()));
         return new Route(usesTls && certificates != null ? Trust.only(certificates) : Trust.ofThisMachine(), proxy);

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,16 +26,18 @@ final class Campaign {
     private static final int POSITION_WORLD_EVERY = 3;
 
     private final int threads;
-    private final boolean hasPositions;
+    private final LongFunction<Knobs> knobs;
+    private LongFunction<Knobs> positionKnobs = seed -> Knobs.of(seed, true);
     private @Nullable Consumer<Outcome> positionWorlds;
 
-    Campaign(int threads, boolean hasPositions) {
-        this.hasPositions = hasPositions;
+    Campaign(int threads, LongFunction<Knobs> knobs) {
+        this.knobs = knobs;
         this.threads = threads;
     }
 
     /** Every third seed also runs its position world. */
-    void addPositionWorlds(Consumer<Outcome> told) {
+    void addPositionWorlds(LongFunction<Knobs> theirKnobs, Consumer<Outcome> told) {
+        positionKnobs = theirKnobs;
         positionWorlds = told;
     }
 
@@ -86,12 +89,12 @@ final class Campaign {
                 for (long seed = seeds.getAndIncrement();
                         seed < endSeed && !isEnough.getAsBoolean();
                         seed = seeds.getAndIncrement()) {
-                    final Outcome outcome = run(new Trace(seed, Knobs.of(seed, hasPositions)), null);
+                    final Outcome outcome = run(new Trace(seed, knobs.apply(seed)), null);
                     synchronized (this) {
                         told.accept(outcome);
                     }
                     if (positionWorlds != null && seed % POSITION_WORLD_EVERY == 0) {
-                        final Outcome second = run(new Trace(seed, Knobs.of(seed, true)), null);
+                        final Outcome second = run(new Trace(seed, positionKnobs.apply(seed)), null);
                         synchronized (this) {
                             positionWorlds.accept(second);
                         }

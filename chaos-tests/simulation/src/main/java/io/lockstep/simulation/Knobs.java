@@ -1,5 +1,7 @@
 package io.lockstep.simulation;
 
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.simulation.world.ClusterSettings;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.WorldSettings;
@@ -80,6 +82,17 @@ record Knobs(
                         plain.faults,
                         Broken.NOTHING)
                 : plain;
+    }
+
+    Knobs at(Exchange exchange) {
+        return new Knobs(world.at(exchange), attackMs, isLossy, venueFaults, faults, broken);
+    }
+
+    /** The exchanges take turns by tens, because a seed's last digit selects faults. Older builds do not know every exchange. */
+    Knobs atExchangeOf(long seed) {
+        return world.isUpgradable()
+                ? this
+                : at(VenueRegistry.EXCHANGES.get(Math.floorMod(seed / 10, VenueRegistry.EXCHANGES.size())));
     }
 
     private Knobs withFullDisks(SplittableRandom random) {

@@ -2,6 +2,8 @@ package io.lockstep.simulation;
 
 import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.codecs.Release;
+import io.lockstep.codecs.venue.ExchangeNames;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.simulation.world.Checker;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -78,6 +80,14 @@ public final class SimulateMain implements Callable<Integer> {
                     "Run only position worlds, in which strategies, a bot and manual stops trade under every command and limit. Without it, a run of several seeds adds one for every third seed.")
     private boolean hasPositions;
 
+    @Option(
+            names = "--venue",
+            paramLabel = "NAME",
+            completionCandidates = ExchangeNames.class,
+            description =
+                    "The exchange whose sessions and protocol run: ${COMPLETION-CANDIDATES} (default: all, ten seeds in turn).")
+    private @Nullable String venue;
+
     @Option(names = "--keep-going", description = "Continue after a failure.")
     private boolean isToGoOn;
 
@@ -126,6 +136,10 @@ public final class SimulateMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (venue != null && VenueRegistry.find(venue) == null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--venue must be one of " + VenueRegistry.names() + ", but is " + venue);
+        }
         if (isOfMutants) {
             return mutants();
         }
@@ -176,6 +190,11 @@ public final class SimulateMain implements Callable<Integer> {
         return table.needless().isEmpty() ? 0 : WRONG;
     }
 
+    private Knobs knobs(long ofSeed, boolean isPositionWorld) {
+        final Knobs knobs = Knobs.of(ofSeed, isPositionWorld);
+        return venue == null ? knobs.atExchangeOf(ofSeed) : knobs.at(VenueRegistry.named(venue));
+    }
+
     private long firstSeed() {
         return seed == Long.MIN_VALUE ? 1 : seed;
     }
@@ -200,9 +219,9 @@ public final class SimulateMain implements Callable<Integer> {
             most = seed == Long.MIN_VALUE ? 100 : 1;
         }
         final long first = firstSeed();
-        final Campaign campaign = new Campaign(threads, hasPositions);
+        final Campaign campaign = new Campaign(threads, each -> knobs(each, hasPositions));
         if (!hasPositions && most > 1) {
-            campaign.addPositionWorlds(totals::addPositionWorld);
+            campaign.addPositionWorlds(each -> knobs(each, true), totals::addPositionWorld);
         }
         campaign.run(
                 new AtomicLong(first),
@@ -222,7 +241,7 @@ public final class SimulateMain implements Callable<Integer> {
             explain(failed, hasPositions || totals.isOfPositionWorld(failed));
         } else if (isStoryWanted) {
             final Story story = new Story(STORY_LINES);
-            Campaign.run(new Trace(first, Knobs.of(first, hasPositions)), story);
+            Campaign.run(new Trace(first, knobs(first, hasPositions)), story);
             story.lines().forEach(System.err::println);
         }
     }
@@ -238,7 +257,7 @@ public final class SimulateMain implements Callable<Integer> {
         System.err.println(
                 "seed " + failed.seed() + " fails: " + failed.violations().getFirst());
         final Shrinker shrinker = new Shrinker(
-                new Trace(failed.seed(), Knobs.of(failed.seed(), isPositionWorld)),
+                new Trace(failed.seed(), knobs(failed.seed(), isPositionWorld)),
                 failed,
                 SHRINK_RUNS_MAX,
                 each -> Campaign.run(each, null),
@@ -251,8 +270,9 @@ public final class SimulateMain implements Callable<Integer> {
         if (store != null) {
             Files.writeString(store, least.json() + System.lineSeparator());
         }
-        System.err.println("to reproduce: ./lockstep simulate --seed " + failed.seed()
-                + (isPositionWorld ? " --positions" : "") + ", or the trace above with --trace FILE");
+        System.err.println(
+                "to reproduce: ./lockstep simulate --seed " + failed.seed() + (isPositionWorld ? " --positions" : "")
+                        + (venue == null ? "" : " --venue " + venue) + ", or the trace above with --trace FILE");
     }
 
     private void print(Totals totals) throws IOException {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.venue.faults.Fault;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -14,7 +16,7 @@ import java.util.Set;
 
 /**
  * What was decided about a world, as JSON: the seed says how the world is made and where its smaller chances come from; what
- * goes wrong stands here, so that it can be made less. Fields: {@code seed, positions, attackMs, isLossy, broken, venueFaults} (their
+ * goes wrong stands here, so that it can be made less. Fields: {@code seed, venue, positions, attackMs, isLossy, broken, venueFaults} (their
  * words), {@code faults} (each {@code atMs, kind, target, forMs}).
  */
 record Trace(long seed, Knobs knobs) {
@@ -23,6 +25,7 @@ record Trace(long seed, Knobs knobs) {
         try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
             json.writeStartObject();
             json.writeNumberField("seed", seed);
+            json.writeStringField("venue", knobs.world().exchange().name());
             json.writeBooleanField("positions", knobs.world().hasPositions());
             json.writeNumberField("attackMs", knobs.attackMs());
             json.writeBooleanField("isLossy", knobs.isLossy());
@@ -52,6 +55,7 @@ record Trace(long seed, Knobs knobs) {
         try (JsonParser json = new JsonFactory().createParser(text)) {
             require(json.nextToken() == JsonToken.START_OBJECT, "a trace is a JSON object");
             long seed = 0;
+            Exchange exchange = VenueRegistry.DEFAULT;
             boolean hasPositions = false;
             long attackMs = 0;
             boolean isLossy = false;
@@ -63,6 +67,7 @@ record Trace(long seed, Knobs knobs) {
                 json.nextToken();
                 switch (name) {
                     case "seed" -> seed = json.getLongValue();
+                    case "venue" -> exchange = VenueRegistry.named(json.getText());
                     case "positions" -> hasPositions = json.getBooleanValue();
                     case "attackMs" -> attackMs = json.getLongValue();
                     case "isLossy" -> isLossy = json.getBooleanValue();
@@ -74,7 +79,13 @@ record Trace(long seed, Knobs knobs) {
             }
             return new Trace(
                     seed,
-                    new Knobs(Knobs.of(seed, hasPositions).world(), attackMs, isLossy, venueFaults, faults, broken));
+                    new Knobs(
+                            Knobs.of(seed, hasPositions).world().at(exchange),
+                            attackMs,
+                            isLossy,
+                            venueFaults,
+                            faults,
+                            broken));
         } catch (IllegalArgumentException e) {
             throw new IOException("invalid trace file: " + e.getMessage(), e);
         }

@@ -83,7 +83,7 @@ final class SimulationTest {
 
     private static List<String> violations(long first, int seeds) {
         final List<String> violations = new ArrayList<>();
-        new Campaign(Runtime.getRuntime().availableProcessors(), false)
+        new Campaign(Runtime.getRuntime().availableProcessors(), Knobs::of)
                 .run(
                         new AtomicLong(first),
                         first + seeds,

@@ -52,6 +52,15 @@ public final class VenueRegistry {
         return EXCHANGES.stream().map(Exchange::name).toList();
     }
 
+    /** @throws IllegalArgumentException that lists the names */
+    public static Exchange named(String name) {
+        final Exchange found = find(name);
+        if (found == null) {
+            throw new IllegalArgumentException("venue must be one of " + names() + ", but is " + name);
+        }
+        return found;
+    }
+
     /** @return null if no exchange has this name */
     public static @Nullable Exchange find(String name) {
         return EXCHANGES.stream()

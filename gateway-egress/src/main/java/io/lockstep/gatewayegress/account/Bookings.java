@@ -10,12 +10,17 @@ import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import java.util.Collection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the venue booked on the account, on its way into the log: trades, funding and transfers, and what the account holds
  * after them. The last check before orders are sent hears of holdings too.
  */
 final class Bookings {
+    private static final Logger LOG = LoggerFactory.getLogger(Bookings.class);
+
+    private final FeeWallets feeWallets;
     private final ReportWriter reports;
     private final AssetRiskGate gate;
     private final GatewayStatistics statistics;
@@ -31,6 +36,7 @@ final class Bookings {
         this.gate = gate;
         this.statistics = statistics;
         this.shards = shards;
+        feeWallets = new FeeWallets(shards, LOG::warn);
         funds = new SpotFundsReporter(reports, shards);
     }
 
@@ -40,12 +46,14 @@ final class Bookings {
 
     void onLease(long nowNs) {
         fills.onLease(nowNs);
+        feeWallets.reset();
         funds.onLease();
     }
 
     void trade(AttemptId id, VenueTrade trade) {
         if (fills.isNew(id.shardId(), trade)) {
             statistics.filled();
+            feeWallets.onNewFill(trade);
         }
         hasTrades = true;
         count++;
@@ -56,7 +64,10 @@ final class Bookings {
         count++;
         switch (booking) {
             case VenueFunding funding -> reports.funding(shards, funding);
-            case VenueTransfer transfer -> reports.transfer(transfer);
+            case VenueTransfer transfer -> {
+                feeWallets.onTransfer(transfer);
+                reports.transfer(transfer);
+            }
         }
     }
 
@@ -72,7 +83,7 @@ final class Bookings {
 
     /** Takes holdings whose bookings have all been reported. */
     HoldingsCheck.Sink holdings() {
-        return new HoldingsReporter(reports, shards);
+        return new HoldingsReporter(reports, shards, feeWallets);
     }
 
     void seen(Holdings holdings) {

@@ -46,7 +46,7 @@ final class DeadManSwitch {
     private final long everyNs;
     private long dueNs;
     private final Set<String> symbolsWithStops = new HashSet<>();
-    private final Map<String, Countdown> bySymbol = new TreeMap<>();
+    private final Map<String, Countdown> byScope = new TreeMap<>();
 
     /** A copy of its values, which a callback cannot change during a poll. */
     private List<Countdown> countdowns = List.of();
@@ -55,13 +55,13 @@ final class DeadManSwitch {
     DeadManSwitch(VenueSession session, Map<Integer, VenueShard> shards, long countdownNs) {
         this.shards = shards;
         this.session = session;
-        this.countdownNs = session.hasDeadManSwitch() ? countdownNs : 0;
-        everyNs = countdownNs / WORDS;
+        this.countdownNs = session.hasDeadManSwitch() ? Math.min(countdownNs, session.maxCountdownNs()) : 0;
+        everyNs = this.countdownNs / WORDS;
     }
 
     /** A new lease, or none: what was set before is not known here. */
     void reset() {
-        bySymbol.clear();
+        byScope.clear();
         countdowns = List.of();
     }
 
@@ -71,11 +71,11 @@ final class DeadManSwitch {
         if (countdownNs == 0 || shard == null || (id.isStop() && session.countdownSparesStops())) {
             return;
         }
-        Countdown countdown = bySymbol.get(shard.symbol());
+        Countdown countdown = byScope.get(session.countdownScope(shard));
         if (countdown == null) {
             countdown = new Countdown(shard);
-            bySymbol.put(shard.symbol(), countdown);
-            countdowns = List.copyOf(bySymbol.values());
+            byScope.put(session.countdownScope(shard), countdown);
+            countdowns = List.copyOf(byScope.values());
         }
         if (id.isStop()) {
             symbolsWithStops.add(shard.symbol());

@@ -20,16 +20,19 @@ final class HoldingsReporter implements HoldingsCheck.Sink {
     private static final int WALLET = 65_535;
 
     private final ReportWriter reports;
+    private final FeeWallets feeWallets;
     private final Collection<VenueShard> shards;
 
     /** @param shards the account's, live */
-    HoldingsReporter(ReportWriter reports, Collection<VenueShard> shards) {
+    HoldingsReporter(ReportWriter reports, Collection<VenueShard> shards, FeeWallets feeWallets) {
         this.reports = reports;
         this.shards = shards;
+        this.feeWallets = feeWallets;
     }
 
     @Override
     public void onSettled(Holdings holdings, long timeNs) {
+        feeWallets.onSettled(holdings);
         positions(holdings).forEach(held -> reports.position(held.shardId, held.amount.longValueExact(), timeNs));
         final List<Held> others = new ArrayList<>();
         for (final Held held : wallets(holdings)) {

@@ -22,6 +22,7 @@ import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.order.ExecutionReport;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
@@ -80,7 +81,14 @@ final class ReportWriter {
     }
 
     void trade(AttemptId id, VenueTrade trade) {
-        add(under -> write(under, id, ExecutionKind.FILL, trade.venueOrderId(), 0, trade));
+        if (!trade.isRepresentable()) {
+            LOG.error(
+                    "shard {} cannot book trade {}: its price or quantity is finer than the instrument's tick or lot",
+                    id.shardId(),
+                    trade.tradeId());
+        }
+        final int code = trade.isRepresentable() ? 0 : ExecutionReport.UNREPRESENTABLE;
+        add(under -> write(under, id, ExecutionKind.FILL, trade.venueOrderId(), code, trade));
         final VenueTrade.OriginalIds ids = trade.originalIds();
         if (ids != null) {
             add(_ -> writer.commit(writer.begin(new FillIdsReportEncoder())

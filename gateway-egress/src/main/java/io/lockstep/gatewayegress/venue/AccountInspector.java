@@ -5,6 +5,7 @@ import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,18 @@ public interface AccountInspector {
     /** The API key's permissions, for a venue whose {@link AccountReview#rights} are only those of the account. */
     default AccountReview.Rights keyRights() throws IOException {
         throw new IOException("the venue's API does not report the key's permissions");
+    }
+
+    /**
+     * Limits that the venue sets for this account.
+     *
+     * @param maxPerOrder the most of an asset that one order may trade, as its base or its quote asset
+     * @param maxOpenOrders on all symbols; 0 is no limit
+     */
+    record AccountLimits(Map<String, BigDecimal> maxPerOrder, long maxOpenOrders) {}
+
+    default AccountLimits limits(String symbol) throws IOException {
+        return new AccountLimits(Map.of(), 0);
     }
 
     /** Unsupported account modes that show only in the balances. */

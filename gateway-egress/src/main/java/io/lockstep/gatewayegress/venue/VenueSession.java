@@ -125,8 +125,18 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
      */
     boolean hasDeadManSwitch();
 
+    /** Shards with the same scope share one countdown. */
+    default String countdownScope(VenueShard shard) {
+        return shard.symbol();
+    }
+
+    /** The longest countdown that the venue accepts. */
+    default long maxCountdownNs() {
+        return Long.MAX_VALUE;
+    }
+
     /**
-     * The venue cancels all of the account's orders of the shard's symbol when so much time has passed, unless it is told
+     * The venue cancels the orders in the shard's {@link #countdownScope} when so much time has passed, unless it is told
      * again before. Answered with what the venue counts down, in nanoseconds.
      *
      * @param lengthNs 0 stops it

@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +86,19 @@ public record VenueTrade(
                 isMaker,
                 venueTimeNs,
                 FillOrigin.ORDER);
+    }
+
+    /** False if its price or quantity is finer than the shard's ticks or lots; that value is then 0. */
+    public boolean isRepresentable() {
+        return priceTicks > 0 && quantityLots > 0;
+    }
+
+    /** For a stream, where such a fill is a malformed message: the history then reports it. */
+    public VenueTrade requireRepresentable() throws IOException {
+        if (!isRepresentable()) {
+            throw new IOException("fill " + tradeId + " is not a positive number of ticks and lots");
+        }
+        return this;
     }
 
     /** Its place in the venue's history, from which {@link AccountQueries#trades} reads. */

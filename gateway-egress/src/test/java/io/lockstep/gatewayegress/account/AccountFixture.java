@@ -32,6 +32,7 @@ import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -332,7 +333,9 @@ abstract class AccountFixture {
             if (report.tradeId() != 0) {
                 fills.add(report.tradeId() + " of order " + report.orderId() + " on shard " + report.shardId());
             }
-            if (report.venueCode() > 0) {
+            if (report.venueCode() == ExecutionReport.UNREPRESENTABLE) {
+                executions.add("unrepresentable on " + report.shardId());
+            } else if (report.venueCode() > 0) {
                 notSentCauses.add(NotSentCause.of(report.venueCode()));
             }
             acknowledge(report.origin().sequence());

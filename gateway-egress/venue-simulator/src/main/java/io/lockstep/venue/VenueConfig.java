@@ -15,6 +15,7 @@ import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.AccountKeys;
 import io.lockstep.venue.exchange.request.Latency;
+import io.lockstep.venue.faults.Deviation;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
 import io.lockstep.venue.server.RateLimit;
@@ -52,6 +53,7 @@ public record VenueConfig(
         Fees fees,
         Map<String, Long> balances,
         boolean checksFunds,
+        List<Deviation> deviations,
         boolean startsAtOnce,
         AccountKeys keys,
         List<FrontEnd.Server> frontEnds,
@@ -77,6 +79,7 @@ public record VenueConfig(
                 fees(config.getConfig("fees-ppm"), config.getBoolean("spot-buy-fee-in-base")),
                 balances(config.getConfig("balances"), config.getBoolean("restrictions.usdm-credits-mode")),
                 config.getBoolean("check-spot-balances"),
+                config.getEnumList(Deviation.class, "deviations"),
                 startsAtOnce(config.getString("start")),
                 AccountKeyFiles.load(config.getConfigList("keys"), config.getBoolean("strangers"), Secrets.of(config)),
                 VenueRegistry.EXCHANGES.stream()

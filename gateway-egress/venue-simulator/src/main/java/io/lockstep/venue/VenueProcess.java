@@ -81,6 +81,7 @@ public final class VenueProcess implements WorkLoop.Worker {
                 ? open(config, FeedFactory.rules(config.source(), FeedFactory.instruments(config.source())))
                 : opened.get();
         venue.keys(config.keys());
+        config.deviations().forEach(deviation -> deviation.plant(venue));
         if (config.checksFunds()) {
             venue.checkFunds();
         }

@@ -183,6 +183,10 @@ public enum Behaviour {
             8,
             "A spot order must fit into its wallet together with the open orders of all the account's shards, including fees. An order for which the gateway finds no funds ends with BALANCE.",
             "One unaffordable order halted the whole account."),
+    UNREPRESENTABLE_FILLS(
+            8,
+            "A fill that is finer than the instrument's tick or lot halts its shard.",
+            "It kept the gateway from reconciling, so that no shard of the account could trade."),
     TEXT_IDS(
             8,
             "The log records the venue's own ids of a fill if they are text.",

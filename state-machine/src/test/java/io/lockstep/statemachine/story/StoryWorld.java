@@ -460,7 +460,7 @@ public final class StoryWorld {
                 .quantityLots(0)
                 .feeUnits(0)
                 .venueTimeNs(log.timeNs())
-                .venueCode(0)
+                .venueCode((int) option(w, "code", 0))
                 .fillOrigin(FillOrigin.ORDER)
                 .feeAsset("");
     }

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.BestQuoteDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FeedStatusDecoder;
+import io.lockstep.codecs.log.FillIdsReportDecoder;
 import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.HoldingsSampledDecoder;
 import io.lockstep.codecs.log.InstrumentDefinedDecoder;
@@ -153,6 +154,7 @@ final class ReportDecoder {
                 final FundingReportDecoder m = decoder.of(funding, buffer);
                 yield new Input.Funding(m.shardId(), m.transactionId(), m.amountUnits(), m.venueTimeNs());
             }
+            case FillIdsReportDecoder.TEMPLATE_ID -> new Input.FillIds();
             case TransferReportDecoder.TEMPLATE_ID -> {
                 final TransferReportDecoder m = decoder.of(transfer, buffer);
                 yield new Input.Transfer(m.accountId(), m.transactionId(), m.asset(), m.amountUnits(), m.venueTimeNs());

@@ -9,6 +9,7 @@ import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
+import io.lockstep.codecs.log.FillIdsReportEncoder;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.FundingReportEncoder;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
@@ -166,6 +167,7 @@ final class ReportEncoder {
                         .transactionId(m.transaction())
                         .amountUnits(m.amount())
                         .venueTimeNs(m.venueNs());
+            case Input.FillIds _ -> encoder.begin(new FillIdsReportEncoder());
             case Input.Transfer m ->
                 encoder.begin(new TransferReportEncoder())
                         .accountId(m.account())

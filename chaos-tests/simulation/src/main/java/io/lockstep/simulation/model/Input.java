@@ -211,6 +211,8 @@ public sealed interface Input {
 
     record Transfer(int account, long transaction, String asset, long amount, long venueNs) implements OfGateway {}
 
+    record FillIds() implements OfGateway {}
+
     record Balance(int account, long epoch, String asset, long amount, boolean settled) implements OfGateway {}
 
     record PositionTold(int shard, long epoch, long lots, boolean settled) implements OfGateway {}

@@ -6,6 +6,7 @@ import io.lockstep.simulation.model.ModelLedger.LedgerKey;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.order.ExecutionKind;
+import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.order.FillOrigin;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.Side;
@@ -79,6 +80,14 @@ final class ModelReports {
     }
 
     private RejectReason fill(ModelShard shard, Input.Report fill) {
+        if (fill.venueCode() == ExecutionReport.UNREPRESENTABLE) {
+            if (shard.trades.contains(fill.trade())) {
+                return RejectReason.DUPLICATE_FILL;
+            }
+            rememberTrade(shard, fill.trade());
+            changes.halt(shard);
+            return RejectReason.CAPACITY;
+        }
         if (fill.price() <= 0 || fill.lots() <= 0 || fill.trade() == 0) {
             return RejectReason.INVALID_VALUE;
         }
@@ -103,7 +112,7 @@ final class ModelReports {
             changes.halt(shard);
             return RejectReason.CAPACITY;
         }
-        remember(shard.trades, fill.trade());
+        rememberTrade(shard, fill.trade());
         shard.isUnowned |= order == null && fill.order() != 0 && fill.origin() == FillOrigin.ORDER;
         reviewOwner(shard);
         reconciliation.onFill(shard, side, fill);
@@ -227,6 +236,15 @@ final class ModelReports {
         final BigInteger cost = before.cost.multiply(closed).divide(before.units.abs());
         final BigInteger value = instrument.value(price, closed.multiply(whole(before.units.signum())));
         return value.subtract(cost);
+    }
+
+    /** The engine may forget an unordered id only if no gateway reports it again, so the model keeps them all. */
+    private static void rememberTrade(ModelShard shard, long id) {
+        if (shard.instrument.rules.venue().hasTextIds()) {
+            shard.trades.add(id);
+        } else {
+            remember(shard.trades, id);
+        }
     }
 
     private static void remember(Set<Long> seen, long id) {

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
@@ -26,18 +27,30 @@ public final class LedgerComparison {
     /** @return what differs, each with both numbers */
     public static List<String> differences(EngineState engine, ModelledVenue venue) {
         final LedgerComparison comparison = new LedgerComparison(engine, venue);
-        for (final PaperAccount account : venue.exchange().orders().accounts()) {
-            comparison.compareWallets(account);
-            for (int id = 0; id < TradedWorld.SHARDS; id++) {
-                comparison.compareShard(account, id);
-            }
+        comparison.compareWallets();
+        for (int id = 0; id < TradedWorld.SHARDS; id++) {
+            comparison.compareShard(id);
         }
         return comparison.differences;
     }
 
-    private void compareWallets(PaperAccount account) {
-        for (int id = 0; id < TradedWorld.ACCOUNTS.size(); id++) {
-            final Market market = Objects.requireNonNull(Market.of(TradedWorld.ACCOUNTS.get(id)));
+    private Venue market(int accountId) {
+        return venue.exchange()
+                .listings()
+                .all()
+                .get(accountId * TradedWorld.BASES.size())
+                .rules()
+                .venue();
+    }
+
+    private PaperAccount account(int id) {
+        return venue.exchange().account(TradedWorld.apiKey(market(id)));
+    }
+
+    private void compareWallets() {
+        for (int id = 0; id < TradedWorld.ACCOUNTS; id++) {
+            final PaperAccount account = account(id);
+            final Market market = Objects.requireNonNull(Market.of(market(id)));
             final List<String> assets = market == Market.SPOT ? List.of("BTC", "ETH", "USDT") : List.of("USDT");
             for (final String asset : assets) {
                 compare(
@@ -60,11 +73,12 @@ public final class LedgerComparison {
         return engine.ledger().balanceUnits(kind, accountId, engine.assets().idOf(asset));
     }
 
-    private void compareShard(PaperAccount account, int id) {
+    private void compareShard(int id) {
+        final PaperAccount account = account(TradedWorld.account(id));
         final Shard shard = Objects.requireNonNull(engine.shards().find(id));
         final Holding holding =
                 account.holdingOf(venue.exchange().listings().all().get(id));
-        final String name = TradedWorld.ACCOUNTS.get(TradedWorld.account(id)) + " " + TradedWorld.symbol(id);
+        final String name = market(TradedWorld.account(id)) + " " + TradedWorld.symbol(id);
         compare(
                 name + " position in lots",
                 holding.positionLots(),

@@ -14,7 +14,7 @@ import io.lockstep.gatewayegress.outbox.SendJournal;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
 import io.lockstep.gatewayegress.risk.GateLimits;
 import io.lockstep.gatewayegress.risk.KillFiles;
-import io.lockstep.gatewayegress.venue.binance.BinanceSession;
+import io.lockstep.gatewayegress.venue.VenueAdapter;
 import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
@@ -101,6 +101,8 @@ public final class ModelledGateway implements ClusterLink.Listener {
     private Account open(int account, SplittableRandom random) {
         final AssetRiskGate gate =
                 new AssetRiskGate(new KillFiles(place.directory.resolve("kill"), account), NO_LIMITS);
+        final io.lockstep.codecs.outbox.Venue market = io.lockstep.codecs.outbox.Venue.valueOf(
+                around.accounts.get(account).name());
         final AccountGateway gateway = new AccountGateway(
                 account,
                 place.id,
@@ -109,19 +111,13 @@ public final class ModelledGateway implements ClusterLink.Listener {
                 gate,
                 writer,
                 new GatewayStatistics(),
-                listener -> new BinanceSession(
-                        new SessionSettings(
-                                io.lockstep.codecs.outbox.Venue.valueOf(
-                                        around.accounts.get(account).name()),
-                                CELL,
-                                ANSWER_TIMEOUT_NS,
-                                CLOCK_DIFFERENCE_NS,
-                                false,
-                                false),
-                        VenueKey.unsigned(ModelledWire.API_KEY),
-                        session -> wire(session, random),
-                        WireJournal.NONE,
-                        listener));
+                listener -> VenueAdapter.of(market)
+                        .openSession(
+                                new SessionSettings(market, CELL, ANSWER_TIMEOUT_NS, CLOCK_DIFFERENCE_NS, false, false),
+                                VenueKey.unsigned(TradedWorld.apiKey(market)),
+                                session -> wire(session, random),
+                                WireJournal.NONE,
+                                listener));
         if (around.reportsFunds) {
             gateway.reportFunds();
         }

@@ -1,6 +1,10 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.net.Mailbox;
+import io.lockstep.venue.FrontEnd;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.ledger.VenueLedger;
 import io.lockstep.venue.exchange.listing.Listing;
@@ -42,7 +46,9 @@ public final class ModelledVenue implements AutoCloseable {
     private final Mailbox mailbox = new Mailbox(MAILBOX);
     private final FaultPlan faults;
     private final PaperVenue venue;
+    private final ServerSettings settings;
     private final VenueHandlers handlers;
+    private Exchange served = VenueRegistry.DEFAULT;
 
     ModelledVenue(VirtualTime time, long seed, PaperVenue venue, int weightPerMinute, int ordersPerTenSeconds) {
         this.time = time;
@@ -51,22 +57,29 @@ public final class ModelledVenue implements AutoCloseable {
         final List<RateLimit> limits = List.of(
                 new RateLimit(RateLimit.Kind.REQUEST_WEIGHT, RateLimit.Interval.MINUTE, 1, weightPerMinute),
                 new RateLimit(RateLimit.Kind.ORDERS, RateLimit.Interval.SECOND, 10, ordersPerTenSeconds));
-        handlers = new VenueHandlers(
-                venue,
-                new ServerSettings(
-                        Map.of(Market.SPOT, limits, Market.USDM, limits),
-                        TimeUnit.HOURS.toNanos(24),
-                        TimeUnit.HOURS.toMillis(1),
-                        faults),
-                mailbox);
+        settings = new ServerSettings(
+                Map.of(Market.SPOT, limits, Market.USDM, limits),
+                TimeUnit.HOURS.toNanos(24),
+                TimeUnit.HOURS.toMillis(1),
+                faults);
+        handlers = new VenueHandlers(venue, settings, mailbox);
+    }
+
+    /** Adds an exchange's protocol, unless it is the built-in one. */
+    void serve(Exchange exchange) {
+        served = exchange;
+        exchange.find(FrontEnd.class)
+                .ifPresent(frontEnd -> handlers.add(frontEnd.configure(ConfigFiles.load("venue", null, List.of()))
+                        .open(venue, settings, () -> {})));
     }
 
     /** Where the {@link TradedWorld} trades. */
-    static PaperVenue traded(VirtualTime time, long seed, Path directory, boolean hasSmallWallets) throws IOException {
+    static PaperVenue traded(VirtualTime time, long seed, Path directory, boolean hasSmallWallets, Exchange exchange)
+            throws IOException {
         return PaperVenue.open(
                 time.nowNs(),
                 time.nowNs(),
-                new Listings(TradedWorld.listed(hasSmallWallets)),
+                new Listings(TradedWorld.listed(exchange, hasSmallWallets)),
                 new Fees(1_000, 1_000, 200, 500),
                 new Latency(
                         new Latency.Bounds(VirtualTime.MS, 2 * VirtualTime.MS, VirtualTime.MS, 2 * VirtualTime.MS),
@@ -94,9 +107,10 @@ public final class ModelledVenue implements AutoCloseable {
         venue.backtestControls().revalue(listing, SPIKE_FACTOR * priceTicks);
         venue.backtestControls().checkMargins(listing);
         venue.backtestControls().revalue(listing, priceTicks);
+        final String apiKey = TradedWorld.apiKey(TradedWorld.markets(served).get(TradedWorld.account(shardId)));
         venue.accounts()
                 .transfers()
-                .transfer(ModelledWire.API_KEY, Market.USDM, "USDT", BigDecimal.valueOf(SMALL_WALLET_UNITS, 8), true);
+                .transfer(apiKey, Market.USDM, "USDT", BigDecimal.valueOf(SMALL_WALLET_UNITS, 8), true);
     }
 
     public FaultPlan faults() {

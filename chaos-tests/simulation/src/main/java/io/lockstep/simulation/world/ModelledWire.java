@@ -13,10 +13,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 
-/** The wire of one Binance session, to the modelled venue. The gateway dies here when it is its time. */
+/** The wire of one session, to the modelled venue. The gateway dies here when it is its time. */
 public final class ModelledWire implements VenueWire {
     static final String API_KEY = "paper";
+
+    /** The requests with fail points, in the protocols of all exchanges. */
+    private static final Pattern PLACE = Pattern.compile("(algoOrder|order)\\.place|order|order\\.create");
+
+    private static final Pattern CANCEL = Pattern.compile("(algoOrder|order)\\.cancel|cancel-order");
+    private static final Pattern QUERY = Pattern.compile("order\\.status|/trade/order\\?|/realtime\\?.*orderLinkId");
+    private static final Pattern TRADES = Pattern.compile("(Trades|/fills|/execution/list)\\?");
+    private static final Pattern OPEN_ORDERS = Pattern.compile("(/openOrders|/orders-pending)\\?|/realtime\\?.*limit");
 
     private final VenueHandlers handlers;
     private final Network network;
@@ -62,21 +71,27 @@ public final class ModelledWire implements VenueWire {
     public void send(Channel channel, CharSequence request) {
         final String text = request.toString();
         final VenueConnection connection = channels.get(channel);
-        final String method = value(text, "method");
-        if (method.equals("order.place")) {
+        final String method = value(text, "method") + value(text, "op");
+        final boolean isPlace = PLACE.matcher(method).matches();
+        if (isPlace) {
             points.at(FailPoint.IN_JOURNAL);
             points.at(FailPoint.BEFORE_SEND);
-            placed.add(value(text, "id"));
+            placed.add(requestId(text));
         }
         if (connection != null) {
             connection.send(text);
         }
-        switch (method) {
-            case "order.place" -> points.at(FailPoint.AFTER_SEND);
-            case "order.cancel" -> points.at(FailPoint.AFTER_CANCEL);
-            case "order.status" -> points.at(FailPoint.AFTER_QUERY);
-            default -> {}
+        if (isPlace) {
+            points.at(FailPoint.AFTER_SEND);
+        } else if (CANCEL.matcher(method).matches()) {
+            points.at(FailPoint.AFTER_CANCEL);
+        } else if (QUERY.matcher(method).matches()) {
+            points.at(FailPoint.AFTER_QUERY);
         }
+    }
+
+    private static String requestId(String json) {
+        return value(json, json.startsWith("{\"id\":") ? "id" : "reqId");
     }
 
     /** Of a text member near the beginning; empty where there is none. */
@@ -97,24 +112,34 @@ public final class ModelledWire implements VenueWire {
 
     @Override
     public void get(long requestId, String pathAndQuery, Map<String, String> headers) {
-        ask(requestId, HttpMethod.GET, pathAndQuery);
+        ask(requestId, HttpMethod.GET, pathAndQuery, headers, "");
+        if (QUERY.matcher(pathAndQuery).find()) {
+            points.at(FailPoint.AFTER_QUERY);
+        }
     }
 
     @Override
     public void post(long requestId, String pathAndQuery, Map<String, String> headers, String body) {
-        ask(requestId, HttpMethod.POST, pathAndQuery);
+        ask(requestId, HttpMethod.POST, pathAndQuery, headers, body);
     }
 
-    private void ask(long requestId, HttpMethod method, String pathAndQuery) {
-        final boolean isOfTrades = pathAndQuery.contains("Trades?");
-        final boolean isOfOrders = pathAndQuery.contains("/openOrders?");
+    private void ask(long requestId, HttpMethod method, String pathAndQuery, Map<String, String> headers, String body) {
+        final boolean isOfTrades = TRADES.matcher(pathAndQuery).find();
+        final boolean isOfOrders = OPEN_ORDERS.matcher(pathAndQuery).find();
         if (isOfTrades) {
             points.at(FailPoint.BEFORE_TRADES);
         } else if (isOfOrders) {
             points.at(FailPoint.BEFORE_OPEN_ORDERS);
         }
         requests.add(VenueConnection.ask(
-                handlers, time, random.split(), method, pathAndQuery, API_KEY, new RestListener(requestId, answer -> {
+                handlers,
+                time,
+                random.split(),
+                method,
+                pathAndQuery,
+                headers,
+                body,
+                new RestListener(requestId, answer -> {
                     session.onRest(clockNs.getAsLong(), requestId, answer);
                     if (isOfTrades) {
                         points.at(FailPoint.AFTER_TRADES);
@@ -167,7 +192,7 @@ public final class ModelledWire implements VenueWire {
 
         @Override
         public void onText(String text) {
-            final boolean isOfOrder = text.startsWith("{\"id\":") && placed.remove(value(text, "id"));
+            final boolean isOfOrder = placed.remove(requestId(text));
             if (isOfOrder) {
                 points.at(FailPoint.BEFORE_ANSWER);
             }

@@ -9,18 +9,21 @@ import io.lockstep.codecs.log.PositionSide;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
 import io.lockstep.codecs.log.ShardDefinedEncoder;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
+import io.lockstep.venue.FrontEnd;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What is traded: two symbols at each of two venues, an account at each; a shard has its instrument's number. */
 public final class TradedWorld {
-    /** By account. */
-    static final List<Venue> ACCOUNTS = List.of(Venue.BINANCE_SPOT, Venue.BINANCE_USDM);
+    /** Account 0 trades spot, and account 1 perpetuals. */
+    static final int ACCOUNTS = 2;
 
     static final List<String> BASES = List.of("BTC", "ETH");
-    public static final int SHARDS = ACCOUNTS.size() * BASES.size();
+    public static final int SHARDS = ACCOUNTS * BASES.size();
 
     /** Where prices begin, in ticks of 0.01. */
     static final long[] MIDDLES = {60_000_00, 3_000_00, 60_010_00, 3_001_00};
@@ -37,7 +40,26 @@ public final class TradedWorld {
     }
 
     public static boolean isSpot(int shard) {
-        return ACCOUNTS.get(account(shard)) == Venue.BINANCE_SPOT;
+        return account(shard) == 0;
+    }
+
+    /** By account. */
+    static List<Venue> markets(Exchange exchange) {
+        return List.of(exchange.spot(), exchange.perpetual());
+    }
+
+    /** Where the markets share a wallet, each account needs its own key. */
+    static String apiKey(Enum<?> market) {
+        return VenueRegistry.exchange(market).equals(VenueRegistry.DEFAULT) ? ModelledWire.API_KEY : market.name();
+    }
+
+    /** The exchange's own spelling of a symbol. */
+    static String symbol(Exchange exchange, int shard) {
+        return exchange.find(FrontEnd.class)
+                .map(frontEnd -> frontEnd.parseSymbols(List.of(symbol(shard)))
+                        .get(account(shard))
+                        .symbol())
+                .orElse(symbol(shard));
     }
 
     static String base(int shard) {
@@ -48,12 +70,12 @@ public final class TradedWorld {
         return base(shard) + "USDT";
     }
 
-    static List<FeedInstrument> listed(boolean hasMinimum) {
+    static List<FeedInstrument> listed(Exchange exchange, boolean hasMinimum) {
         final List<FeedInstrument> listed = new ArrayList<>();
         for (int id = 0; id < SHARDS; id++) {
             listed.add(new FeedInstrument(
                     id,
-                    ACCOUNTS.get(account(id)),
+                    markets(exchange).get(account(id)),
                     isSpot(id) ? InstrumentKind.SPOT : InstrumentKind.LINEAR_PERPETUAL,
                     symbol(id),
                     base(id),
@@ -71,17 +93,15 @@ public final class TradedWorld {
     }
 
     /** Tells the engine what can be traded. */
-    static void list(Voice feed, boolean hasMinimum) {
+    static void list(Exchange exchange, Voice feed, boolean hasMinimum) {
         for (int id = 0; id < SHARDS; id++) {
             final InstrumentDefinedEncoder instrument = PlainInstrument.encode(
                             feed.begin(new InstrumentDefinedEncoder()), id, base(id), 1_000_000_000)
-                    .symbol(symbol(id))
+                    .venue(markets(exchange).get(account(id)))
+                    .symbol(symbol(exchange, id))
                     .minNotionalUnits(hasMinimum ? MIN_NOTIONAL_UNITS : 0);
             if (!isSpot(id)) {
-                instrument
-                        .venue(Venue.BINANCE_USDM)
-                        .kind(InstrumentKind.LINEAR_PERPETUAL)
-                        .fundingIntervalNs(FeedTerms.EIGHT_HOURS_NS);
+                instrument.kind(InstrumentKind.LINEAR_PERPETUAL).fundingIntervalNs(FeedTerms.EIGHT_HOURS_NS);
             }
             feed.say(instrument);
             feed.say(feed.begin(new FeedStatusEncoder()).instrumentId(id).state(FeedState.SYNCED));

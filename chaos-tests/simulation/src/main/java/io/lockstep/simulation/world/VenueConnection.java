@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
@@ -19,6 +20,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketVersion;
 import io.netty.util.ReferenceCountUtil;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -73,11 +75,15 @@ public final class VenueConnection {
             SplittableRandom random,
             HttpMethod method,
             String pathAndQuery,
-            String apiKey,
+            Map<String, String> headers,
+            String body,
             Listener listener) {
         final VenueConnection connection = new VenueConnection(handlers, time, random, listener);
         final DefaultFullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, pathAndQuery);
-        request.headers().set("X-MBX-APIKEY", apiKey);
+        headers.forEach(request.headers()::set);
+        if (!body.isEmpty()) {
+            HttpUtil.setContentLength(request, request.content().writeCharSequence(body, StandardCharsets.UTF_8));
+        }
         connection.client.writeOutbound(request);
         connection.flush();
         return connection;

@@ -56,9 +56,10 @@ public final class World implements AutoCloseable {
         venue = new ModelledVenue(
                 time,
                 seed,
-                ModelledVenue.traded(time, seed, directory, settings.hasPositions()),
+                ModelledVenue.traded(time, seed, directory, settings.hasPositions(), settings.exchange()),
                 settings.weightPerMinute(),
                 settings.ordersPerTenSeconds());
+        venue.serve(settings.exchange());
         if (settings.hasPositions()) {
             venue.exchange().checkFunds();
         }
@@ -73,7 +74,13 @@ public final class World implements AutoCloseable {
         operator = newOperator(random.split(), desk);
         twinRandom = random.split();
         final ModelledGateway.Surroundings around = new ModelledGateway.Surroundings(
-                time, network, points, venue.handlers(), TradedWorld.ACCOUNTS, settings.hasPositions(), account -> {
+                time,
+                network,
+                points,
+                venue.handlers(),
+                TradedWorld.markets(settings.exchange()),
+                settings.hasPositions(),
+                account -> {
                     throw new IllegalStateException(
                             "the simulation creates elections for each process, not for the whole cell");
                 });
@@ -105,7 +112,7 @@ public final class World implements AutoCloseable {
         while (!feed.writer().isStarted() || !desk.writer().isStarted()) {
             tickBefore(untilNs);
         }
-        TradedWorld.list(feed, settings.hasPositions());
+        TradedWorld.list(settings.exchange(), feed, settings.hasPositions());
         awaitTaken(feed, untilNs);
         TradedWorld.define(desk);
         awaitTaken(desk, untilNs);
@@ -265,7 +272,7 @@ public final class World implements AutoCloseable {
 
     /** Whether each account has a gateway that trades, with nothing in doubt. */
     public boolean isCalm() {
-        for (int account = 0; account < TradedWorld.ACCOUNTS.size(); account++) {
+        for (int account = 0; account < TradedWorld.ACCOUNTS; account++) {
             final int of = account;
             if (gateways.stream()
                     .map(ModelledProcess::gateway)

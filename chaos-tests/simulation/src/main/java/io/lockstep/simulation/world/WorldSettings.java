@@ -1,5 +1,7 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.Levels;
 
 /**
@@ -22,7 +24,8 @@ public record WorldSettings(
         int weightPerMinute,
         int ordersPerTenSeconds,
         int firstLevel,
-        boolean hasPositions) {
+        boolean hasPositions,
+        Exchange exchange) {
     /** A world of plain orders. */
     public WorldSettings(
             ClusterSettings cluster,
@@ -42,13 +45,38 @@ public record WorldSettings(
                 weightPerMinute,
                 ordersPerTenSeconds,
                 firstLevel,
-                false);
+                false,
+                VenueRegistry.DEFAULT);
     }
 
     /** The same cluster and gateways as a position world. */
     public WorldSettings withPositions() {
         return new WorldSettings(
-                cluster, 10 * VirtualTime.MS, gateways, 0, 50 * VirtualTime.MS, 6_000, 100, Levels.NEWEST, true);
+                cluster,
+                10 * VirtualTime.MS,
+                gateways,
+                0,
+                50 * VirtualTime.MS,
+                6_000,
+                100,
+                Levels.NEWEST,
+                true,
+                exchange);
+    }
+
+    /** The same world with another exchange's sessions and protocol. */
+    public WorldSettings at(Exchange other) {
+        return new WorldSettings(
+                cluster,
+                tickNs,
+                gateways,
+                actsPerSecond,
+                quoteNs,
+                weightPerMinute,
+                ordersPerTenSeconds,
+                firstLevel,
+                hasPositions,
+                other);
     }
 
     /** Whether there is a newer build than the one it begins with. */

@@ -8,11 +8,13 @@ import io.lockstep.codecs.log.OrderType;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -171,6 +173,24 @@ final class DeadManSwitchTest implements ClusterObserver {
         run(COUNTDOWN_S - 1);
         assertThat(openAtVenue()).as("the first countdown is not what ends").isOne();
         run(2);
+        assertThat(openAtVenue()).isZero();
+    }
+
+    /** OKX has one countdown for all symbols. */
+    @Test
+    void shouldKeepASharedCountdownWhenAnotherSymbolGoesIdle() throws IOException {
+        world.close();
+        world = new World(
+                SETTINGS.at(VenueRegistry.named("okx")), 7, Files.createDirectory(directory.resolve("okx")), this);
+        world.start();
+        final long spotOrder = rest(SPOT_SHARD);
+        rest(SHARD);
+        await(() -> openAtVenue() == 2);
+        world.desk().say(world.desk().begin(new CancelOrderEncoder()).orderId(spotOrder));
+        run(4 * COUNTDOWN_S);
+        assertThat(openAtVenue()).isOne();
+        world.killGatewayForEver(0);
+        run(2 * COUNTDOWN_S);
         assertThat(openAtVenue()).isZero();
     }
 

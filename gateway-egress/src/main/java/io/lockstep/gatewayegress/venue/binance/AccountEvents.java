@@ -222,7 +222,7 @@ final class AccountEvents {
             if (dialect == BinanceDialect.SPOT && json.text(p + "l").equals(json.find(p + "z"))) {
                 budget.filledOrder(); // its first fill
             }
-            listener.onTrade(shard, BinanceDialect.streamTrade(json, p, shard));
+            listener.onTrade(shard, BinanceDialect.streamTrade(json, p, shard).requireRepresentable());
             if (order.status() == VenueOrder.Status.FILLED) {
                 listener.onOrder(shard, order, timeNs);
             }

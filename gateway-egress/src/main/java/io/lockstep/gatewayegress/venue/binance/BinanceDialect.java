@@ -19,6 +19,7 @@ import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Counted;
 import io.lockstep.gatewayegress.venue.protocol.TimeQuestions;
+import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -279,11 +280,11 @@ enum BinanceDialect {
     }
 
     private static long ticks(String price, VenueShard shard) throws IOException {
-        return positive(Decimals.parse(price, shard.priceExponent()), price);
+        return VenueNumbers.exact(price, shard.priceExponent());
     }
 
     private static long lots(String quantity, VenueShard shard) throws IOException {
-        return positive(Decimals.parse(quantity, shard.quantityExponent()), quantity);
+        return VenueNumbers.exact(quantity, shard.quantityExponent());
     }
 
     /** A fee in another asset than the quote asset is counted as none here; the ledger will take it as it is. */
@@ -294,13 +295,6 @@ enum BinanceDialect {
     /** A trade without a fee names no asset. What the log has no room for cannot be booked. */
     static String asset(@Nullable String asset) throws IOException {
         return asset == null || asset.isEmpty() ? "" : AssetNames.checked(asset);
-    }
-
-    private static long positive(long parsed, String text) throws IOException {
-        if (parsed <= 0) {
-            throw new IOException("invalid price or quantity for this instrument: " + text);
-        }
-        return parsed;
     }
 
     /** An amount of an asset, in 10^-8 of it. */

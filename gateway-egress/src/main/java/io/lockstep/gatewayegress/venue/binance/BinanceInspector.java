@@ -7,13 +7,16 @@ import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.RequestText;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
+import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.binance.ExchangeInfo;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,21 +72,48 @@ final class BinanceInspector implements AccountInspector {
     /** Only the spot host serves this request, for USD-M keys too, and testnets do not. */
     @Override
     public AccountReview.Rights keyRights() throws IOException {
-        final VenueKey key = client.key();
-        final Map<String, String> params = new LinkedHashMap<>();
-        params.put("timestamp", Long.toString(client.venueTimeMs()));
-        if (key.signer().isSigning()) {
-            params.put("signature", key.signer().sign(RequestText.query(params)));
-        }
+
         final URI host =
                 USDM_HOST.equals(client.host().getHost()) ? client.host(BinanceVenueAdapter.SPOT_HOSTS) : client.host();
-        final FlatJson json = FlatJson.only(FlatJson.parse(client.get(
-                host,
-                "/sapi/v1/account/apiRestrictions?" + RequestText.query(params),
-                Map.of("X-MBX-APIKEY", key.apiKey()))));
+        final FlatJson json = getSigned(host, "/sapi/v1/account/apiRestrictions", Map.of());
         final boolean mayTrade =
                 json.flag(venue == Venue.BINANCE_SPOT ? "enableSpotAndMarginTrading" : "enableFutures");
         return new AccountReview.Rights(true, mayTrade, json.flag("enableWithdrawals"), json.flag("ipRestrict"));
+    }
+
+    @Override
+    public AccountLimits limits(String symbol) throws IOException {
+        return venue == Venue.BINANCE_SPOT
+                ? readLimits(getSigned(client.host(), "/api/v3/myFilters", Map.of("symbol", symbol)))
+                : AccountInspector.super.limits(symbol);
+    }
+
+    static AccountLimits readLimits(FlatJson json) throws IOException {
+        final Map<String, BigDecimal> maxPerOrder = new HashMap<>();
+        for (final String p : json.list("assetFilters", (_, prefix) -> prefix)) {
+            if (json.text(p + "filterType").equals("MAX_ASSET")) {
+                maxPerOrder.put(json.text(p + "asset"), VenueNumbers.decimal(json.text(p + "limit")));
+            }
+        }
+        long maxOpenOrders = 0;
+        for (final String p : json.list("exchangeFilters", (_, prefix) -> prefix)) {
+            if (json.text(p + "filterType").equals("EXCHANGE_MAX_NUM_ORDERS")) {
+                maxOpenOrders = json.number(p + "maxNumOrders");
+            }
+        }
+        return new AccountLimits(maxPerOrder, maxOpenOrders);
+    }
+
+    private FlatJson getSigned(URI host, String path, Map<String, String> query) throws IOException {
+        final VenueKey key = client.key();
+        final Map<String, String> params = new LinkedHashMap<>();
+        params.put("timestamp", Long.toString(client.venueTimeMs()));
+        params.putAll(query);
+        if (key.signer().isSigning()) {
+            params.put("signature", key.signer().sign(RequestText.query(params)));
+        }
+        return FlatJson.only(FlatJson.parse(
+                client.get(host, path + "?" + RequestText.query(params), Map.of("X-MBX-APIKEY", key.apiKey()))));
     }
 
     /** Binance has no request for Credits Trading Mode, so the balances are the only evidence. */

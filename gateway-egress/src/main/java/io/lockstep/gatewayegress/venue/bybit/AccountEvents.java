@@ -65,7 +65,7 @@ final class AccountEvents {
         }
         for (final VenueShard shard : shards) {
             if (Execution.isOf(shard, json, p)) {
-                onFill(shard, Execution.read(json, p, shard).trade());
+                onFill(shard, Execution.read(json, p, shard).trade().requireRepresentable());
                 return;
             }
         }

@@ -115,7 +115,8 @@ final class AccountEvents {
     /** First all is read, then it is told: a listener's exception is its own. */
     private void tell(VenueShard shard, FlatJson json, String p) throws IOException {
         final VenueOrder order = OkxDialect.order(json, p);
-        final VenueTrade trade = hasTraded(json, p) ? OkxDialect.streamTrade(json, p, shard) : null;
+        final VenueTrade trade =
+                hasTraded(json, p) ? OkxDialect.streamTrade(json, p, shard).requireRepresentable() : null;
         final long timeNs = json.timeNs(p + "uTime");
         final boolean isNew = trade != null && isNew(trade);
         if (trade != null && isNew) {

@@ -30,6 +30,13 @@ import java.util.function.Consumer;
  * REST. An order carries the time after which the venue must not carry it out.
  */
 public final class OkxSession extends ProtocolSession {
+    private static final long MIN_COUNTDOWN_SECONDS = 10;
+    private static final long MAX_COUNTDOWN_SECONDS = 120;
+
+    /** Marks the cell's ordinary orders on this market, which are all that its countdown cancels. */
+    private final String tag;
+
+    private final OkxRest rest;
     private final OkxDialect dialect;
     private final int cell;
     private final OkxRequests requests;
@@ -49,7 +56,8 @@ public final class OkxSession extends ProtocolSession {
         requests = new OkxRequests(pending, this::onTooMany);
         events = new AccountEvents(cell, listener, anomalies, fields);
         final RestHeaders headers = new RestHeaders(key, clock, settings.isTestnet());
-        final OkxRest rest = new OkxRest(this, headers, requests, fields, wire);
+        tag = "L" + cell + dialect.name();
+        rest = new OkxRest(this, headers, requests, fields, wire);
         queries = new OkxQueries(dialect, rest);
         stops = new OkxStops(rest, requests, cell);
         this.listener = listener;
@@ -167,6 +175,7 @@ public final class OkxSession extends ProtocolSession {
         }
         args.put("clOrdId", OrderNames.atVenue(request.id(), cell));
         dialect.describe(request, shard, spotMode, args);
+        args.put("tag", tag);
         final String expiry = Long.toString(TimeUnit.NANOSECONDS.toMillis(request.deadlineNs()));
         send(atNs, "order", "\"expTime\":\"" + expiry + "\",", instrument.code(), args, counted);
     }
@@ -256,14 +265,41 @@ public final class OkxSession extends ProtocolSession {
         queries.order(atNs, shard, "ordId", Long.toString(venueOrderId), orUnknown(then));
     }
 
-    /** The venue's ({@code cancel-all-after}) is of the whole account: what stops it for one symbol stops it for all. */
     @Override
     public boolean hasDeadManSwitch() {
-        return false;
+        return true;
+    }
+
+    @Override
+    public String countdownScope(VenueShard shard) {
+        return tag;
+    }
+
+    @Override
+    public long maxCountdownNs() {
+        return TimeUnit.SECONDS.toNanos(MAX_COUNTDOWN_SECONDS);
+    }
+
+    @Override
+    public boolean countdownSparesStops() {
+        return true;
     }
 
     @Override
     public void countDown(long atNs, VenueShard shard, long lengthNs, Consumer<VenueAnswer<Long>> then) {
-        then.accept(new VenueAnswer.Refused<>(0, "the venue has no dead-man switch for one symbol: nothing was sent"));
+        final long seconds = lengthNs == 0
+                ? 0
+                : Math.clamp(TimeUnit.NANOSECONDS.toSeconds(lengthNs), MIN_COUNTDOWN_SECONDS, MAX_COUNTDOWN_SECONDS);
+        final String body = "{\"timeOut\":\"" + seconds + "\",\"tag\":\"" + tag + "\"}";
+        ask(
+                atNs,
+                Use.CANCEL,
+                1,
+                then,
+                sentNs -> rest.post(
+                        requests.addRest(sentNs, then, _ -> TimeUnit.SECONDS.toNanos(seconds)),
+                        Long.MAX_VALUE,
+                        "/api/v5/trade/cancel-all-after",
+                        body));
     }
 }

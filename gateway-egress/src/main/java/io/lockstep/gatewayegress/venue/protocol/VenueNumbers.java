@@ -13,9 +13,14 @@ public final class VenueNumbers {
 
     private VenueNumbers() {}
 
-    /** The price or quantity of a fill, in ticks or lots. */
+    /** The price or quantity of a fill, in ticks or lots; 0 if it is finer than those, as an old fill may be. */
     public static long exact(String text, int exponent) throws IOException {
         final long parsed = Decimals.parse(text, exponent);
+        if (parsed == Decimals.INVALID
+                && decimal(text).signum() > 0
+                && decimal(text).stripTrailingZeros().scale() > -exponent) {
+            return 0;
+        }
         if (parsed <= 0) {
             throw new IOException("invalid price or quantity for this instrument: " + text);
         }

@@ -155,10 +155,14 @@ final class AcmeServer implements TestVenue {
         if (size.compareTo(MAX_SIZE) > 0) {
             return error(400, "the size exceeds the maximum");
         }
+        if (find(order.getString("clientId")).isPresent()) {
+            return error(409, "the client id is in use");
+        }
         orders.add(order.put("orderId", 1_000 + orders.size()).put("status", "OPEN"));
         final boolean isBuy = order.getString("side").equals("BUY");
         final BigDecimal best = isBuy ? ASK : BID;
-        if (order.getBigDecimal("price").compareTo(best) * (isBuy ? 1 : -1) >= 0) {
+        final boolean crosses = order.getBigDecimal("price").compareTo(best) * (isBuy ? 1 : -1) >= 0;
+        if (order.getString("type").equals("MARKET") || (order.getString("type").equals("LIMIT") && crosses)) {
             base = base.add(isBuy ? size : size.negate());
             trades.add(new JSONObject(order.toMap())
                     .put("tradeId", 1 + trades.size())

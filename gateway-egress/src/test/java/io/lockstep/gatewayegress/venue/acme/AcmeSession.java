@@ -77,12 +77,20 @@ final class AcmeSession extends ProtocolSession {
             return;
         }
         final Map<String, String> params = Map.of(
-                "clientId", request.id().clientOrderId(cell),
-                "side", request.side().name(),
-                "timeInForce", request.timeInForce().name(),
-                "price", Decimals.text(request.priceTicks(), shard.priceExponent()),
-                "size", Decimals.text(request.quantityLots(), shard.quantityExponent()),
-                "deadline", Long.toString(TimeUnit.NANOSECONDS.toMillis(request.deadlineNs())));
+                "clientId",
+                request.id().clientOrderId(cell),
+                "type",
+                request.type().name(),
+                "side",
+                request.side().name(),
+                "timeInForce",
+                request.timeInForce().name(),
+                "price",
+                Decimals.text(request.priceTicks(), shard.priceExponent()),
+                "size",
+                Decimals.text(request.quantityLots(), shard.quantityExponent()),
+                "deadline",
+                Long.toString(TimeUnit.NANOSECONDS.toMillis(request.deadlineNs())));
         send(nowNs, "place", params, AcmeSession::order, first(then));
     }
 

@@ -10,6 +10,11 @@ import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Side;
 import io.lockstep.codecs.outbox.TimeInForce;
 import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.gatewayegress.conformance.Conformance;
+import io.lockstep.gatewayegress.conformance.Findings;
+import io.lockstep.gatewayegress.conformance.SocketEnvironment;
+import io.lockstep.gatewayegress.conformance.TestPlan;
+import io.lockstep.gatewayegress.conformance.Verdict;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountInspector;
@@ -21,6 +26,8 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.gatewayegress.venue.protocol.VenueHosts;
+import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
@@ -29,6 +36,7 @@ import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.net.Route;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -42,6 +50,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -238,6 +247,23 @@ public abstract class VenueContract {
                 .isEqualTo(
                         BigDecimal.valueOf(lots, -rules.quantityExponent() - 8).longValueExact());
         assertThat(rig.anomalies).isEmpty();
+    }
+
+    /** The suite of {@code account certify}, over sockets and on a venue without the other tests' position. */
+    @Test
+    @Tag("long")
+    final void shouldPassTheConformanceSuite(@TempDir Path directory) throws IOException {
+        try (TestVenue fresh = start(directory);
+                TestLoop own = new TestLoop();
+                SocketEnvironment sockets = new SocketEnvironment(VenueHosts.at(fresh.url()), Route.direct())) {
+            own.add(fresh::poll);
+            final TestPlan plan = TestPlan.of(shard, 1, rules, price(0), false, now());
+            final Findings findings = own.call(
+                    () -> Conformance.run(plan, adapter, SessionRig.key(TestVenue.SECRET), sockets, WireJournal.NONE));
+            assertThat(findings.with(Verdict.VIOLATED)).as("%s", findings).isEmpty();
+            assertThat(findings.isComplete()).as("%s", findings).isTrue();
+            assertThat(findings.leftovers()).isEmpty();
+        }
     }
 
     @Test

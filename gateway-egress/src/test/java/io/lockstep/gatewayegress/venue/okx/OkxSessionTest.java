@@ -59,9 +59,10 @@ final class OkxSessionTest {
         venue.session.place(venue.nowNs, venue.request(5), SHARD, answers::add);
         final long endMs = (venue.nowNs + SECOND) / 1_000_000;
         assertThat(venue.story)
-                .containsExactly("send {\"id\":\"" + venue.lastId() + "\",\"op\":\"order\",\"expTime\":\"" + endMs
-                        + "\",\"args\":[{\"instIdCode\":10459,\"clOrdId\":\"LX1X0X5X1\",\"tdMode\":\"cross\","
-                        + "\"side\":\"buy\",\"ordType\":\"limit\",\"sz\":\"1.25\",\"px\":\"60000.1\"}]}");
+                .containsExactly(
+                        "send {\"id\":\"" + venue.lastId() + "\",\"op\":\"order\",\"expTime\":\"" + endMs
+                                + "\",\"args\":[{\"instIdCode\":10459,\"clOrdId\":\"LX1X0X5X1\",\"tdMode\":\"cross\","
+                                + "\"side\":\"buy\",\"ordType\":\"limit\",\"sz\":\"1.25\",\"px\":\"60000.1\",\"tag\":\"L1SWAP\"}]}");
         answer("order", "0", "0", "312269865356374016");
         assertThat(answers)
                 .containsExactly(

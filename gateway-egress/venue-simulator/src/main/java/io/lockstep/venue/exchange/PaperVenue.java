@@ -146,6 +146,15 @@ public final class PaperVenue implements AutoCloseable {
         path.keys(keys);
     }
 
+    /** Accepts requests after their receive window. */
+    public void ignoreDeadlines() {
+        path.ignoreDeadlines();
+    }
+
+    public boolean ignoresDeadlines() {
+        return path.ignoresDeadlines();
+    }
+
     /** Requires spot orders to be covered by the account's balance. */
     public void checkFunds() {
         funds.check();

@@ -106,7 +106,7 @@ final class TradeDesk {
             final boolean isLate = kind != Kind.CANCEL
                     && OrderWords.isLate(expiry, venue.time().epochMs(), parameters);
             read(asker, kind, instrument, order, parameters);
-            if (isLate) {
+            if (isLate && !venue.ignoresDeadlines()) {
                 throw new Refusal(OkxErrors.EXPIRY_PAST);
             }
         } catch (Refusal refusal) {

@@ -11,6 +11,7 @@ import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
+import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
@@ -64,7 +65,7 @@ final class AccountCheck implements AutoCloseable {
         for (final CellConfig.Shard shard : shards) {
             instruments.stream()
                     .filter(each -> each.instrumentId() == shard.instrumentId())
-                    .forEach(each -> venueShards.add(venueShard(shard, each)));
+                    .forEach(each -> venueShards.add(venueShard(account, shard, each)));
         }
         client.connect(venueShards);
         checkSession();
@@ -86,7 +87,7 @@ final class AccountCheck implements AutoCloseable {
                 .toList();
     }
 
-    private VenueShard venueShard(CellConfig.Shard shard, FeedInstrument instrument) {
+    static VenueShard venueShard(GatewayConfig.Account account, CellConfig.Shard shard, FeedInstrument instrument) {
         return new VenueShard(
                 shard.id(),
                 instrument.instrumentId(),
@@ -154,12 +155,12 @@ final class AccountCheck implements AutoCloseable {
                     + " does not list");
             return;
         }
-        final VenueShard at = venueShard(shard, instrument);
+        final VenueShard at = venueShard(account, shard, instrument);
         final Terms terms =
                 client.ask("fees", (session, nowNs, then) -> session.review().terms(nowNs, at, then));
         final List<VenueOrder> open =
                 client.ask("open orders", (session, nowNs, then) -> session.openOrdersAndStops(nowNs, at, then));
-        final BigDecimal price = lastPrice(instrument.symbol());
+        final BigDecimal price = lastPrice(inspector, instrument.symbol());
         final Map<String, String> entry = new LinkedHashMap<>();
         entry.put("symbol", instrument.symbol());
         entry.put("maker fee", terms.makerFee());
@@ -175,6 +176,10 @@ final class AccountCheck implements AutoCloseable {
                             + " are at the venue. The cell does not manage orders that it did not place, but their fills count in its position");
         }
         CellFit.problems(shard, instrument, price).forEach(report::problem);
+        checkAccountLimits(shard, instrument);
+        // A gateway that cannot read them never starts to trade.
+        client.<List<VenueTrade>>ask(
+                "trades of " + at.symbol(), (session, nowNs, then) -> session.trades(nowNs, at, 1, then));
         final List<String> currencies = terms.quoteCurrencies();
         if (!currencies.isEmpty() && !currencies.contains(instrument.quoteAsset())) {
             report.problem("this account cannot pay for " + instrument.symbol() + " in " + instrument.quoteAsset()
@@ -185,7 +190,20 @@ final class AccountCheck implements AutoCloseable {
         }
     }
 
-    private BigDecimal lastPrice(String symbol) throws IOException {
+    private void checkAccountLimits(CellConfig.Shard shard, FeedInstrument instrument) {
+        try {
+            final AccountInspector.AccountLimits limits = inspector.limits(instrument.symbol());
+            if (limits.maxOpenOrders() > 0) {
+                report.fact("max open orders", limits.maxOpenOrders());
+            }
+            CellFit.beyondAccountLimits(shard.limits(), instrument.baseAsset(), instrument.quoteAsset(), limits)
+                    .forEach(warning -> report.warning(instrument.symbol() + ": " + warning));
+        } catch (IOException e) {
+            report.warning("cannot read the account's own limits on " + instrument.symbol() + ": " + e.getMessage());
+        }
+    }
+
+    static BigDecimal lastPrice(AccountInspector inspector, String symbol) throws IOException {
         final String text = inspector.lastPrice(symbol);
         if (!text.matches("[0-9]+(\\.[0-9]+)?")) {
             throw new IOException("the venue's last price of " + symbol + " is not a number: \"" + text + "\"");

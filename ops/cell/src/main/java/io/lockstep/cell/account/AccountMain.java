@@ -6,7 +6,6 @@ import io.lockstep.gatewayegress.GatewayConfig.Environment;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.process.options.SettingsOptions;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,9 +20,9 @@ import picocli.CommandLine.Option;
         name = "lockstep account",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "Checks venue accounts.",
+        description = "Checks and certifies venue accounts.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = AccountMain.Check.class)
+        subcommands = {AccountMain.Check.class, CertifyCommand.class})
 public final class AccountMain {
     private static final int GOOD = 0;
     private static final int BAD = 1;
@@ -48,11 +47,8 @@ public final class AccountMain {
         @Mixin
         private final SettingsOptions settings = new SettingsOptions();
 
-        @Option(
-                names = "--cell",
-                paramLabel = "FILE",
-                description = "The cell's file, with overrides of ops/config/cell.conf.")
-        private @Nullable Path cell;
+        @Mixin
+        private final CellOption cell = new CellOption();
 
         @Option(names = "--account", paramLabel = "N", description = "Only this account (default: all).")
         private @Nullable Integer account;
@@ -74,7 +70,7 @@ public final class AccountMain {
             settings.set("venue-environment", live ? Environment.LIVE : null);
             return settings.run((file, all) -> {
                 final GatewayConfig gateway = GatewayConfig.load(file, all);
-                final CellConfig cellConfig = CellConfig.load(cell, List.of());
+                final CellConfig cellConfig = cell.load(file);
                 final List<GatewayConfig.Account> accounts = gateway.accounts().stream()
                         .filter(each -> account == null || each.id() == account)
                         .toList();
@@ -86,14 +82,16 @@ public final class AccountMain {
                     throw new IllegalArgumentException(
                             "--place would trade real money: it is for the paper venue and for testnets");
                 }
-                return () -> check(gateway, cellConfig, accounts);
+                return () -> check(gateway, cellConfig, cell.describe(file), accounts);
             });
         }
 
-        private int check(GatewayConfig gateway, CellConfig cellConfig, List<GatewayConfig.Account> accounts) {
+        private int check(
+                GatewayConfig gateway, CellConfig cellConfig, String cellFile, List<GatewayConfig.Account> accounts) {
             final List<AccountReport> reports = new ArrayList<>();
             for (final GatewayConfig.Account each : accounts) {
                 final AccountReport report = new AccountReport(each.id(), each.venue(), gateway.environment());
+                report.fact("cell file", cellFile);
                 try (AccountCheck check = new AccountCheck(gateway, each, cellConfig, report)) {
                     check.run(place);
                 } catch (IOException e) {

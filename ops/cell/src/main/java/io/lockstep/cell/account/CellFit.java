@@ -2,6 +2,7 @@ package io.lockstep.cell.account;
 
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.InstrumentStatus;
+import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Whether a shard's limits leave room for an order that the venue takes. */
 final class CellFit {
@@ -41,6 +43,36 @@ final class CellFit {
                     + ": raise it in cell.conf");
         }
         return problems;
+    }
+
+    /** Warnings about limits that allow orders which the venue rejects for this account. */
+    static List<String> beyondAccountLimits(
+            CellConfig.Limits limits, String base, String quote, AccountInspector.AccountLimits venue)
+            throws IOException {
+        final List<String> warnings = new ArrayList<>();
+        compare("max-order", limits.maxOrder(), venue.maxPerOrder().get(base), base + " in one order", warnings);
+        compare(
+                "max-order-notional",
+                limits.maxOrderNotional(),
+                venue.maxPerOrder().get(quote),
+                quote + " in one order",
+                warnings);
+        compare(
+                "max-orders",
+                Long.toString(limits.maxOrders()),
+                venue.maxOpenOrders() == 0 ? null : BigDecimal.valueOf(venue.maxOpenOrders()),
+                "open orders",
+                warnings);
+        return warnings;
+    }
+
+    private static void compare(
+            String setting, String value, @Nullable BigDecimal max, String unit, List<String> warnings)
+            throws IOException {
+        if (max != null && number(setting, value).compareTo(max) > 0) {
+            warnings.add(setting + " is " + value + ", but the venue allows this account "
+                    + max.stripTrailingZeros().toPlainString() + " " + unit + ": lower it in cell.conf");
+        }
     }
 
     private static BigDecimal number(String setting, String text) throws IOException {

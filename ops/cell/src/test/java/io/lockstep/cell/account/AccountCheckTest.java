@@ -4,19 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.gatewayegress.GatewayConfig;
+import io.lockstep.gatewayegress.conformance.Assumption;
+import io.lockstep.gatewayegress.conformance.Traffic;
+import io.lockstep.gatewayegress.conformance.Verdict;
+import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.venue.VenueConfig;
 import io.lockstep.venue.VenueProcess;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
@@ -110,8 +118,8 @@ final class AccountCheckTest {
         return check(GatewayConfig.load(null, List.of("venue-url=" + url())), account, placesOrder, cellSettings);
     }
 
-    /** Checks an OKX account with this many shards, all on one instrument. */
-    private AccountReport checkOkx(String venueName, String instrument, int shards) throws IOException {
+    /** Checks an account with this many shards, all on one instrument. */
+    private AccountReport checkAt(String venueName, String instrument, int shards) throws IOException {
         final GatewayConfig config = GatewayConfig.load(
                 null, List.of("venue-url=" + url(), "accounts=[{id=0,venue=" + venueName + ",api-key=paper}]"));
 
@@ -195,7 +203,7 @@ final class AccountCheckTest {
         assertThat(check(SPOT, false).warnings()).isEmpty();
         restartWith("restrictions={key-may-trade=false,key-may-withdraw=true,key-ip-restricted=false}");
         for (final AccountReport report :
-                List.of(check(SPOT, false), check(USDM, false), checkOkx("OKX_SPOT", "symbol=BTC-USDT", 1))) {
+                List.of(check(SPOT, false), check(USDM, false), checkAt("OKX_SPOT", "symbol=BTC-USDT", 1))) {
             assertThat(report.problems()).singleElement().asString().contains("the API key may not trade");
             assertThat(report.warnings())
                     .hasSize(2)
@@ -212,7 +220,7 @@ final class AccountCheckTest {
 
     @Test
     void shouldFindThatOkxSpotModeHasNoDerivatives() throws Exception {
-        assertThat(checkOkx("OKX_SWAP", "symbol=BTC-USDT-SWAP", 1).problems()).isEmpty();
+        assertThat(checkAt("OKX_SWAP", "symbol=BTC-USDT-SWAP", 1).problems()).isEmpty();
         try (HttpClient client = HttpClient.newHttpClient()) {
             final HttpRequest request = HttpRequest.newBuilder(URI.create(url() + "/api/v5/account/set-account-level"))
                     .header("OK-ACCESS-KEY", "paper")
@@ -222,7 +230,7 @@ final class AccountCheckTest {
                             .body())
                     .contains("\"code\":\"0\"");
         }
-        assertThat(checkOkx("OKX_SWAP", "symbol=BTC-USDT-SWAP", 1).problems())
+        assertThat(checkAt("OKX_SWAP", "symbol=BTC-USDT-SWAP", 1).problems())
                 .singleElement()
                 .asString()
                 .contains("Spot mode", "51010");
@@ -231,18 +239,18 @@ final class AccountCheckTest {
     @Test
     void shouldFindAQuoteCurrencyThatTheRegionDoesNotAllow() throws Exception {
         restartWith("restrictions.okx-quote-currencies=[USDC,USDG]");
-        assertThat(checkOkx("OKX_SPOT", "symbol=BTC-USDT", 1).problems())
+        assertThat(checkAt("OKX_SPOT", "symbol=BTC-USDT", 1).problems())
                 .singleElement()
                 .asString()
                 .contains("in USDT", "[USDC, USDG]");
-        assertThat(checkOkx("OKX_SPOT", "symbol=BTC-USDT,quote=USDC", 1).problems())
+        assertThat(checkAt("OKX_SPOT", "symbol=BTC-USDT,quote=USDC", 1).problems())
                 .isEmpty();
     }
 
     /** OKX allows 5 requests for fees in 2 seconds. */
     @Test
     void shouldReadTheFeesOfManyOkxShards() throws IOException {
-        final AccountReport report = checkOkx("OKX_SWAP", "symbol=BTC-USDT-SWAP", 7);
+        final AccountReport report = checkAt("OKX_SWAP", "symbol=BTC-USDT-SWAP", 7);
         assertThat(report.problems()).isEmpty();
         assertThat(AccountReport.text(List.of(report))).contains("maker fee 0.0002  taker fee 0.0005");
     }
@@ -279,6 +287,75 @@ final class AccountCheckTest {
         final List<String> placing = new ArrayList<>(arguments);
         placing.add("--place");
         assertThat(execute(placing)).as("not done at all").isEqualTo(2);
+    }
+
+    @Test
+    void shouldCheckTheCellOfTheDeploymentFile() throws IOException {
+        final Path file = directory.resolve("lockstep.conf");
+        final List<String> arguments =
+                List.of("check", "--config", file.toString(), "--account", "0", "--set", "venue-url=" + url());
+        for (final String symbol : List.of("ETHUSDT", "UNLISTEDUSDT")) {
+            Files.writeString(
+                    file,
+                    "deployment.gateways { 1 = \"127.0.0.1:21110\" }\n"
+                            + "cell { instruments=[{id=0,venue=BINANCE_SPOT,symbol=" + symbol
+                            + "}], strategies=[], shards=[{id=0,account=0,instrument=0," + LIMITS + "}] }");
+            assertThat(execute(arguments)).isEqualTo(symbol.equals("ETHUSDT") ? 0 : 1);
+        }
+    }
+
+    @Test
+    void shouldCompareTheCellsLimitsWithThoseOfTheAccount() throws IOException {
+        final CellConfig.Limits limits =
+                CellConfig.load(null, List.of(HEDGED_CELL)).shards().getFirst().limits();
+        assertThat(CellFit.beyondAccountLimits(
+                        limits, "BTC", "USDT", new AccountInspector.AccountLimits(Map.of("BTC", BigDecimal.ONE), 0)))
+                .isEmpty();
+        assertThat(CellFit.beyondAccountLimits(
+                        limits,
+                        "BTC",
+                        "USDT",
+                        new AccountInspector.AccountLimits(
+                                Map.of("BTC", new BigDecimal("0.5"), "USDT", BigDecimal.TEN), 4)))
+                .map(warning -> warning.replaceFirst(",.*account|$", ";"))
+                .containsExactly(
+                        "max-order is 1; 0.5 BTC in one order: lower it in cell.conf",
+                        "max-order-notional is 100000; 10 USDT in one order: lower it in cell.conf",
+                        "max-orders is 5; 4 open orders: lower it in cell.conf");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BYBIT_SPOT", "BYBIT_LINEAR"})
+    void shouldCheckAnAccountAtBybit(String market) throws IOException {
+        assertThat(AccountReport.text(List.of(checkAt(market, "symbol=BTCUSDT", 1))))
+                .contains("taker fee 0.00", "The cell can trade here.")
+                .doesNotContain("WARNING");
+    }
+
+    @Tag("long")
+    @Test
+    void shouldCertifyAndSaveTrafficThatReplays() throws IOException {
+        final Path traffic = directory.resolve("traffic.jsonl");
+        assertThat(execute(List.of("certify", "--set", "venue-url=" + url(), "--traffic", traffic.toString())))
+                .isZero();
+        assertThat(Traffic.replay(traffic).with(Verdict.HELD)).contains(Assumption.FILL, Assumption.BACKSTOP);
+    }
+
+    /** The exchange's addresses are the test's own venue. */
+    @Test
+    void shouldCertifyALiveAccountOnlyWithTheOptionAndWithinACap() throws IOException {
+        final Path secret = Files.setPosixFilePermissions(
+                Files.writeString(directory.resolve("secret"), "s"), PosixFilePermissions.fromString("r--------"));
+        final String live =
+                "certify --set venue-environment=LIVE --set hosts.binance-spot.live={rest=\"%s\",orders=\"%s\"} --set accounts=[{id=0,venue=BINANCE_SPOT,api-key=a,key-file=\"%s\"}] "
+                        .formatted(url(), url().replace("http", "ws"), secret);
+        for (final String options :
+                List.of("--max-amount 1000", "--live", "--live --max-amount 0", "--live --max-amount 1")) {
+            assertThat(execute(List.of((live + options).split(" "))))
+                    .as(options)
+                    .isEqualTo(2);
+        }
+        assertThat(directory.resolve("venue-ledger.jsonl")).content().doesNotContain("clientOrderId");
     }
 
     private static int execute(List<String> arguments) {

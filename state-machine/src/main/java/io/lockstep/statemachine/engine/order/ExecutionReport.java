@@ -2,6 +2,9 @@ package io.lockstep.statemachine.engine.order;
 
 /** What an ExecutionReport input says; a view that is good during the call only. */
 public interface ExecutionReport {
+    /** The venue code of a fill whose price or quantity is finer than the instrument's ticks or lots. */
+    int UNREPRESENTABLE = 1_000;
+
     int shardId();
 
     /** The reporter's lease. */

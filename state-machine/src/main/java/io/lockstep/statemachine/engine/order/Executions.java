@@ -112,6 +112,23 @@ public final class Executions implements Leases.Listener {
 
     /** A fill of an order of ours, or of one that is none of ours. */
     public RejectReason onFill(Shard shard, ExecutionReport fill) {
+        return fill.venueCode() == ExecutionReport.UNREPRESENTABLE && levels.has(Behaviour.UNREPRESENTABLE_FILLS)
+                ? onUnrepresentable(shard, fill)
+                : book(shard, fill);
+    }
+
+    /** Halts only once, although every takeover reports the fill again. */
+    private RejectReason onUnrepresentable(Shard shard, ExecutionReport fill) {
+        if (shard.tradeIds().contains(fill.tradeId())) {
+            return RejectReason.DUPLICATE_FILL;
+        }
+        remember(shard, fill);
+        anomaly(AnomalyKind.POSITION_OVERFLOW, shard, fill, 0);
+        supervision.halt(shard, StateCause.LEDGER_FULL);
+        return RejectReason.CAPACITY;
+    }
+
+    private RejectReason book(Shard shard, ExecutionReport fill) {
         final boolean isNumbered =
                 levels.has(Behaviour.FILLS_NUMBERED_APART) ? fill.tradeId() != 0 : fill.tradeId() > 0;
         if (fill.priceTicks() <= 0 || fill.quantityLots() <= 0 || !isNumbered) {

@@ -43,7 +43,9 @@ public final class Holding {
     }
 
     public void add(PaperOrder order) {
-        name(order);
+        if (!isOpen(order.clientOrderId())) {
+            name(order);
+        }
         all.put(order.orderId(), order);
         open.put(order.orderId(), order);
     }

@@ -40,6 +40,9 @@ public final class OrderEntry {
     private final StopOrders stops;
     private final SpotBalanceCheck funds;
 
+    /** A deviation from every exchange. */
+    boolean acceptsDuplicateIds;
+
     public OrderEntry(
             VenueTime time,
             Listings listings,
@@ -186,7 +189,7 @@ public final class OrderEntry {
             throw new Refusal(VenueError.API_KEY_REFUSED);
         }
         final Holding holding = account.holding(listing);
-        if (holding.isOpen(request.clientOrderId())) {
+        if (holding.isOpen(request.clientOrderId()) && !acceptsDuplicateIds) {
             throw new Refusal(isSpot ? VenueError.DUPLICATE_ORDER : VenueError.USDM_DUPLICATE_ORDER);
         }
         if (holding.open().size() >= listing.caps().orders()) {

@@ -52,9 +52,10 @@ public final class UnifiedAccountOrders {
             final OrderTerms terms = entry.checkOnArrival(caller.market(), order, parameters);
             final PaperAccount account = path.account(caller);
             account.unify();
-            if (account.holding(listings.require(caller.market(), order.symbol()))
-                            .find(order.clientOrderId())
-                    != null) {
+            if (!entry.acceptsDuplicateIds
+                    && account.holding(listings.require(caller.market(), order.symbol()))
+                                    .find(order.clientOrderId())
+                            != null) {
                 throw new Refusal(VenueError.DUPLICATE_ORDER); // also where the other has ended
             }
             path.enter(caller, answer, () -> entry.placeOrEnd(order, terms, window));
@@ -103,10 +104,15 @@ public final class UnifiedAccountOrders {
         recorder.commit();
     }
 
-    /** Cancels an open order from within a {@link Question}. */
+    /** Cancels an order at once, if it is open. */
     public void cancel(PaperOrder order) {
         if (order.status().isOpen()) {
             entry.cancel(order, null);
         }
+    }
+
+    /** From now on, no account's client order ids need to be unique. */
+    public void acceptDuplicateIds() {
+        entry.acceptsDuplicateIds = true;
     }
 }

@@ -27,6 +27,7 @@ public final class RequestPipeline {
     private final OrderTable table;
     private final OrderRecorder recorder;
     private final Scheduler schedule = new Scheduler();
+    private boolean ignoresDeadlines;
     private AccountKeys keys = AccountKeys.NONE;
 
     public RequestPipeline(VenueTime time, Latency latency, OrderTable table, OrderRecorder recorder) {
@@ -38,6 +39,14 @@ public final class RequestPipeline {
 
     public void keys(AccountKeys newKeys) {
         keys = newKeys;
+    }
+
+    public void ignoreDeadlines() {
+        ignoresDeadlines = true;
+    }
+
+    public boolean ignoresDeadlines() {
+        return ignoresDeadlines;
     }
 
     public AccountKeys keys() {
@@ -60,7 +69,8 @@ public final class RequestPipeline {
             throw new Refusal(VenueError.SERVER_BUSY);
         }
         parameters.requireKnown(operation, caller.market());
-        final ReceiveWindow window = ReceiveWindow.parse(parameters);
+        final ReceiveWindow window =
+                ignoresDeadlines ? new ReceiveWindow(time.epochNs(), Long.MAX_VALUE) : ReceiveWindow.parse(parameters);
         window.checkOnArrival(time.epochNs());
         return window;
     }

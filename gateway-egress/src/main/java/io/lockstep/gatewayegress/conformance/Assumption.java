@@ -1,0 +1,33 @@
+package io.lockstep.gatewayegress.conformance;
+
+import java.util.Locale;
+
+/** What the gateway relies on at every venue. */
+public enum Assumption {
+    PLACE("a resting order is acknowledged, streamed, found by its client id and listed"),
+    AMEND("an order can be replaced by a cancel and a new attempt"),
+    CANCEL("a cancellation is streamed, and removes the order from the list"),
+    DUPLICATE_ID("the client id of an open order is rejected"),
+    EXPIRED_REQUEST("an order is rejected after its deadline"),
+    PROOF_OF_ABSENCE("only an order that never arrived is reported as unknown"),
+    RECONNECT("an order whose response was lost is found after reconnecting, and events resume"),
+    FILL("fills precede the order's end, and match the trade history and the holdings"),
+    BACKSTOP("a stop order has a deadline, outlives the connection, is listed and can be cancelled"),
+    DEAD_MAN_SWITCH("the dead-man switch cancels a resting order"),
+    DEAD_MAN_SPARES_BACKSTOP("the dead-man switch does not delete a backstop");
+
+    private final String statement;
+
+    Assumption(String statement) {
+        this.statement = statement;
+    }
+
+    public String statement() {
+        return statement;
+    }
+
+    /** Its name in reports, such as {@code duplicate-id}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
