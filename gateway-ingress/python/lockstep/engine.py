@@ -73,10 +73,13 @@ def run(
         out.seek(0)
         err.seek(0)
         output, messages = out.read().decode(errors="replace"), err.read().decode(errors="replace")
+    messages = "".join(
+        line for line in messages.splitlines(keepends=True) if not line.startswith(("period: ", "report: "))
+    )
     # The JVM also exits with 1 when it crashes, but then without a result.
     if process.returncode not in success or (process.returncode and not output):
         raise LockstepError(messages.strip() or f"lockstep {arguments[0]} exited with code {process.returncode}")
-    sys.stderr.writelines(line for line in messages.splitlines(keepends=True) if not line.startswith("report: "))
+    sys.stderr.write(messages)
     return output
 
 

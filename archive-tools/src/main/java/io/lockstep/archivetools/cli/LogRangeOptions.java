@@ -4,11 +4,15 @@ import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.range.LogPoint;
 import io.lockstep.archivetools.range.LogPointParser;
 import io.lockstep.archivetools.range.LogRange;
+import io.lockstep.codecs.PeriodText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Which part of a log a command is about: all of it, unless somebody says otherwise. */
 final class LogRangeOptions {
@@ -35,6 +39,9 @@ final class LogRangeOptions {
     @Option(names = "--before", paramLabel = "DAY", description = "End before this day (UTC), such as 2026-02-01.")
     private @Nullable LocalDate before;
 
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
+
     boolean isAll() {
         return from == null && to == null && before == null;
     }
@@ -51,6 +58,13 @@ final class LogRangeOptions {
         }
         final LogPoint last =
                 before == null ? to : LogPointParser.parse(before.minusDays(1).toString());
+        if (command != null && last instanceof LogPoint.Time time && time.day() != null && time.length().toDays() == 1 && !command.commandLine().getParseResult().hasMatchedOption("--json")) {
+            final Instant start =
+                    from instanceof LogPoint.Time first && first.day() != null ? first.begin(first.day()) : null;
+            command.commandLine()
+                    .getErr()
+                    .println(PeriodText.of(start, time.begin(time.day()).plus(time.length())));
+        }
         final LogRange range = LogRange.find(from, last, archive, end);
         return new LogRange(range.from(), Math.min(range.to(), end));
     }

@@ -22,7 +22,7 @@ public sealed interface LogPoint {
      */
     record Time(@Nullable LocalDate day, LocalTime time, ZoneId zone, Duration length) implements LogPoint {
         /** Where it begins, on its own day or else on this one. */
-        Instant begin(LocalDate otherDay) {
+        public Instant begin(LocalDate otherDay) {
             return (day == null ? otherDay : day).atTime(time).atZone(zone).toInstant();
         }
     }

@@ -45,12 +45,14 @@ final class CellConnection implements ClusterLink.Listener, AutoCloseable {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private Observer observer;
     private long restartedNs = System.nanoTime();
+    private volatile FirmPolicy policy;
     private volatile boolean hasFailed;
     private RejectReason lastRejection = RejectReason.NONE;
 
     CellConnection(RiskConfig.Cell cell, FirmPolicy policy, RuntimeDirectory runtime, String aeronDirectory)
             throws IOException {
         name = cell.name();
+        this.policy = policy;
         lifetimeNs = policy.lifetimeNs();
         final Principals.Principal principal = cell.principals().read().require(cell.principal());
         final StrategyFolder strategies = new StrategyFolder(
@@ -64,19 +66,14 @@ final class CellConnection implements ClusterLink.Listener, AutoCloseable {
                 strategies,
                 (_, _, _, _) -> {},
                 (_, _, _) -> {},
-                new Viewer(policy),
+                new Viewer(),
                 new SleepingMillisIdleStrategy(20));
         observer = observers.get();
     }
 
     /** Takes a view only at the end of the log, so that a replay of its past is not mistaken for the present. */
     private final class Viewer implements Observer.Listener {
-        private final FirmPolicy policy;
         private long viewedNs;
-
-        private Viewer(FirmPolicy policy) {
-            this.policy = policy;
-        }
 
         @Override
         public void onCaughtUp(EngineHost host) {
@@ -97,6 +94,7 @@ final class CellConnection implements ClusterLink.Listener, AutoCloseable {
     }
 
     int poll(BudgetKeeper keeper, long nowNs) {
+        policy = keeper.policy();
         if (hasFailed && System.nanoTime() - restartedNs > RESTART_NS) {
             observer.close();
             hasFailed = false;

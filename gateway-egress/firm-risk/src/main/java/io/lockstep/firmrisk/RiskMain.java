@@ -4,6 +4,7 @@ import io.lockstep.codecs.Release;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.discovery.ServiceKind;
 import io.lockstep.process.options.SettingsOptions;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -44,7 +45,8 @@ public final class RiskMain implements Callable<Integer> {
         settings.set("id", id);
         return settings.runRegistered(ServiceKind.RISK, (file, overrides) -> {
             final RiskConfig config = RiskConfig.load(file, overrides);
-            return () -> WorkLoop.run("risk", () -> new RiskService(config));
+            final LimitsEndpoint limits = new LimitsEndpoint(Objects.requireNonNull(file), overrides, config.policy());
+            return () -> WorkLoop.run("risk", () -> new RiskService(config, limits));
         });
     }
 }

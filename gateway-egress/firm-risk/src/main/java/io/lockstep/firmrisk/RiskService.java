@@ -7,6 +7,7 @@ import io.lockstep.process.ProcessClock;
 import io.lockstep.process.Pulse;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.deployment.FirmLimits;
 import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.process.status.StatusServer;
 import io.prometheus.client.CollectorRegistry;
@@ -30,18 +31,22 @@ final class RiskService implements WorkLoop.Worker {
     private static final Logger LOG = LoggerFactory.getLogger(RiskService.class);
     private static final long STATUS_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final BudgetKeeper keeper;
+    private final int rank;
+    private final LimitsEndpoint limits;
     private final RuntimeDirectory runtime;
     private final MediaDriver driver;
     private final Map<String, CellConnection> cells = new TreeMap<>();
     private final List<VenueReader> readers = new ArrayList<>();
     private final Pulse pulse = new Pulse();
+    private BudgetKeeper keeper;
     private @Nullable StatusServer server;
     private volatile FirmStatus status;
     private long statusNs = System.nanoTime();
 
-    RiskService(RiskConfig config) throws IOException {
-        keeper = new BudgetKeeper(config.policy(), config.id() - 1, new SecureRandom().nextInt(), statusNs);
+    RiskService(RiskConfig config, LimitsEndpoint limits) throws IOException {
+        this.limits = limits;
+        rank = config.id() - 1;
+        keeper = new BudgetKeeper(config.policy(), rank, new SecureRandom().nextInt(), statusNs);
         status = keeper.status(statusNs);
         runtime = new RuntimeDirectory("risk-" + config.id());
         driver = EmbeddedDriver.launchCalm(runtime);
@@ -56,6 +61,7 @@ final class RiskService implements WorkLoop.Worker {
             final CollectorRegistry registry = new CollectorRegistry();
             registry.register(new RiskMetrics(() -> status));
             server = new StatusServer(config.httpHost(), config.httpPort(), registry, () -> status, this::isHealthy);
+            server.route(FirmLimits.ROUTE, limits);
             server.warnOf(() -> String.join("\n", status.warnings()));
             server.livesWhile(pulse::isFelt);
             LOG.info(
@@ -76,6 +82,10 @@ final class RiskService implements WorkLoop.Worker {
     @Override
     public int poll() {
         final long nowNs = System.nanoTime();
+        if (!limits.policy().equals(keeper.policy())) {
+            // As after a restart, a new keeper takes over under a higher epoch, before the budgets expire.
+            keeper = new BudgetKeeper(limits.policy(), rank, new SecureRandom().nextInt(), nowNs);
+        }
         readers.forEach(reader -> reader.poll(keeper, nowNs));
         final int work = cells.values().stream()
                 .mapToInt(cell -> cell.poll(keeper, nowNs))

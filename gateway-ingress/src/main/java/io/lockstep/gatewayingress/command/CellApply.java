@@ -36,6 +36,8 @@ public final class CellApply {
     /** Names of the instruments that no feed has defined, by number. */
     private final Map<Integer, String> missing = new TreeMap<>();
 
+    private Runnable afterShards = () -> {};
+
     /** @param instrumentTimeoutNs how long a feed may take to define the instruments */
     public CellApply(Desk desk, CellConfig cell, long instrumentTimeoutNs) {
         this(desk, cell, instrumentTimeoutNs, HistorySource.NONE);
@@ -48,6 +50,12 @@ public final class CellApply {
         this.instrumentTimeoutNs = instrumentTimeoutNs;
         commands = new Commands(desk, instrumentTimeoutNs);
         warmUp = new WarmUp(commands, history);
+    }
+
+    /** Sets what to do between shards and strategies, such as waiting for the shards' gateway. */
+    public CellApply afterShards(Runnable action) {
+        afterShards = action;
+        return this;
     }
 
     /** Applies the file, and leaves strategies running that it no longer lists. */
@@ -86,6 +94,7 @@ public final class CellApply {
         if (!cell.backstop().isEmpty()) {
             execute("backstop", backstopOf(cell));
         }
+        afterShards.run();
         int strategies = 0;
         int started = 0;
         for (CellConfig.Strategy strategy : cell.strategies()) {

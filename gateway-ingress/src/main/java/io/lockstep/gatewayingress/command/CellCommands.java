@@ -4,8 +4,6 @@ import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.RaiseCapacity;
 import io.lockstep.commands.RequestCheckpoint;
-import io.lockstep.process.deployment.Deployment;
-import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import java.io.IOException;
@@ -26,7 +24,7 @@ final class CellCommands {
     @Command(
             name = "apply",
             description =
-                    "Applies cell.conf: defines its shards, limits and strategies, and starts new strategies. Prints each change.")
+                    "Applies cell.conf: defines its shards, limits and strategies, and starts new strategies. Also applies firm-wide limits. Prints each change.")
     static final class Apply extends Subcommand {
         @Option(names = "--prune", description = "Also stop the strategies that the file no longer lists.")
         boolean prune;
@@ -60,6 +58,8 @@ final class CellCommands {
         @Nullable
         Path historyConfig;
 
+        private volatile @Nullable Path deploymentFile;
+
         private HistorySource history() {
             final Optional<HistorySource.Provider> provider =
                     ServiceLoader.load(HistorySource.Provider.class).findFirst();
@@ -77,7 +77,19 @@ final class CellCommands {
 
         @Override
         public Integer call() {
-            return parent.dispatch(parent.hasCellFile() ? Routing.ONE_CELL : Routing.ALL_CELLS, this::apply);
+            final int exitCode =
+                    parent.dispatch(parent.hasCellFile() ? Routing.ONE_CELL : Routing.ALL_CELLS, this::apply);
+            final Path file = deploymentFile;
+            return file == null || ifNew || exitCode == 2
+                    ? exitCode
+                    : Math.max(
+                            exitCode,
+                            new FirmApply(
+                                            file,
+                                            isDryRun,
+                                            spec.commandLine().getOut(),
+                                            spec.commandLine().getErr())
+                                    .run());
         }
 
         private int apply(Dispatch.Call call) {
@@ -85,6 +97,7 @@ final class CellCommands {
             final HistorySource history;
             try {
                 history = history();
+                deploymentFile = call.cell().deploymentFile();
                 cell = CellConfig.load(parent.cellFile(call.cell()), List.of());
             } catch (RuntimeException e) {
                 return call.fail(2, e);
@@ -100,13 +113,6 @@ final class CellCommands {
                 throws IOException {
             final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
             plan.forEach(line -> call.out().println("to change: " + line));
-            final Path file = call.cell().deploymentFile();
-            if (file != null && !Deployment.load(file).all(ProcessKind.RISK).isEmpty()) {
-                call.out()
-                        .println(
-                                "firm-wide limits are not applied by this command: after changing them, run ./lockstep upgrade --config "
-                                        + file);
-            }
             return isDryRun
                     ? "dry run: " + plan.size() + " change(s), nothing was applied"
                     : new CellApply(commands.desk(), cell, commands.timeoutNs(), history).apply(prune, startsStopped);

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -128,6 +129,7 @@ public final class BacktestMain implements Callable<Integer> {
                     split.files(spec.commandLine().getParseResult()).readAll()));
         }
         final Backtest.Span span = Setup.span(arguments);
+        arguments.lastDay.print(span.fromNs(), span.toNs(), ChronoUnit.NANOS);
         final PastMarket market =
                 arguments.bot.open(arguments, () -> cached.open(arguments, span, reading.options(), this::warn));
         final Plan plan = Setup.plan(arguments, grid.fixed(), market, this::warn);

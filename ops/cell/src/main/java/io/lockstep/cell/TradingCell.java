@@ -99,6 +99,9 @@ public final class TradingCell implements AutoCloseable {
             return HistorySource.NONE;
         }
 
+        /** The shards are defined, and no strategy has been started yet. */
+        default void onShards(CellObserver observer) {}
+
         /** The cell's configuration is in the log. */
         default void onConfigured(Commands commands, HistorySource history) throws IOException {}
     }
@@ -137,7 +140,9 @@ public final class TradingCell implements AutoCloseable {
                 // With its own driver: the shared one sleeps for up to 16 ms in each of many round trips.
                 try (OperatorDesk setup = new OperatorDesk(operator)) {
                     // An earlier run in this directory stopped its strategies when it finished.
-                    new CellApply(setup, config, PATIENCE_NS, history).apply(false, true);
+                    new CellApply(setup, config, PATIENCE_NS, history)
+                            .afterShards(() -> watcher.onShards(observer))
+                            .apply(false, true);
                 }
             }
             desk = new OperatorDesk(operator, driver.aeronDirectoryName());

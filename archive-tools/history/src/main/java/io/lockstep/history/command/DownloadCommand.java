@@ -18,6 +18,7 @@ import io.lockstep.process.options.LastDayOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -154,6 +155,7 @@ final class DownloadCommand extends CacheCommand {
             throw new IllegalArgumentException(
                     "--from " + from + " must be " + (period.fromMs() >= nowMs ? "in the past" : "before --to " + end));
         }
+        lastDay.print(period.fromMs(), period.toMs(), ChronoUnit.MILLIS);
         return period;
     }
 

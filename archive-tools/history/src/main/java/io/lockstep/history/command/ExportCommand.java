@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -102,6 +103,7 @@ final class ExportCommand implements Callable<Integer> {
         if (period.isEmpty()) {
             throw new IllegalArgumentException("--from " + from + " must be before --to " + end);
         }
+        lastDay.print(period.fromMs(), period.toMs(), ChronoUnit.MILLIS);
         return period;
     }
 

@@ -48,7 +48,14 @@ public final class BudgetKeeper {
         policy.accounts().forEach((name, accountIds) -> cells.add(new CellRecord(name, accountIds, nowNs)));
     }
 
+    public FirmPolicy policy() {
+        return policy;
+    }
+
     public void onCell(String name, CellView view, long nowNs) {
+        if (!view.limits.equals(policy.limits())) {
+            return; // taken before the limits changed
+        }
         cells.stream()
                 .filter(cell -> cell.name.equals(name))
                 .forEach(cell -> cell.onView(view, nowNs, policy.reachableNs()));

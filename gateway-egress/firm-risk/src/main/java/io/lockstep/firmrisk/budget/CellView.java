@@ -24,6 +24,7 @@ public final class CellView {
     private static final double ONE = 1e8;
 
     final long timeNs;
+    final List<FirmLimit> limits;
     final long serial;
     final Grant grant;
     final boolean requiresBudget;
@@ -48,6 +49,7 @@ public final class CellView {
     public CellView(EngineState state, String currency, List<FirmLimit> limits) {
         final Budget budget = state.scopes().budget();
         timeNs = state.clock().nowNs();
+        this.limits = limits;
         serial = budget.serial();
         grant = budget.grant();
         requiresBudget = budget.isRequired();

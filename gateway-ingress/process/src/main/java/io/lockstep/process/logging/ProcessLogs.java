@@ -58,6 +58,8 @@ public final class ProcessLogs extends ContextAwareBase implements Configurator 
         appender.setEncoder(encoder);
         appender.start();
         TALKATIVE.forEach(name -> context.getLogger(name).setLevel(Level.WARN));
+        // Netty warns on a machine without a network card, although a random id serves it as well.
+        context.getLogger("io.netty.util.internal.MacAddressUtil").setLevel(Level.ERROR);
         final ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.toLevel(System.getProperty(LEVEL), Level.INFO));
         root.addAppender(appender);

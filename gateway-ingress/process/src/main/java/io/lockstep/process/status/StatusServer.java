@@ -138,7 +138,7 @@ public final class StatusServer implements AutoCloseable {
         return writer.toString();
     }
 
-    private static void answer(HttpExchange exchange, int code, String type, String body) throws IOException {
+    public static void answer(HttpExchange exchange, int code, String type, String body) throws IOException {
         try (exchange) {
             final byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", type);

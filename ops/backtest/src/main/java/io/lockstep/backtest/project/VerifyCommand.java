@@ -93,6 +93,9 @@ final class VerifyCommand implements Callable<Integer> {
         final Path folder = Files.createTempDirectory("lockstep-verify-");
         try {
             final boolean hasTraded = run(folder.resolve("usual"), List.of());
+            Files.readAllLines(folder.resolve("usual.txt")).stream()
+                    .filter(line -> line.startsWith("period: "))
+                    .forEach(spec.commandLine().getErr()::println);
             final Path lost = folder.resolve("lost-state.txt");
             run(
                     folder.resolve("other"),

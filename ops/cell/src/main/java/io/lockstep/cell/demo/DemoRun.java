@@ -19,6 +19,7 @@ import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.history.RecentCandles;
 import io.lockstep.history.download.Clock;
 import io.lockstep.history.download.HistorySettings;
+import io.lockstep.statemachine.engine.EngineState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /** One run of the demo: a cell that trades, what is killed when, and what the screen shows of it. */
 final class DemoRun implements AutoCloseable {
@@ -99,6 +101,22 @@ final class DemoRun implements AutoCloseable {
         public void onObserver(CellObserver observer, String aeronDirectory) throws IOException {
             edge.open(cell, observer, aeronDirectory);
             printNewLink();
+        }
+
+        /** Otherwise the strategies' first orders are rejected. */
+        @Override
+        public void onShards(CellObserver observer) {
+            final long endNs = System.nanoTime() + FIRST_QUOTE_NS;
+            while (!observer.ask(host -> areAllLeased(host.state())) && endNs - System.nanoTime() > 0) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+            }
+        }
+
+        private static boolean areAllLeased(EngineState state) {
+            return state.shards().end() > 0
+                    && IntStream.range(0, state.shards().end())
+                            .mapToObj(state.shards()::find)
+                            .allMatch(shard -> shard == null || shard.account().isLeased());
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.lockstep.cell.demo;
 
 import io.lockstep.backtest.project.CachedWarmUp;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.HistorySource;
@@ -48,8 +49,9 @@ final class DemoWarmUp implements HistorySource {
         final long lengthMs = TimeUnit.NANOSECONDS.toMillis(lengthNs);
         final List<Row.Candle> cached = cached(venue, symbol, lengthMs, count);
         final List<Row.Candle> rows = cached.size() == count ? cached : randomWalk(symbol, lengthMs, count);
-        events.accept("warm-up of " + VenueRegistry.instrumentName(venue, symbol) + ": " + count + " bars "
-                + (cached.size() == count ? "from the history cache, scaled to this market" : "of a random walk"));
+        events.accept("warm-up of " + VenueRegistry.instrumentName(venue, symbol) + ": " + count + " bars of "
+                + Unit.NANOSECONDS.format(lengthNs) + " "
+                + (cached.size() == count ? "from the history cache, scaled to this market" : "from a random walk"));
         final BigDecimal scale =
                 BigDecimal.valueOf(price / rows.getLast().close().doubleValue());
         final long endNs = TimeUnit.MILLISECONDS.toNanos(Candles.floor(System.currentTimeMillis(), lengthMs));

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Reports rejected orders as they happen: the first of each reason at once, and further ones at most every five seconds. */
+/** Reports rejected orders as they happen: the first of each reason at once, and then whenever its count has doubled, at most every five seconds. */
 final class RejectionReporter {
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -24,7 +24,7 @@ final class RejectionReporter {
     void update(Map<String, Long> totals, long nowNs) {
         new TreeMap<>(totals).forEach((reason, count) -> {
             final Reported last = reported.get(reason);
-            if (last == null || (count > last.count() && nowNs - last.atNs() >= PAUSE_NS)) {
+            if (last == null || (count >= 2 * last.count() && nowNs - last.atNs() >= PAUSE_NS)) {
                 reported.put(reason, new Reported(count, nowNs));
                 events.accept("order rejected: " + reason + ", "
                         + RejectReason.valueOf(reason).meaning() + " (" + count + " so far)");

@@ -54,7 +54,7 @@ final class RecoveryRunbooksTest {
         cell.run(page.command("process stop"));
         cell.run(
                 "head -c 512 /dev/zero | tr '\\0' x | dd of=data/node-1/archive/0-0.rec bs=512 seek=40 conv=notrunc,nocreat");
-        assertThat(cell.run(page.command("archive verify"), 1)).contains("stop member 1");
+        assertThat(cell.run(page.command("archive verify"), 1)).contains("member 1, position", "NOT all agree");
         assertThat(cell.run(page.command("replace --id 1"))).contains("member 1 is replaced");
         assertThat(cell.run(page.command("--from /backup", "/backup", "backup")))
                 .contains("member 1 is replaced");
