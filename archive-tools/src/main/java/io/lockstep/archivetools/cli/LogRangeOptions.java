@@ -58,7 +58,11 @@ final class LogRangeOptions {
         }
         final LogPoint last =
                 before == null ? to : LogPointParser.parse(before.minusDays(1).toString());
-        if (command != null && last instanceof LogPoint.Time time && time.day() != null && time.length().toDays() == 1 && !command.commandLine().getParseResult().hasMatchedOption("--json")) {
+        if (command != null
+                && last instanceof LogPoint.Time time
+                && time.day() != null
+                && time.length().toDays() == 1
+                && !command.commandLine().getParseResult().hasMatchedOption("--json")) {
             final Instant start =
                     from instanceof LogPoint.Time first && first.day() != null ? first.begin(first.day()) : null;
             command.commandLine()

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.risk.Check;
+import io.lockstep.statemachine.engine.risk.Check.Unit;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.TradingState;
@@ -13,26 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The numbers of risk checks in the units that people use, and how much was left. */
 public final class CheckWords {
-    /** What a check's numbers are. */
-    private enum Unit {
-        LOTS,
-        PRICE,
-        HALF_TICKS,
-        QUOTE,
-        SETTLE,
-        PAYMENT,
-        NS,
-        PPM,
-        COUNT,
-        STATE,
-        YES_NO
-    }
 
     private CheckWords() {}
 
     /** One check, as {@link io.lockstep.statemachine.engine.risk.RiskTrace} is shown it. */
     public static Checked of(Check check, Scope scope, long observed, long allowed, boolean isPassed, Shard shard) {
-        final Unit unit = unit(check);
+        final Unit unit = check.unit();
         final Instrument instrument = shard.instrument();
         return new Checked(
                 check.name(),
@@ -42,33 +29,6 @@ public final class CheckWords {
                 headroom(check, observed, allowed, unit, instrument),
                 isPassed,
                 check.meaning());
-    }
-
-    private static Unit unit(Check check) {
-        return switch (check) {
-            case QUANTITY_STEP, MIN_QUANTITY, MAX_QUANTITY, POSITION, POSITION_SIDE -> Unit.LOTS;
-            case PRICE_STEP, SELF_TRADE -> Unit.PRICE;
-            case PRICE_COLLAR -> Unit.HALF_TICKS;
-            case MIN_NOTIONAL, MAX_NOTIONAL -> Unit.QUOTE;
-            case GROSS_EXPOSURE, NET_EXPOSURE, MARGIN, FUNDS, FIRM_LOSS, FIRM_EXPOSURE -> Unit.SETTLE;
-            case BALANCE -> Unit.PAYMENT;
-            case BOOK_AGE_NS -> Unit.NS;
-            case LIQUIDATION_DISTANCE -> Unit.PPM;
-            case IN_DOUBT, OPEN_ORDERS -> Unit.COUNT;
-            case TRADING_STATE -> Unit.STATE;
-            case LIMITS_SET,
-                    GATEWAY,
-                    INSTRUMENT_OPEN,
-                    REDUCING,
-                    LIVE_PRICES,
-                    OWNERS_KNOWN,
-                    PRICE_BAND,
-                    ORDER_RATE,
-                    REDUCE_ONLY,
-                    MARGIN_KNOWN,
-                    FIRM_BUDGET,
-                    DUPLICATE -> Unit.YES_NO;
-        };
     }
 
     private static String limit(Check check, long allowed, Unit unit, Instrument instrument) {
@@ -108,12 +68,10 @@ public final class CheckWords {
         if (!isKnown || !isLimit) {
             return null;
         }
-        return switch (check) {
-            case MAX_QUANTITY, MAX_NOTIONAL, BOOK_AGE_NS, PRICE_COLLAR, POSITION, OPEN_ORDERS, GROSS_EXPOSURE ->
-                number(allowed - observed, unit, instrument);
-            case NET_EXPOSURE, BALANCE, MARGIN, FUNDS -> number(allowed - observed, unit, instrument);
-            case MIN_QUANTITY, MIN_NOTIONAL, LIQUIDATION_DISTANCE -> number(observed - allowed, unit, instrument);
-            default -> null;
+        return switch (check.bound()) {
+            case AT_MOST -> number(allowed - observed, unit, instrument);
+            case AT_LEAST -> number(observed - allowed, unit, instrument);
+            case NONE -> null;
         };
     }
 }

@@ -1,12 +1,14 @@
 package io.lockstep.commands;
 
 import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.Endpoint;
 import io.lockstep.commands.json.InPath;
 import io.lockstep.commands.json.Numeric;
 import org.jspecify.annotations.Nullable;
 
 /** Amends an open order. */
 @Doc("Amends an open order")
+@Endpoint(method = "PATCH", path = "/v1/orders/{order}", right = "TRADE", summary = "Amend an open order")
 public record AmendOrder(
         @Doc("The order's ID") @InPath long order,
 

@@ -1,11 +1,13 @@
 package io.lockstep.commands;
 
 import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.Endpoint;
 import io.lockstep.commands.json.Numeric;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a position that was recovered from the venue to its owner. */
 @Doc("Gives a position that was recovered from the venue to its owner")
+@Endpoint(method = "POST", path = "/v1/assignments", right = "TRADE", summary = "Assign a recovered position")
 public record AssignPosition(
         @Doc("The shard's name or number") @Numeric String shard,
 

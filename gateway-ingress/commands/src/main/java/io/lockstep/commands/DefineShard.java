@@ -1,12 +1,14 @@
 package io.lockstep.commands;
 
 import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.Endpoint;
 import io.lockstep.commands.json.Numeric;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import org.jspecify.annotations.Nullable;
 
 /** Defines a shard: one account on one instrument. It trades once it has limits. */
 @Doc("Defines a shard: one account on one instrument. It trades once it has limits")
+@Endpoint(method = "POST", path = "/v1/shards", right = "RISK", summary = "Define a shard")
 public record DefineShard(
         @Doc("A number that no other shard has") @Numeric String id,
         @Doc("The account's number") @Numeric String account,

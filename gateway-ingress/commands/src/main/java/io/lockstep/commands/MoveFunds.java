@@ -1,10 +1,12 @@
 package io.lockstep.commands;
 
 import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.Endpoint;
 import io.lockstep.commands.json.Numeric;
 
 /** Moves allocated funds (FUNDS_UNITS) between two strategies, accounts or shards. */
 @Doc("Moves allocated funds (FUNDS_UNITS) between two strategies, accounts or shards")
+@Endpoint(method = "POST", path = "/v1/fund-transfers", right = "RISK", summary = "Move allocated funds")
 public record MoveFunds(
         @Doc("The kind of both scopes") ScopeKind between,
 

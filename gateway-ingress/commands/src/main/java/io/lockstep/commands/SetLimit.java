@@ -1,12 +1,14 @@
 package io.lockstep.commands;
 
 import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.Endpoint;
 import io.lockstep.commands.json.Numeric;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import org.jspecify.annotations.Nullable;
 
 /** Sets or removes one risk limit. Loosening needs four-eyes approval. */
 @Doc("Sets or removes one risk limit. Loosening needs four-eyes approval")
+@Endpoint(method = "PUT", path = "/v1/limits", right = "RISK", summary = "Set or remove a risk limit")
 public record SetLimit(
         @Doc("The limit") RiskLimit limit,
 

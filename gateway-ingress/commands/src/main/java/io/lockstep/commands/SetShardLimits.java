@@ -1,11 +1,17 @@
 package io.lockstep.commands;
 
 import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.Endpoint;
 import io.lockstep.commands.json.InPath;
 import io.lockstep.commands.json.Numeric;
 
 /** Sets the eight limits without which a shard cannot trade. Loosening needs four-eyes approval. */
 @Doc("Sets the eight limits without which a shard cannot trade. Loosening needs four-eyes approval")
+@Endpoint(
+        method = "PUT",
+        path = "/v1/shards/{shard}/limits",
+        right = "RISK",
+        summary = "Set a shard's mandatory limits")
 public record SetShardLimits(
         @Doc("The shard's name or number") @InPath @Numeric String shard,
         @Doc("Largest quantity of an order") @Numeric String maxOrder,

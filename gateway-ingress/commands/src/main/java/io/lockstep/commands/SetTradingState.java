@@ -1,12 +1,14 @@
 package io.lockstep.commands;
 
 import io.lockstep.commands.json.Doc;
+import io.lockstep.commands.json.Endpoint;
 import io.lockstep.commands.json.Numeric;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import org.jspecify.annotations.Nullable;
 
 /** Halts, restricts or resumes trading in a scope. Loosening needs four-eyes approval. */
 @Doc("Halts, restricts or resumes trading in a scope. Loosening needs four-eyes approval")
+@Endpoint(method = "PUT", path = "/v1/trading-states", right = "RISK", summary = "Halt, restrict or resume trading")
 public record SetTradingState(
         @Doc("The new trading state") TradingState state,
 

@@ -7,8 +7,10 @@ import io.lockstep.process.deployment.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -23,39 +25,6 @@ import picocli.CommandLine.Spec;
         version = Release.NAME,
         description = "Sends a command to a running cell and waits until it is executed or rejected.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {
-            CellCommands.Apply.class,
-            CellCommands.Show.class,
-            CellCommands.Shard.class,
-            CellCommands.Capacity.class,
-            CellCommands.Upgrade.class,
-            CellCommands.Checkpoint.class,
-            CellCommands.Snapshot.class,
-            StrategyCommands.Control.class,
-            StrategyCommands.Exit.class,
-            StrategyCommands.Parameter.class,
-            StrategyCommands.Define.class,
-            OrderCommands.Submit.class,
-            OrderCommands.Amend.class,
-            OrderCommands.Cancel.class,
-            OrderCommands.CancelScope.class,
-            OrderCommands.Close.class,
-            StrategyCommands.Assign.class,
-            RiskCommands.Halt.class,
-            RiskCommands.Reduce.class,
-            RiskCommands.Resume.class,
-            RiskCommands.OneLimit.class,
-            RiskCommands.ShardLimits.class,
-            RiskCommands.Funds.class,
-            RiskCommands.ReportingAsset.class,
-            RiskCommands.Margin.class,
-            RiskCommands.Brackets.class,
-            RiskCommands.Approve.class,
-            RiskCommands.Drop.class,
-            LedgerCommands.Show.class,
-            LedgerCommands.Correct.class,
-            LedgerCommands.Tolerance.class
-        },
         footer = {
             "",
             "Exit codes: 0 executed, 1 rejected, pending approval or no response, 2 invalid arguments or settings.",
@@ -108,7 +77,6 @@ public final class CommandMain {
                     "Find all cells of this deployment at ZooKeeper, and route the command by its account, shard or strategy.")
     private @Nullable String firm;
 
-    @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
@@ -207,6 +175,24 @@ public final class CommandMain {
             return 0;
         } catch (IOException | IllegalArgumentException e) {
             return call.fail(1, e);
+        }
+    }
+
+    /** Every class with {@code @Command} in one of these groups is a subcommand. */
+    @Spec
+    void addSubcommands(CommandSpec own) {
+        spec = own;
+        for (final Class<?> group : List.of(
+                CellCommands.class,
+                StrategyCommands.class,
+                OrderCommands.class,
+                RiskCommands.class,
+                LedgerCommands.class)) {
+            Stream.of(group.getDeclaredClasses())
+                    .filter(type -> type.isAnnotationPresent(Command.class))
+                    .map(CommandLine::new)
+                    .sorted(Comparator.comparing(CommandLine::getCommandName))
+                    .forEach(command -> own.addSubcommand(command.getCommandName(), command));
         }
     }
 }

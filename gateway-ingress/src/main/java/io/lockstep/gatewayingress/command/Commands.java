@@ -22,7 +22,6 @@ import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.input.LogInput;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
-import io.lockstep.commands.validation.RejectionRemedies;
 import io.lockstep.commands.validation.ValidCommand;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.RejectReason;
@@ -170,7 +169,7 @@ public final class Commands {
             return command.subject() + " waits for a second person (four-eyes approval) as change "
                     + desk.pendingChange() + ". That person approves it with: " + approvalCommand(desk.pendingChange());
         }
-        final String remedy = command.remedies().getOrDefault(reason, RejectionRemedies.of(reason));
+        final String remedy = command.remedies().getOrDefault(reason, reason.remedy());
         return (command.subject() + " rejected: " + reason + " (" + reason.meaning() + "). " + remedy).strip();
     }
 

@@ -13,6 +13,7 @@ import io.lockstep.commands.SetTradingState;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
+import java.util.Iterator;
 import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -89,13 +90,9 @@ final class RiskCommands {
         @Parameters(
                 index = "0",
                 paramLabel = "LIMIT",
-                description = {
-                    "GROSS_EXPOSURE_UNITS, NET_EXPOSURE_UNITS, OPEN_ORDERS, ORDERS_PER_WINDOW, CANCELS_PER_WINDOW,"
-                            + " EXECUTIONS_PER_WINDOW, WINDOW_NS, DUPLICATE_WINDOW_NS, DAILY_LOSS_UNITS, DRAWDOWN_UNITS,"
-                            + " CLOSE_ON_LOSS, MARGIN_USE_PPM, LIQUIDATION_DISTANCE_PPM, FUNDS_UNITS, BACKSTOP_PPM.",
-                    "For an account also DIFFERENCE_UNITS. For a shard also MAX_ORDER_LOTS, MAX_ORDER_NOTIONAL_UNITS,"
-                            + " PRICE_COLLAR_PPM, MAX_POSITION_LOTS, STALE_AFTER_NS and PLACE_WITHIN_NS."
-                })
+                completionCandidates = LimitNames.class,
+                description =
+                        "${COMPLETION-CANDIDATES}. Those up to PLACE_WITHIN_NS are a shard's mandatory limits, and DIFFERENCE_UNITS needs an account.")
         io.lockstep.codecs.log.RiskLimit limit;
 
         @Parameters(
@@ -316,6 +313,14 @@ final class RiskCommands {
         @Override
         OperatorCommand bind() {
             return new DecideChange(change, DecideChange.Decision.DROP);
+        }
+    }
+
+    /** Without the placeholders that the generated enum has. */
+    static final class LimitNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(RiskLimit.values()).map(RiskLimit::name).iterator();
         }
     }
 }

@@ -7,78 +7,124 @@ package io.lockstep.statemachine.engine;
 public enum RejectReason {
     NONE("accepted"),
 
-    MALFORMED("the bytes are not a message of this schema"),
-    NOT_AUTHORISED("the session's role may not send this, or the source belongs to another session"),
+    MALFORMED(
+            "the bytes are not a message of this schema",
+            "Run the same build on all members, then run ./lockstep command upgrade."),
+    NOT_AUTHORISED(
+            "the session's role may not send this, or the source belongs to another session",
+            "Use a principal whose role is OPERATOR."),
     SEQUENCE_GAP("an earlier input of this source is missing"),
     UNKNOWN_SOURCE("the session has not declared its source"),
-    CAPACITY("a capacity of the engine is exhausted"),
-    INVALID_VALUE("a value is out of its range"),
-    CONFLICTING_DEFINITION("this id already has a different definition"),
+    CAPACITY("a capacity of the engine is exhausted", "Raise the capacity that is used up."),
+    INVALID_VALUE(
+            "a value is out of its range", "Check the value's range, and that the setting applies to this scope."),
+    CONFLICTING_DEFINITION(
+            "this id already has a different definition", "Choose an unused number: a definition cannot be changed."),
     UNKNOWN_INSTRUMENT("no such instrument"),
-    UNKNOWN_SHARD("no such shard"),
-    UNKNOWN_ACCOUNT("no shard of this account"),
+    UNKNOWN_SHARD("no such shard", "Check its name or number."),
+    UNKNOWN_ACCOUNT("no shard of this account", "Check its name or number."),
     UNKNOWN_STRATEGY("no such strategy, or no such kind of strategy"),
     UNKNOWN_PARAMETER("the strategy has no such parameter or calculation"),
-    UNKNOWN_ORDER("no such order, or it has ended"),
-    WRONG_STATE("not allowed in the target's current state"),
+    UNKNOWN_ORDER("no such order, or it has ended", "Check the order's ID. A backstop ends with its stop, and cannot be changed by its own ID."),
+    WRONG_STATE("not allowed in the target's current state", "Check the current state of the order or strategy."),
     OUT_OF_SEQUENCE("older than the data already applied"),
     CROSSED("the bid is not below the ask"),
     NOT_LEASE_HOLDER("only the gateway that holds the account's lease may send this"),
     DUPLICATE_FILL("this trade is already booked"),
     IMPOSSIBLE_TRANSITION("not a valid transition from the order's current state"),
 
-    HALTED("trading is halted in one of the order's scopes"),
-    NO_LIMITS("the shard has no risk limits"),
-    NO_GATEWAY("no gateway holds the account's lease"),
-    SHARD_IN_DOUBT("the outcome of an order on the shard is unknown: no new risk until it is known"),
-    PRICE_STEP("the price is not positive or not a multiple of the price step"),
-    QUANTITY_STEP("the quantity is not positive or not a multiple of the quantity step"),
-    QUANTITY_BELOW_MINIMUM("below the instrument's minimum quantity"),
-    QUANTITY_ABOVE_MAXIMUM("above the shard's or the instrument's maximum quantity"),
-    STALE_BOOK("the market data is missing or too old"),
-    PRICE_COLLAR("the price is outside the price collar around the market"),
-    NOTIONAL_BELOW_MINIMUM("below the instrument's minimum notional"),
-    NOTIONAL_ABOVE_MAXIMUM("above the shard's maximum notional"),
-    POSITION_LIMIT("position and open orders together would exceed the limit"),
-    ORDER_RATE("too many orders in the time window"),
+    HALTED("trading is halted in one of the order's scopes", "Resume trading first; this needs four-eyes approval."),
+    NO_LIMITS("the shard has no risk limits", "Set the shard's limits in cell.conf and run ./lockstep command apply."),
+    NO_GATEWAY("no gateway holds the account's lease", "Start an order gateway for the account."),
+    SHARD_IN_DOUBT(
+            "the outcome of an order on the shard is unknown: no new risk until it is known",
+            "Wait until the gateway has resolved the order in doubt, or send a reduce-only order."),
+    PRICE_STEP(
+            "the price is not positive or not a multiple of the price step",
+            "Round the price to the instrument's price step."),
+    QUANTITY_STEP(
+            "the quantity is not positive or not a multiple of the quantity step",
+            "Round the quantity to the instrument's quantity step."),
+    QUANTITY_BELOW_MINIMUM("below the instrument's minimum quantity", "Increase the quantity."),
+    QUANTITY_ABOVE_MAXIMUM(
+            "above the shard's or the instrument's maximum quantity", "Split the order, or raise the shard's limit."),
+    STALE_BOOK(
+            "the market data is missing or too old",
+            "Check that the market data feed is running and synchronised, and that no member's disk is nearly full: the cell then drops market data."),
+    PRICE_COLLAR("the price is outside the price collar around the market", "Choose a price closer to the market."),
+    NOTIONAL_BELOW_MINIMUM("below the instrument's minimum notional", "Increase the quantity."),
+    NOTIONAL_ABOVE_MAXIMUM("above the shard's maximum notional", "Split the order, or raise the shard's limit."),
+    POSITION_LIMIT(
+            "position and open orders together would exceed the limit",
+            "Reduce the quantity, cancel open orders, or raise the limit."),
+    ORDER_RATE("too many orders in the time window", "Wait until the limit's time window has passed, then try again."),
     ATTEMPTS_EXHAUSTED("the order has used all its attempts"),
     TOO_MANY_PROPOSALS("one input led to too many proposals"),
     DUPLICATE_BOOKING("this venue transaction is already booked"),
-    INSTRUMENT_CLOSED("the venue takes no new orders on the instrument, or it has expired"),
-    PRICE_BAND("outside the venue's own price band"),
-    POSITION_SIDE("the shard's position would be on the wrong side of zero"),
-    REDUCING("only orders that reduce a position are allowed now"),
-    UNKNOWN_SCOPE("no such account, strategy or shard"),
+    INSTRUMENT_CLOSED(
+            "the venue takes no new orders on the instrument, or it has expired",
+            "Wait until the exchange opens the instrument again."),
+    PRICE_BAND("outside the venue's own price band", "Choose a price closer to the market."),
+    POSITION_SIDE(
+            "the shard's position would be on the wrong side of zero",
+            "Choose the side opposite to the position, and at most its quantity."),
+    REDUCING(
+            "only orders that reduce a position are allowed now",
+            "Resume trading first; this needs four-eyes approval."),
+    UNKNOWN_SCOPE("no such account, strategy or shard", "Check its name or number."),
     INVALID_LIST("these orders cannot be combined like this"),
     LIST_ENDED("another order of its list has ended it"),
-    EXPIRY_PASSED("its expiry time has passed, or is missing"),
-    TRIGGER_PRICE("the trigger price is not positive, not a multiple of the price step, or already reached"),
-    REDUCE_ONLY("a reduce-only order would not make the position smaller"),
-    SELF_TRADE("it would trade with one of our own orders"),
-    DUPLICATE_ORDER("an identical order was placed within the duplicate window"),
-    OPEN_ORDERS("too many open orders"),
-    CANCEL_RATE("too many cancels in the time window"),
-    GROSS_EXPOSURE("gross exposure would exceed its limit"),
-    NET_EXPOSURE("net exposure would exceed its limit"),
-    STALE_VALUATION("a limit on an amount applies, but a price for its valuation is missing or stale"),
-    BALANCE("insufficient balance for the order"),
-    MARGIN("the margin needed would exceed the equity, or its limit"),
-    LIQUIDATION_DISTANCE("a position is closer to liquidation than allowed"),
-    FUNDS("insufficient allocated funds"),
+    EXPIRY_PASSED("its expiry time has passed, or is missing", "Choose a later expiry."),
+    TRIGGER_PRICE(
+            "the trigger price is not positive, not a multiple of the price step, or already reached",
+            "Choose a trigger price on the price step that the market has not reached yet."),
+    REDUCE_ONLY(
+            "a reduce-only order would not make the position smaller",
+            "Choose the side opposite to the position, and at most its quantity."),
+    SELF_TRADE(
+            "it would trade with one of our own orders",
+            "Cancel the resting order on the other side, or choose a price that does not cross it."),
+    DUPLICATE_ORDER(
+            "an identical order was placed within the duplicate window",
+            "Wait until the limit's time window has passed, then try again."),
+    OPEN_ORDERS("too many open orders", "Cancel open orders, or raise the limit."),
+    CANCEL_RATE(
+            "too many cancels in the time window", "Wait until the limit's time window has passed, then try again."),
+    GROSS_EXPOSURE(
+            "gross exposure would exceed its limit", "Reduce the quantity, cancel open orders, or raise the limit."),
+    NET_EXPOSURE("net exposure would exceed its limit", "Reduce the quantity, cancel open orders, or raise the limit."),
+    STALE_VALUATION(
+            "a limit on an amount applies, but a price for its valuation is missing or stale",
+            "Check that the market data feed is running and synchronised, and that no member's disk is nearly full: the cell then drops market data."),
+    BALANCE("insufficient balance for the order", "Reduce the quantity or the position, or deposit funds."),
+    MARGIN(
+            "the margin needed would exceed the equity, or its limit",
+            "Reduce the quantity or the position, or deposit funds."),
+    LIQUIDATION_DISTANCE(
+            "a position is closer to liquidation than allowed",
+            "Reduce the quantity or the position, or deposit funds."),
+    FUNDS("insufficient allocated funds", "Reduce the quantity, cancel open orders, or raise the limit."),
     SECOND_PERSON("it loosens a limit or trading state: it waits until a second person approves"),
-    SAME_PERSON("you cannot approve your own change"),
-    UNKNOWN_CHANGE("no such change is waiting"),
+    SAME_PERSON("you cannot approve your own change", "Ask another operator to approve the change."),
+    UNKNOWN_CHANGE("no such change is waiting", "Check the list of changes that are pending approval."),
     NUMBER_TAKEN("another process of the same source has used this number; not applied"),
     NUMBER_FORGOTTEN("unknown whether it was applied: too many processes have written for this source since"),
     OTHER_TARGET("in this cell, the id belongs to a different name"),
-    LEVEL_UNKNOWN("a member's build does not support the behaviour level, or has not reported its version yet"),
-    PRICES_NOT_LIVE("the account is live, but the prices do not come from the exchange: only reducing orders pass"),
+    LEVEL_UNKNOWN(
+            "a member's build does not support the behaviour level, or has not reported its version yet",
+            "Run the same build on all members, then run ./lockstep command upgrade."),
+    PRICES_NOT_LIVE(
+            "the account is live, but the prices do not come from the exchange: only reducing orders pass",
+            "Connect the feed to the live exchange."),
     MARGIN_UNKNOWN(
-            "a margin limit needs the venue's leverage, brackets and wallet balance, which no gateway has reported yet; start the account's gateway"),
+            "a margin limit needs the venue's leverage, brackets and wallet balance, which no gateway has reported yet; start the account's gateway",
+            "Start the account's gateway, and try again when it has reported the margin settings."),
     LIMIT_NOT_APPLICABLE(
-            "the limit has no effect in this scope: margin limits need a derivative shard, DIFFERENCE_UNITS needs an account"),
+            "the limit has no effect in this scope: margin limits need a derivative shard, DIFFERENCE_UNITS needs an account",
+            "Set the limit on another scope."),
     MIXED_ASSETS(
-            "a limit on an amount would add up shards that settle in different assets; set it per account, strategy or shard instead"),
+            "a limit on an amount would add up shards that settle in different assets; set it per account, strategy or shard instead",
+            "Set the limit on a narrower scope, or set a reporting asset."),
     SEND_DEADLINE(
             "not sent: it reached the gateway after its deadline (place-within), for example during a leader change"),
     GATEWAY_FAILOVER("not sent: the gateway was stopping, restarting or taking over"),
@@ -87,15 +133,31 @@ public enum RejectReason {
     GATEWAY_BLOCKED(
             "not sent: a kill file, the gateway's last check or its full disk blocked it; see the gateway's log"),
     NO_BUDGET(
-            "the budget from the firm's risk service has expired, or does not include the account: only reducing orders pass"),
-    FIRM_EXPOSURE("exposure in the asset, or at the venue, would exceed the cell's share of the firm's limit"),
-    FIRM_LOSS("the cell's daily loss has reached its share of the firm's limit: only reducing orders pass"),
+            "the budget from the firm's risk service has expired, or does not include the account: only reducing orders pass",
+            "Check the firm's risk service: ./lockstep risk status."),
+    FIRM_EXPOSURE(
+            "exposure in the asset, or at the venue, would exceed the cell's share of the firm's limit",
+            "Reduce positions, or raise the firm's limit: see ./lockstep risk status."),
+    FIRM_LOSS(
+            "the cell's daily loss has reached its share of the firm's limit: only reducing orders pass",
+            "Reduce positions, or raise the firm's limit: see ./lockstep risk status."),
     UNOWNED_POSITION("the shard has a recovered position without an owner: assign or close it");
 
     private final String meaning;
+    private final String remedy;
 
     RejectReason(String meaning) {
+        this(meaning, "");
+    }
+
+    RejectReason(String meaning, String remedy) {
         this.meaning = meaning;
+        this.remedy = remedy;
+    }
+
+    /** What a user can do about it, as a full sentence; empty if the meaning leaves nothing to add. */
+    public String remedy() {
+        return remedy;
     }
 
     /** One line for people. */

@@ -130,16 +130,15 @@ final class OrderPreview {
 
     /** Empty where the number is only a yes or no. */
     private static String text(Check check, long value, Instrument instrument) {
-        return switch (check) {
-            case QUANTITY_STEP, MIN_QUANTITY, MAX_QUANTITY, POSITION, POSITION_SIDE ->
-                Decimal.quantity(instrument, value) + " " + Names.quantityUnit(instrument);
-            case PRICE_STEP, SELF_TRADE -> Decimal.price(instrument, value).text();
-            case PRICE_COLLAR -> Decimal.price(instrument, value / 2).text();
-            case MIN_NOTIONAL, MAX_NOTIONAL, GROSS_EXPOSURE, NET_EXPOSURE, FUNDS, MARGIN, BALANCE ->
+        return switch (check.unit()) {
+            case LOTS -> Decimal.quantity(instrument, value) + " " + Names.quantityUnit(instrument);
+            case PRICE -> Decimal.price(instrument, value).text();
+            case HALF_TICKS -> Decimal.price(instrument, value / 2).text();
+            case QUOTE, SETTLE, PAYMENT ->
                 value == Long.MAX_VALUE ? "any" : Decimal.money(value).text();
-            case BOOK_AGE_NS -> value / 1_000_000 + " ms";
-            case IN_DOUBT, OPEN_ORDERS -> Long.toString(value);
-            default -> "";
+            case NS -> value / 1_000_000 + " ms";
+            case COUNT -> Long.toString(value);
+            case PPM, STATE, YES_NO -> "";
         };
     }
 }

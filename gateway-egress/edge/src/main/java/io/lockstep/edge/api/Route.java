@@ -68,10 +68,6 @@ public record Route(
         return new Builder("PUT", path, summary);
     }
 
-    static Builder patch(String path, String summary) {
-        return new Builder("PATCH", path, summary);
-    }
-
     static Builder delete(String path, String summary) {
         return new Builder("DELETE", path, summary);
     }
@@ -85,7 +81,7 @@ public record Route(
         private @Nullable Scope scope;
         private @Nullable Class<? extends Record> body;
 
-        private Builder(String method, String path, String summary) {
+        Builder(String method, String path, String summary) {
             this.method = method;
             this.path = path;
             this.summary = summary;

@@ -1,6 +1,5 @@
 package io.lockstep.edge.http;
 
-import io.lockstep.commands.validation.RejectionRemedies;
 import io.lockstep.statemachine.engine.RejectReason;
 
 /** Remedies for rejections that name a page, route or field of the edge. All others are the same in every interface. */
@@ -23,8 +22,7 @@ final class Remedies {
             case UNKNOWN_STRATEGY, UNKNOWN_PARAMETER -> "GET /v1/strategies lists the strategies and their parameters.";
             case SAME_PERSON -> "Ask another user with the risk role to approve the change.";
             case UNKNOWN_CHANGE -> "GET /v1/changes lists the changes that are pending approval.";
-            default ->
-                RejectionRemedies.of(reason).isEmpty() ? ProblemType.REFUSED.remedy() : RejectionRemedies.of(reason);
+            default -> reason.remedy().isEmpty() ? ProblemType.REFUSED.remedy() : reason.remedy();
         };
     }
 }

@@ -1,5 +1,8 @@
 package io.lockstep.commands.validation;
 
+import io.lockstep.codecs.log.ChangeDecidedEncoder;
+import io.lockstep.codecs.log.Scope;
+import io.lockstep.codecs.log.TradingStateSetEncoder;
 import io.lockstep.commands.AmendOrder;
 import io.lockstep.commands.AssignPosition;
 import io.lockstep.commands.CancelAll;
@@ -30,6 +33,7 @@ import io.lockstep.commands.SetTradingState;
 import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.input.CommandEncoder;
+import io.lockstep.commands.input.LogInput;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -125,7 +129,7 @@ public final class CommandValidator {
 
     private static ValidCommand tradingState(Target target, TradingState state) {
         final ValidCommand valid = ValidCommand.of(
-                CommandEncoder.tradingState(target, state),
+                encodeTradingState(target, state),
                 "trading state " + state + " for " + target.name(),
                 target.name() + ": trading is " + state);
         return state == TradingState.HALTED ? valid.urgent() : valid;
@@ -134,7 +138,7 @@ public final class CommandValidator {
     private static ValidCommand decide(DecideChange decide) {
         final boolean isApproved = decide.decision() == DecideChange.Decision.APPROVE;
         return ValidCommand.of(
-                CommandEncoder.decideChange(decide.change(), isApproved),
+                encodeDecideChange(decide.change(), isApproved),
                 (isApproved ? "approval of change " : "dropping change ") + decide.change(),
                 "change " + decide.change() + ": " + (isApproved ? "approved and applied" : "dropped"));
     }
@@ -146,5 +150,18 @@ public final class CommandValidator {
 
     public List<String> changes(SetLimit command) {
         return new LimitValidator(cell, new Arguments(conventions)).changes(command);
+    }
+
+    private static LogInput encodeTradingState(Target target, TradingState state) {
+        return writer -> writer.begin(new TradingStateSetEncoder())
+                .state(CommandEncoder.wire(io.lockstep.codecs.log.TradingState.class, state))
+                .scopeKind(CommandEncoder.wire(Scope.class, target.scope()))
+                .scopeId(target.id())
+                .target(target.digest());
+    }
+
+    private static LogInput encodeDecideChange(long changeId, boolean isApproved) {
+        return writer ->
+                writer.begin(new ChangeDecidedEncoder()).changeId(changeId).approved((short) (isApproved ? 1 : 0));
     }
 }

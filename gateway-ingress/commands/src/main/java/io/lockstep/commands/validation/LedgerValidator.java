@@ -2,6 +2,9 @@ package io.lockstep.commands.validation;
 
 import io.lockstep.codecs.ReasonText;
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.log.AdjustmentRequestedEncoder;
+import io.lockstep.codecs.log.CorrectionRequestedEncoder;
+import io.lockstep.codecs.log.ToleranceSetEncoder;
 import io.lockstep.commands.CorrectLedger;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.InvalidCommandException.Kind;
@@ -9,7 +12,6 @@ import io.lockstep.commands.SetTolerance;
 import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
-import io.lockstep.commands.input.CommandEncoder;
 import io.lockstep.commands.input.LogInput;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
@@ -51,7 +53,7 @@ final class LedgerValidator {
                     + ", not " + unit.format(units) + ".");
         }
         return applied(
-                CommandEncoder.correctWallet(accountId, wallet.asset(), units, reason),
+                encodeCorrectWallet(accountId, wallet.asset(), units, reason),
                 "correction of account " + accountId + " by " + unit.format(units));
     }
 
@@ -69,7 +71,7 @@ final class LedgerValidator {
         final long units = arguments.nonZero("amount", amount, Unit.money(asset));
         arguments.warn("the log does not record the reason below behaviour level " + SINCE_LEVEL + ".");
         return applied(
-                CommandEncoder.adjustWallet(accountId, asset, units),
+                encodeAdjustWallet(accountId, asset, units),
                 "correction of account " + accountId + " by "
                         + Unit.money(asset).format(units));
     }
@@ -80,7 +82,7 @@ final class LedgerValidator {
         final String price = arguments.require("price", correct.price(), "correcting a position");
         final long ticks = arguments.positiveOrAbsent("price", price, shard.prices());
         return applied(
-                        CommandEncoder.correctPosition(shard, lots, ticks, reason),
+                        encodeCorrectPosition(shard, lots, ticks, reason),
                         "correction of " + shard.name() + " by "
                                 + shard.quantities().format(lots) + " at "
                                 + shard.prices().format(ticks))
@@ -99,7 +101,7 @@ final class LedgerValidator {
                 ? arguments.require("reason", set.reason(), "raising a tolerance")
                 : set.reason();
         return applied(
-                CommandEncoder.tolerance(wallet.accountId(), wallet.asset(), units, given == null ? "" : reason(given)),
+                encodeTolerance(wallet.accountId(), wallet.asset(), units, given == null ? "" : reason(given)),
                 "tolerance of " + unit.format(units) + " for account " + wallet.accountId());
     }
 
@@ -139,5 +141,41 @@ final class LedgerValidator {
         } catch (IllegalArgumentException e) {
             throw new InvalidCommandException(Kind.INVALID_VALUE, "reason", String.valueOf(e.getMessage()), "");
         }
+    }
+
+    private static LogInput encodeCorrectWallet(int accountId, String asset, long units, String reason) {
+        return writer -> writer.begin(new CorrectionRequestedEncoder())
+                .accountId(accountId)
+                .shardId(Directory.NO_SHARD)
+                .amount(units)
+                .priceTicks(0)
+                .asset(asset)
+                .reason(reason);
+    }
+
+    /** The wallet correction of cells below behaviour level 6, which has no reason. */
+    private static LogInput encodeAdjustWallet(int accountId, String asset, long units) {
+        return writer -> writer.begin(new AdjustmentRequestedEncoder())
+                .accountId(accountId)
+                .amountUnits(units)
+                .asset(asset);
+    }
+
+    private static LogInput encodeCorrectPosition(Directory.Shard shard, long lots, long priceTicks, String reason) {
+        return writer -> writer.begin(new CorrectionRequestedEncoder())
+                .accountId(shard.accountId())
+                .shardId(shard.id())
+                .amount(lots)
+                .priceTicks(priceTicks)
+                .asset("")
+                .reason(reason);
+    }
+
+    private static LogInput encodeTolerance(int accountId, String asset, long units, String reason) {
+        return writer -> writer.begin(new ToleranceSetEncoder())
+                .accountId(accountId)
+                .toleranceUnits(units)
+                .asset(asset)
+                .reason(reason);
     }
 }

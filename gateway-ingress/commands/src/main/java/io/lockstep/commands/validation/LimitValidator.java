@@ -1,6 +1,10 @@
 package io.lockstep.commands.validation;
 
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.log.FundsMovedEncoder;
+import io.lockstep.codecs.log.ReportingAssetSetEncoder;
+import io.lockstep.codecs.log.RiskLimitSetEncoder;
+import io.lockstep.codecs.log.RiskLimitsSetEncoder;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.MoveFunds;
 import io.lockstep.commands.SetLimit;
@@ -64,14 +68,13 @@ final class LimitValidator {
                         "Set a looser value instead of removing it.");
             }
             return ValidCommand.of(
-                    CommandEncoder.limit(target, limit, RiskLimit.NONE),
+                    encodeLimit(target, limit, RiskLimit.NONE),
                     "removal of " + subject,
                     target.name() + ": " + limit + " is none");
         }
         final Unit unit = unit(limit, target);
         final long value = value("value", arguments.require("value", set.value(), "setting a limit"), limit, unit);
-        final LogInput input =
-                isMandatory ? withOtherLimits(target, limit, value) : CommandEncoder.limit(target, limit, value);
+        final LogInput input = isMandatory ? withOtherLimits(target, limit, value) : encodeLimit(target, limit, value);
         return ValidCommand.of(input, subject, target.name() + ": " + limit + " is " + unit.format(value))
                 .withValue(unit.format(value));
     }
@@ -85,13 +88,13 @@ final class LimitValidator {
                     "Set all eight limits of the shard together first.");
         }
         limits.put(changed, value);
-        return CommandEncoder.shardLimits(shard, limits);
+        return encodeShardLimits(shard, limits);
     }
 
     ValidCommand shardLimits(SetShardLimits set) {
         final Target shard = Target.of(cell.directory().shard(set.shard()));
         return ValidCommand.of(
-                CommandEncoder.shardLimits(shard, limits(shard, set)),
+                encodeShardLimits(shard, limits(shard, set)),
                 "change of the limits of " + shard.name(),
                 shard.name() + ": limits are set");
     }
@@ -201,7 +204,7 @@ final class LimitValidator {
                     "Move less, or raise FUNDS_UNITS.");
         }
         return ValidCommand.of(
-                        CommandEncoder.moveFunds(from, to, units),
+                        encodeMoveFunds(from, to, units),
                         "moving funds from " + from.name() + " to " + to.name(),
                         "moved " + unit.format(units) + ": " + from.name() + " has " + unit.format(available - units)
                                 + ", " + to.name() + " has " + unit.format(received))
@@ -250,9 +253,7 @@ final class LimitValidator {
                         "no shard trades " + other + " for " + asset + ". Unless another instrument does, shards"
                                 + " that settle in " + other + " cannot have limits on exposure, funds or loss."));
         return ValidCommand.of(
-                        CommandEncoder.reportingAsset(asset),
-                        "reporting asset " + asset,
-                        "the reporting asset is " + asset)
+                        encodeReportingAsset(asset), "reporting asset " + asset, "the reporting asset is " + asset)
                 .withValue(asset);
     }
 
@@ -285,5 +286,41 @@ final class LimitValidator {
                         "Remove such limits, set the reporting asset, then set them again in " + newAsset + ".");
             }
         }
+    }
+
+    private static LogInput encodeLimit(Target target, RiskLimit limit, long value) {
+        return writer -> writer.begin(new RiskLimitSetEncoder())
+                .limitKind(CommandEncoder.wire(io.lockstep.codecs.log.RiskLimit.class, limit))
+                .value(value)
+                .scopeKind(CommandEncoder.wire(io.lockstep.codecs.log.Scope.class, target.scope()))
+                .scopeId(target.id())
+                .target(target.digest());
+    }
+
+    private static LogInput encodeShardLimits(Target shard, Map<RiskLimit, Long> limits) {
+        final Map<RiskLimit, Long> values = Map.copyOf(limits);
+        return writer -> writer.begin(new RiskLimitsSetEncoder())
+                .shardId(shard.id())
+                .maxOrderLots(values.getOrDefault(RiskLimit.MAX_ORDER_LOTS, RiskLimit.NONE))
+                .maxOrderNotionalUnits(values.getOrDefault(RiskLimit.MAX_ORDER_NOTIONAL_UNITS, RiskLimit.NONE))
+                .priceCollarPpm(values.getOrDefault(RiskLimit.PRICE_COLLAR_PPM, RiskLimit.NONE))
+                .maxPositionLots(values.getOrDefault(RiskLimit.MAX_POSITION_LOTS, RiskLimit.NONE))
+                .maxOrdersPerWindow(values.getOrDefault(RiskLimit.ORDERS_PER_WINDOW, RiskLimit.NONE))
+                .windowNs(values.getOrDefault(RiskLimit.WINDOW_NS, RiskLimit.NONE))
+                .staleAfterNs(values.getOrDefault(RiskLimit.STALE_AFTER_NS, RiskLimit.NONE))
+                .placeWithinNs(values.getOrDefault(RiskLimit.PLACE_WITHIN_NS, RiskLimit.NONE))
+                .target(shard.digest());
+    }
+
+    private static LogInput encodeMoveFunds(Target from, Target to, long units) {
+        return writer -> writer.begin(new FundsMovedEncoder())
+                .scopeKind(CommandEncoder.wire(io.lockstep.codecs.log.Scope.class, from.scope()))
+                .fromId(from.id())
+                .toId(to.id())
+                .amountUnits(units);
+    }
+
+    private static LogInput encodeReportingAsset(String asset) {
+        return writer -> writer.begin(new ReportingAssetSetEncoder()).asset(asset);
     }
 }

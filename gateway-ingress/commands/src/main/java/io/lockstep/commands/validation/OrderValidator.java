@@ -1,5 +1,10 @@
 package io.lockstep.commands.validation;
 
+import io.lockstep.codecs.log.AmendOrderEncoder;
+import io.lockstep.codecs.log.CancelAllEncoder;
+import io.lockstep.codecs.log.CancelEntriesEncoder;
+import io.lockstep.codecs.log.CancelOrderEncoder;
+import io.lockstep.codecs.log.Scope;
 import io.lockstep.commands.AmendOrder;
 import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.CancelOrder;
@@ -12,6 +17,7 @@ import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.input.CommandEncoder;
 import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.commands.input.LogInput;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderTerms;
@@ -58,7 +64,7 @@ final class OrderValidator {
         open.ifPresent(order -> checkAmendable(order.type(), priceTicks, triggerTicks));
         final String order = "order " + amend.order() + " on " + shard.name();
         return ValidCommand.of(
-                        CommandEncoder.amendOrder(amend.order(), shard, priceTicks, lots, triggerTicks),
+                        encodeAmendOrder(amend.order(), shard, priceTicks, lots, triggerTicks),
                         "amendment of " + order,
                         order + ": amended"
                                 + (priceTicks == 0
@@ -105,7 +111,7 @@ final class OrderValidator {
 
     static ValidCommand cancel(CancelOrder cancel) {
         return ValidCommand.of(
-                CommandEncoder.cancelOrder(cancel.order()),
+                encodeCancelOrder(cancel.order()),
                 "cancellation of order " + cancel.order(),
                 "order " + cancel.order() + ": cancellation requested");
     }
@@ -119,7 +125,7 @@ final class OrderValidator {
                     "Upgrade all members, cancel the entries one by one, or cancel the stops too.");
         }
         return ValidCommand.of(
-                        cancel.keepExits() ? CommandEncoder.cancelEntries(target) : CommandEncoder.cancelAll(target),
+                        cancel.keepExits() ? encodeCancelEntries(target) : encodeCancelAll(target),
                         "cancellation of all orders of " + target.name(),
                         target.name() + ": cancellation of all open orders requested"
                                 + (cancel.keepExits() ? ", except exits" : ""))
@@ -190,5 +196,34 @@ final class OrderValidator {
                         .flags(false, true))
                 .map(terms -> new ValidOrder(shard, ListKind.SINGLE, List.of(terms), List.of()))
                 .toList();
+    }
+
+    /** A value of 0 stays as it is. */
+    private static LogInput encodeAmendOrder(
+            long orderId, Directory.Shard shard, long priceTicks, long lots, long triggerTicks) {
+        return writer -> writer.begin(new AmendOrderEncoder())
+                .orderId(orderId)
+                .priceTicks(priceTicks)
+                .quantityLots(lots)
+                .triggerTicks(triggerTicks)
+                .target(shard.digest());
+    }
+
+    private static LogInput encodeCancelOrder(long orderId) {
+        return writer -> writer.begin(new CancelOrderEncoder()).orderId(orderId);
+    }
+
+    private static LogInput encodeCancelAll(Target target) {
+        return writer -> writer.begin(new CancelAllEncoder())
+                .scopeKind(CommandEncoder.wire(Scope.class, target.scope()))
+                .scopeId(target.id())
+                .target(target.digest());
+    }
+
+    private static LogInput encodeCancelEntries(Target target) {
+        return writer -> writer.begin(new CancelEntriesEncoder())
+                .scopeKind(CommandEncoder.wire(Scope.class, target.scope()))
+                .scopeId(target.id())
+                .target(target.digest());
     }
 }

@@ -1,6 +1,11 @@
 package io.lockstep.commands.validation;
 
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.log.LevelRaisedEncoder;
+import io.lockstep.codecs.log.LimitSetEncoder;
+import io.lockstep.codecs.log.MarginBracketsSetEncoder;
+import io.lockstep.codecs.log.ShardDefinedEncoder;
+import io.lockstep.codecs.log.ShardMarginSetEncoder;
 import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.InvalidCommandException.Kind;
@@ -11,16 +16,20 @@ import io.lockstep.commands.SetMarginBrackets;
 import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.input.CommandEncoder;
-import io.lockstep.commands.input.CommandEncoder.MarginBracket;
+import io.lockstep.commands.input.LogInput;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
 /** Validates the commands that set up a cell: shards, margin terms, capacities and the behaviour level. */
 final class SetupValidator {
+    /** One bracket of maintenance margin. */
+    private record MarginBracket(long floorUnits, long maintenancePpm, long deductionUnits) {}
+
     private static final int MAX_LEVERAGE = 1_000;
 
     /** As many brackets of 24 bytes as fit into one message. */
@@ -61,7 +70,7 @@ final class SetupValidator {
             }
         }
         return ValidCommand.of(
-                CommandEncoder.defineShard(id, accountId, instrumentId, side),
+                encodeDefineShard(id, accountId, instrumentId, side),
                 "definition of shard " + id,
                 "shard " + id + " is account " + accountId + " on " + instrument.symbol() + ", position side " + side);
     }
@@ -91,7 +100,7 @@ final class SetupValidator {
         derivative("shard", shard.instrumentId());
         final int leverage = (int) arguments.parse("leverage", set.leverage(), Arguments.COUNT, 1, MAX_LEVERAGE);
         return ValidCommand.of(
-                CommandEncoder.margin(shard, set.mode(), leverage),
+                encodeMargin(shard, set.mode(), leverage),
                 "margin of " + shard.name(),
                 shard.name() + ": risk checks assume " + set.mode() + " margin at leverage " + leverage
                         + " until the gateway next reports the venue's settings");
@@ -111,7 +120,7 @@ final class SetupValidator {
                     "Leave out the highest ones.");
         }
         return ValidCommand.of(
-                CommandEncoder.marginBrackets(instrumentId, brackets),
+                encodeMarginBrackets(instrumentId, brackets),
                 "margin brackets of " + instrument.symbol(),
                 instrument.symbol() + ": " + brackets.size()
                         + " margin brackets apply to shards whose gateway has reported none");
@@ -144,7 +153,7 @@ final class SetupValidator {
         final long value = arguments.setting(
                 "value", capacity.name(), raise.value(), Arguments.COUNT, capacity.standard(), capacity.ceiling());
         return ValidCommand.of(
-                        CommandEncoder.capacity(capacity, value),
+                        encodeCapacity(capacity, value),
                         "capacity " + capacity,
                         "capacity " + capacity + " is " + value)
                 .withValue(Long.toString(value))
@@ -159,7 +168,7 @@ final class SetupValidator {
         final int level =
                 wanted == null ? Math.max(directory.level(), directory.knownLevel()) : arguments.id("level", wanted);
         return ValidCommand.of(
-                        CommandEncoder.raiseLevel(level),
+                        encodeRaiseLevel(level),
                         "behaviour level " + level,
                         level == directory.level()
                                 ? "behaviour level " + level
@@ -170,5 +179,42 @@ final class SetupValidator {
                 .withRemedy(
                         RejectReason.WRONG_STATE,
                         "The cell is at level " + directory.level() + ", and a level cannot be lowered.");
+    }
+
+    private static LogInput encodeMargin(Directory.Shard shard, MarginMode mode, int leverage) {
+        return writer -> writer.begin(new ShardMarginSetEncoder())
+                .shardId(shard.id())
+                .marginMode(CommandEncoder.wire(io.lockstep.codecs.log.MarginMode.class, mode))
+                .leverage(leverage);
+    }
+
+    private static LogInput encodeMarginBrackets(int instrumentId, List<MarginBracket> brackets) {
+        return writer -> {
+            final MarginBracketsSetEncoder set = writer.begin(new MarginBracketsSetEncoder());
+            final var group = set.instrumentId(instrumentId).bracketsCount(brackets.size());
+            brackets.forEach(each -> group.next()
+                    .floorUnits(each.floorUnits())
+                    .maintenancePpm(each.maintenancePpm())
+                    .deductionUnits(each.deductionUnits()));
+            return set;
+        };
+    }
+
+    private static LogInput encodeDefineShard(int shardId, int accountId, int instrumentId, PositionSide side) {
+        return writer -> writer.begin(new ShardDefinedEncoder())
+                .shardId(shardId)
+                .accountId(accountId)
+                .instrumentId(instrumentId)
+                .positionSide(CommandEncoder.wire(io.lockstep.codecs.log.PositionSide.class, side));
+    }
+
+    private static LogInput encodeCapacity(Limit capacity, long value) {
+        return writer -> writer.begin(new LimitSetEncoder())
+                .limitId((short) capacity.ordinal())
+                .value(value);
+    }
+
+    private static LogInput encodeRaiseLevel(int level) {
+        return writer -> writer.begin(new LevelRaisedEncoder()).level(level);
     }
 }

@@ -1,7 +1,11 @@
 package io.lockstep.commands.validation;
 
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.log.PortfolioDefinedEncoder;
+import io.lockstep.codecs.log.PositionAssignedEncoder;
+import io.lockstep.codecs.log.StrategyCommandEncoder;
 import io.lockstep.codecs.log.StrategyDefinedEncoder;
+import io.lockstep.codecs.log.StrategyParameterSetEncoder;
 import io.lockstep.commands.AssignPosition;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DefineStrategy;
@@ -10,12 +14,14 @@ import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.input.CommandEncoder;
+import io.lockstep.commands.input.LogInput;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.strategy.Strategies;
+import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +59,7 @@ final class StrategyValidator {
             }
         }
         return ValidCommand.of(
-                        CommandEncoder.defineStrategy(
+                        encodeDefineStrategy(
                                 id,
                                 name,
                                 kind,
@@ -114,7 +120,7 @@ final class StrategyValidator {
             default -> control.action().name().toLowerCase(Locale.ROOT);
         };
         return ValidCommand.of(
-                        CommandEncoder.controlStrategy(strategy, control.action()),
+                        encodeControlStrategy(strategy, control.action()),
                         action + " of " + strategy.name(),
                         strategy.name() + ": " + action + " accepted")
                 .withRemedy(RejectReason.WRONG_STATE, "Check the strategy's current state.");
@@ -134,7 +140,7 @@ final class StrategyValidator {
         }
         final String what = (lots == 0 ? "the position" : shard.quantities().format(lots)) + " on " + shard.name();
         return ValidCommand.of(
-                        CommandEncoder.assignPosition(shard, ownerId(assign.from()), toId, lots, stopTicks),
+                        encodeAssignPosition(shard, ownerId(assign.from()), toId, lots, stopTicks),
                         "assigning " + what,
                         what + " now belongs to " + assign.to())
                 .withRemedy(
@@ -166,7 +172,7 @@ final class StrategyValidator {
                     "Choose a value in that range.");
         }
         return ValidCommand.of(
-                        CommandEncoder.parameter(strategy, parameter.name(), value),
+                        encodeParameter(strategy, parameter.name(), value),
                         name + " of " + strategy.name(),
                         strategy.name() + ": " + name + " " + unit.format(parameter.value()) + " → "
                                 + unit.format(value))
@@ -188,5 +194,54 @@ final class StrategyValidator {
                                         + parameters.stream()
                                                 .map(each -> Unit.plainName(each.name()))
                                                 .toList() + "."));
+    }
+
+    private static LogInput encodeAssignPosition(
+            Directory.Shard shard, int fromId, int toId, long lots, long stopTicks) {
+        return writer -> writer.begin(new PositionAssignedEncoder())
+                .shardId(shard.id())
+                .fromStrategyId(fromId)
+                .toStrategyId(toId)
+                .quantityLots(lots)
+                .stopTicks(stopTicks)
+                .target(shard.digest());
+    }
+
+    /** One or two shards use the older message, which every behaviour level accepts. */
+    private static LogInput encodeDefineStrategy(int strategyId, String name, String kind, List<Integer> shardIds) {
+        if (shardIds.size() > 2) {
+            return writer -> {
+                final PortfolioDefinedEncoder message = writer.begin(new PortfolioDefinedEncoder())
+                        .strategyId(strategyId)
+                        .kind(kind)
+                        .name(name);
+                final PortfolioDefinedEncoder.ShardsEncoder shards = message.shardsCount(shardIds.size());
+                shardIds.forEach(id -> shards.next().shardId(id));
+                return message;
+            };
+        }
+        final int shardId = shardIds.getFirst();
+        final int otherShardId = shardIds.size() == 2 ? shardIds.getLast() : Directory.NO_SHARD;
+        return writer -> writer.begin(new StrategyDefinedEncoder())
+                .strategyId(strategyId)
+                .shardId(shardId)
+                .otherShardId(otherShardId)
+                .kind(kind)
+                .name(name);
+    }
+
+    private static LogInput encodeControlStrategy(Directory.Strategy strategy, StrategyAction action) {
+        return writer -> writer.begin(new StrategyCommandEncoder())
+                .strategyId(strategy.id())
+                .action(CommandEncoder.wire(io.lockstep.codecs.log.StrategyAction.class, action))
+                .target(strategy.digest());
+    }
+
+    private static LogInput encodeParameter(Directory.Strategy strategy, String name, long value) {
+        return writer -> writer.begin(new StrategyParameterSetEncoder())
+                .strategyId(strategy.id())
+                .value(value)
+                .parameter(name)
+                .target(strategy.digest());
     }
 }

@@ -35,7 +35,9 @@ public final class LastDayOptions {
     /** Prints the resolved period on standard error, if the command line gives its end and does not ask for JSON. */
     public void print(long from, long end, ChronoUnit sinceEpoch) {
         final CommandLine line = command == null ? null : command.commandLine();
-        if (line != null && !line.getParseResult().hasMatchedOption("--json") && Stream.of("--to", "--before", "--through").anyMatch(line.getParseResult()::hasMatchedOption)) {
+        if (line != null
+                && !line.getParseResult().hasMatchedOption("--json")
+                && Stream.of("--to", "--before", "--through").anyMatch(line.getParseResult()::hasMatchedOption)) {
             final Instant start =
                     line.getParseResult().hasMatchedOption("--from") ? Instant.EPOCH.plus(from, sinceEpoch) : null;
             line.getErr().println(PeriodText.of(start, Instant.EPOCH.plus(end, sinceEpoch)));
