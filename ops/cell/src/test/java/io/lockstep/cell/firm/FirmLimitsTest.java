@@ -25,7 +25,7 @@ final class FirmLimitsTest {
     void shouldApplyFirmLimitsWithoutARestart(@TempDir Path directory) throws IOException {
         final List<String> settings =
                 List.of("deployment.edge = \"\"", "venue.speed = 0.2", "risk.limits.assets.BTC = 5000");
-        try (LocalFirm firm = new LocalFirm(directory, List.of(Place.LOOPBACK), settings, _ -> {})) {
+        try (LocalFirm firm = new LocalFirm(directory, List.of(Place.LOOPBACK, Place.LOOPBACK), settings, _ -> {})) {
             firm.start();
             awaitBudget(firm, granted -> granted > 3_000);
             append(firm.file(), "risk.limits.assets { BTC = 3000, ADA = 0 }");

@@ -90,6 +90,7 @@ final class RecoveryRunbooksTest {
         cell.run(page.command("archive log"));
         approve(cell, page, "approve 7", page.command("correct --account"));
         approve(cell, page, "approve 7", page.command("correct --account", "500 USDT", "-2 BTC"));
+        cell.run("lockstep kill --shard 1"); // as a position difference would
         cell.run("lockstep command drop " + cell.request(page.command("correct --shard")));
         approve(cell, page, "approve 7", page.command("tolerance"));
         approve(cell, page, "approve 8", page.command("unkill"));
