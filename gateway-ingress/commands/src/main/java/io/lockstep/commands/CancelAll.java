@@ -1,7 +1,6 @@
 package io.lockstep.commands;
 
 import io.lockstep.commands.json.Doc;
-import io.lockstep.commands.json.Endpoint;
 import io.lockstep.commands.json.Numeric;
 import org.jspecify.annotations.Nullable;
 

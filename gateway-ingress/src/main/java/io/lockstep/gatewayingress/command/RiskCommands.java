@@ -13,7 +13,6 @@ import io.lockstep.commands.SetTradingState;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
-import java.util.Iterator;
 import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -90,9 +89,9 @@ final class RiskCommands {
         @Parameters(
                 index = "0",
                 paramLabel = "LIMIT",
-                completionCandidates = LimitNames.class,
                 description =
-                        "${COMPLETION-CANDIDATES}. Those up to PLACE_WITHIN_NS are a shard's mandatory limits, and DIFFERENCE_UNITS needs an account.")
+                        "Such as DAILY_LOSS_UNITS, DRAWDOWN_UNITS, CLOSE_ON_LOSS, GROSS_EXPOSURE_UNITS, OPEN_ORDERS, or for a shard"
+                                + " MAX_POSITION_LOTS. All limits: ops/docs/reference/reference.md.")
         io.lockstep.codecs.log.RiskLimit limit;
 
         @Parameters(
@@ -313,14 +312,6 @@ final class RiskCommands {
         @Override
         OperatorCommand bind() {
             return new DecideChange(change, DecideChange.Decision.DROP);
-        }
-    }
-
-    /** Without the placeholders that the generated enum has. */
-    static final class LimitNames implements Iterable<String> {
-        @Override
-        public Iterator<String> iterator() {
-            return Stream.of(RiskLimit.values()).map(RiskLimit::name).iterator();
         }
     }
 }

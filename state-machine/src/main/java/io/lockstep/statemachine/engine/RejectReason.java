@@ -25,7 +25,9 @@ public enum RejectReason {
     UNKNOWN_ACCOUNT("no shard of this account", "Check its name or number."),
     UNKNOWN_STRATEGY("no such strategy, or no such kind of strategy"),
     UNKNOWN_PARAMETER("the strategy has no such parameter or calculation"),
-    UNKNOWN_ORDER("no such order, or it has ended", "Check the order's ID. A backstop ends with its stop, and cannot be changed by its own ID."),
+    UNKNOWN_ORDER(
+            "no such order, or it has ended",
+            "Check the order's ID. A backstop ends with its stop, and cannot be changed by its own ID."),
     WRONG_STATE("not allowed in the target's current state", "Check the current state of the order or strategy."),
     OUT_OF_SEQUENCE("older than the data already applied"),
     CROSSED("the bid is not below the ask"),

@@ -42,7 +42,7 @@ public final class CommandRoutes {
     public List<Route> routes() {
         return Stream.of(
                         orders.routes(),
-halts.routes(),
+                        halts.routes(),
                         commands(OperatorCommand.class).map(this::bind).toList(),
                         List.of(desk.outcome()),
                         bots.routes(),
