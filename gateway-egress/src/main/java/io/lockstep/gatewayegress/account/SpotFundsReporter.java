@@ -96,7 +96,7 @@ final class SpotFundsReporter {
         for (final String asset : Holdings.assets(shards)) {
             final long units = holdings.balances().stream()
                     .filter(each -> each.asset().equals(asset))
-                    .mapToLong(SpotFundsReporter::lockedUnits)
+                    .mapToLong(VenueBalance::lockedUnits)
                     .sum();
             if (units > 0 || reportedLocks.getOrDefault(asset, Shard.NOT_REPORTED) != 0) {
                 report(asset, units, isSettled);
@@ -106,13 +106,9 @@ final class SpotFundsReporter {
 
     /** Released funds are reported at once. */
     void onBalance(VenueBalance balance) {
-        if (lockedUnits(balance) < reportedLocks.getOrDefault(balance.asset(), 0L)) {
-            report(balance.asset(), lockedUnits(balance), false);
+        if (balance.lockedUnits() < reportedLocks.getOrDefault(balance.asset(), 0L)) {
+            report(balance.asset(), balance.lockedUnits(), false);
         }
-    }
-
-    private static long lockedUnits(VenueBalance balance) {
-        return balance.availableUnits() < 0 ? 0 : Math.max(0, balance.walletUnits() - balance.availableUnits());
     }
 
     private void report(String asset, long lockedUnits, boolean isSettled) {

@@ -11,17 +11,34 @@ import java.util.regex.Pattern;
  *
  * @param exactWalletUnits without unrealised PnL, including what is locked in orders
  * @param availableUnits what new orders could use; at most {@link #MOST_UNITS}
+ * @param lockedUnits what open orders or margin hold
  * @param venueTimeNs when it last changed; 0 where the venue does not report that
  */
-public record VenueBalance(String asset, BigInteger exactWalletUnits, long availableUnits, long venueTimeNs) {
+public record VenueBalance(
+        String asset, BigInteger exactWalletUnits, long availableUnits, long lockedUnits, long venueTimeNs) {
     /** This much or more: some tokens are held by the hundred billion. */
     public static final long MOST_UNITS = Long.MAX_VALUE;
 
     private static final Pattern AMOUNT = Pattern.compile("-?[0-9]{1,40}(\\.[0-9]{1,40})?");
     private static final int DECIMALS = 8;
 
+    /** What is not available is locked. */
+    public VenueBalance(String asset, BigInteger walletUnits, long availableUnits, long venueTimeNs) {
+        this(
+                asset,
+                walletUnits,
+                availableUnits,
+                availableUnits < 0 ? 0 : Math.max(availableUnits, clamp(walletUnits)) - availableUnits,
+                venueTimeNs);
+    }
+
     public VenueBalance(String asset, long walletUnits, long availableUnits, long venueTimeNs) {
         this(asset, BigInteger.valueOf(walletUnits), availableUnits, venueTimeNs);
+    }
+
+    /** For a venue that does not announce released funds: the last check before a send must not rely on the lock. */
+    public VenueBalance withAllAvailable() {
+        return new VenueBalance(asset, exactWalletUnits, walletUnits(), lockedUnits, venueTimeNs);
     }
 
     /** The wallet, at most {@link #MOST_UNITS}. */

@@ -117,4 +117,26 @@ final class BudgetGateTest {
         gate.budget().onBudget(AccountBudget.NOT_REQUIRED, atVenue::contains);
         assertThat(sends(PERPETUAL, Side.BUY, 500)).isTrue();
     }
+
+    @Test
+    void shouldSendAnOffsetExitWithoutABudget() {
+        grant(NOW_NS, 1_000, 1_000);
+        final PlaceRequest exit = new PlaceRequest(
+                new AttemptId(1, 9, 1),
+                1,
+                Side.SELL,
+                OrderType.MARKET,
+                TimeInForce.GTC,
+                false,
+                false,
+                0,
+                4,
+                NOW_NS,
+                NOW_NS,
+                0,
+                true);
+
+        assertThat(sends(PERPETUAL, Side.SELL, 4)).isFalse();
+        assertThat(gate.refusal(NOW_NS, exit, PERPETUAL)).isNull();
+    }
 }

@@ -44,7 +44,7 @@ final class StopWatch {
         final List<SyntheticOrder> open = Owner.openOrders(state);
         stops.entrySet().removeIf(each -> !follow(state, each.getKey(), each.getValue(), isCancel));
         open.forEach(order -> learn(state, order));
-        declared.removeIf(stop -> held(state, stop) <= 0);
+        declared.removeIf(stop -> held(state, stop) <= 0 || isGivenUp(state, stop, open));
         declared.forEach(stop -> checkCovered(state, stop, open));
     }
 
@@ -157,6 +157,11 @@ final class StopWatch {
             }
         }
         return found;
+    }
+
+    /** The stop of a remainder below the venue's minimum may end, with an alert. */
+    private static boolean isGivenUp(EngineState state, Stop stop, List<SyntheticOrder> open) {
+        return coveredLots(stop, open) == 0 && isReportedDust(state, stop.owner, stop.owner.lots(state));
     }
 
     private static boolean isReportedDust(EngineState state, Owner owner, long lots) {

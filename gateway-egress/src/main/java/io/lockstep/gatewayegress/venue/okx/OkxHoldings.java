@@ -16,13 +16,14 @@ final class OkxHoldings {
      * available: the venue does not say by itself when it is free again.
      */
     static List<VenueBalance> balances(FlatJson body, boolean isSpot) throws IOException {
-        return body.list(
+        final List<VenueBalance> balances = body.list(
                 "data.0.details",
                 (json, p) -> new VenueBalance(
                         json.text(p + "ccy"),
                         VenueBalance.exactUnits(json.text(p + "cashBal")),
-                        VenueBalance.units(json.text(p + (isSpot ? "cashBal" : "availBal"))),
+                        VenueBalance.units(json.text(p + "availBal")),
                         json.timeNs(p + "uTime")));
+        return isSpot ? balances.stream().map(VenueBalance::withAllAvailable).toList() : balances;
     }
 
     /** {@code GET /api/v5/account/positions}: in contracts. */

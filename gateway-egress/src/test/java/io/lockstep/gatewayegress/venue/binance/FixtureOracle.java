@@ -175,8 +175,11 @@ final class FixtureOracle {
     }
 
     private static String balance(JSONObject balance, String all, String free, long timeMs) {
+        final BigDecimal locked =
+                new BigDecimal(all).subtract(new BigDecimal(free)).max(BigDecimal.ZERO);
         return "VenueBalance[asset=" + balance.getString("asset") + ", exactWalletUnits=" + units(all)
-                + ", availableUnits=" + units(free) + ", venueTimeNs=" + ns(timeMs) + "]";
+                + ", availableUnits=" + units(free) + ", lockedUnits=" + units(locked.toPlainString())
+                + ", venueTimeNs=" + ns(timeMs) + "]";
     }
 
     private static String quote(JSONObject o) {

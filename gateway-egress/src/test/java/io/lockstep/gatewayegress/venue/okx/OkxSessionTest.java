@@ -325,7 +325,7 @@ final class OkxSessionTest {
                         .map(answer -> ((VenueAnswer.Ok<?>) answer).value().toString())
                         .collect(Collectors.joining("\n")))
                 .isEqualTo("[]\n"
-                        + "[VenueBalance[asset=USDT, exactWalletUnits=9942612990, availableUnits=-1,"
+                        + "[VenueBalance[asset=USDT, exactWalletUnits=9942612990, availableUnits=-1, lockedUnits=0,"
                         + " venueTimeNs=1744498994783000000]]\n"
                         + "[VenuePosition[symbol=BTC-USDT-SWAP, side=SHORT, quantityUnits=-125000000,"
                         + " venueTimeNs=1000000]]\n"

@@ -12,6 +12,7 @@ import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,8 @@ final class SpotOrdersTest {
                         + "\"availBal\":\"40\",\"uTime\":\"1\"}]}]}");
         final long units = 10_000_000_000L;
         assertThat(answers)
-                .containsExactly(new VenueAnswer.Ok<>(List.of(new VenueBalance("USDT", units, units, 1_000_000))));
+                .containsExactly(new VenueAnswer.Ok<>(List.of(
+                        new VenueBalance("USDT", BigInteger.valueOf(units), units, 6_000_000_000L, 1_000_000))));
     }
 
     /** An instrument has one number there and another where money is real. */

@@ -123,7 +123,13 @@ final class StrategyValidator {
                         encodeControlStrategy(strategy, control.action()),
                         action + " of " + strategy.name(),
                         strategy.name() + ": " + action + " accepted")
-                .withRemedy(RejectReason.WRONG_STATE, "Check the strategy's current state.");
+                .withRemedy(
+                        RejectReason.WRONG_STATE,
+                        "Check the strategy's current state."
+                                + (control.action() == StrategyAction.FORCE_EXIT
+                                                || control.action() == StrategyAction.GRACEFUL_EXIT
+                                        ? " If another tick strategy trades its shard, stop that one first, or close the shard."
+                                        : ""));
     }
 
     ValidCommand assign(AssignPosition assign) {

@@ -140,6 +140,7 @@ final class OrderWorker {
             final boolean displaces = lists.displaces(order);
             tryLater(order, displaces ? RejectReason.REDUCE_ONLY : reason, displaces ? DISPLACING_NS : TRY_AGAIN_NS);
         } else {
+            lists.exits.onGivenUp(order);
             end(order, OrderState.CANCELLED, reason);
         }
     }

@@ -113,6 +113,13 @@ final class PositionExits {
         };
     }
 
+    /** Monitoring reports the rest of a stop that cannot be sent, such as a remainder below the venue's minimum. */
+    void onGivenUp(SyntheticOrder order) {
+        if (isExit(order)) {
+            order.shard().lostStops().remember(order);
+        }
+    }
+
     /** Whether an order is sent again after an attempt that left a part unfilled. */
     boolean isResent(SyntheticOrder order) {
         return (order.terms.type.isAtMarket() || order.attempt.state == OrderState.REJECTED) && isPersistent(order);

@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine.portfolio;
 
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 
 /** A leg's trade, from its first fill until the position is flat. Its state stays zero below the behaviour level. */
 public final class OpenTrade {
@@ -139,7 +140,9 @@ public final class OpenTrade {
 
     /** False while the position is being closed out or reversed, because the exits then belong to the next one. */
     private boolean ownsExits() {
-        final int side = leg.side();
+        // A price or another owner's trade can take an open trade below the venue's minimum.
+        final boolean keepsTarget = leg.side() == 0 && leg.exits().orderId(ExitKind.TAKE_PROFIT) != SyntheticOrder.NONE;
+        final int side = keepsTarget ? (int) state[SIDE] : leg.side();
         return side != 0
                 && !leg.target().isClosingOut()
                 && Long.signum(leg.target().value()) != -side

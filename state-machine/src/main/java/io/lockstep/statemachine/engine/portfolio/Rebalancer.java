@@ -341,7 +341,8 @@ public final class Rebalancer {
             return;
         }
         target.setOrder(SyntheticOrder.NONE, false);
-        backOff(leg, isTemporary(reason) || !isReduction || reason == RejectReason.HALTED);
+        final boolean isUrgent = target.isClosingOut() && risk.exitRules().apply();
+        backOff(leg, isUrgent || isTemporary(reason) || !isReduction || reason == RejectReason.HALTED);
         final boolean isHopeless = reason == RejectReason.HALTED || (!isReduction && !isTemporary(reason));
         if (isHopeless && target.owns(proposal.orderId())) { // onRejected may have set another target
             target.drop();

@@ -9,7 +9,7 @@ public final class LostStops {
     /** Trigger prices, negative for a short position. */
     private final Long2LongHashMap byOwner = new Long2LongHashMap(0);
 
-    /** To be called for an order that is about to be cancelled with its whole scope. */
+    /** To be called for an order that is about to be given up, or cancelled with its whole scope. */
     public void remember(SyntheticOrder order) {
         if (Protection.isStop(order)) {
             put(
