@@ -15,7 +15,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,5 +84,18 @@ final class QuarantineMainTest {
         startMember().begin(96, 7);
         assertThat(quarantine(96, 0, 1)).contains("has applied the log up to position 96");
         assertThat(Quarantines.in(data).names()).isEmpty();
+    }
+
+    @Test
+    void shouldReadStoredDecisionsAndIgnoreOtherFiles() throws IOException {
+        final SplittableRandom random = new SplittableRandom(1);
+        for (int strategyId = -1; strategyId < 8; strategyId++) {
+            final var decision =
+                    new Quarantines.Decision(random.nextLong(1L << 50), random.nextLong(1L << 62), strategyId);
+            final String name = String.valueOf(Quarantines.store(data, decision).getFileName());
+            assertThat(Quarantines.parse(name)).contains(decision);
+            assertThat(new Quarantines(List.of("", name + ".new", "../" + name, "9".repeat(19) + name)).names())
+                    .isEmpty();
+        }
     }
 }
