@@ -253,6 +253,22 @@ enum Mutant {
             "a strategy's cooldown has no effect",
             Checker.MANAGED,
             engine("portfolio.TradeRules", "setCooldownNs", new Change.DoesNothing())),
+    BACKSTOP_NOT_RESIZED(
+            "a backstop does not grow with its position",
+            Checker.BACKSTOPPED,
+            engine("order.Backstops", "needsReplacement", new Change.DoesNothing())),
+    BACKSTOP_LEFT_BEHIND(
+            "a backstop stays at the venue after its position has closed",
+            Checker.BACKSTOPPED,
+            engine("order.Backstops", "isObsolete", new Change.DoesNothing())),
+    BOTH_STOPS_SELL(
+            "an exit does not wait for the cancellation of its backstop",
+            Checker.BACKSTOPPED,
+            engine("order.BackstopAgenda", "defers", new Change.DoesNothing())),
+    BACKSTOP_FILL_FOREIGN(
+            "the fill of a triggered backstop is booked without its owner",
+            Checker.BACKSTOPPED,
+            gateway("account.TriggeredStops", "find", new Change.DoesNothing())),
     KILL_BLOCKS_CLOSE(
             "the kill switch rejects an operator's close",
             Checker.CLOSED,

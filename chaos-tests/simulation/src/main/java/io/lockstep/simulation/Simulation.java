@@ -109,7 +109,15 @@ final class Simulation implements ClusterObserver {
     }
 
     private void live() throws IOException {
+        // Of four position worlds, two have backstops from the start, and one of those is in hedge mode.
+        final boolean hasBackstops = positions != null && seed % MANUAL_WORLD_EVERY != 0 && Math.floorMod(seed, 4) >= 2;
+        if (hasBackstops && seed % 2 != 0) {
+            world.hedge();
+        }
         world.start();
+        if (hasBackstops) {
+            world.useBackstops(new SplittableRandom(seed).nextLong(200, 3_000));
+        }
         isRunning = true;
         if (positions != null) {
             positions.start();

@@ -51,9 +51,10 @@ final class Totals {
         }
     }
 
-    /** A seed's second world adds only its violations, so that the other totals and the hash remain those of the seeds. */
+    /** A seed's second world adds only its violations and marks, so that the other totals and the hash remain those of the seeds. */
     void addPositionWorld(Outcome outcome) {
         positionWorlds++;
+        outcome.marks().forEach((mark, times) -> marks.merge(mark, times, Long::sum));
         if (!outcome.isGood()) {
             failed.add(outcome);
             failedPositionWorlds.add(outcome);

@@ -96,7 +96,7 @@ public final class BackstopCommand implements Callable<Integer> {
                 trading,
                 shardId,
                 "prices and a gateway",
-                shard -> shard.book().bidTicks() > 0 && shard.accounts().isHeldKnown());
+                shard -> shard.book().bidTicks() > 0 && shard.account().isLeased());
         trading.commands()
                 .execute(new ObjectMapper()
                         .convertValue(

@@ -17,8 +17,10 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import java.io.IOException;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** The trading in a position world, and the drill that ends it: prices cross the stops, and the operator closes what remains. */
 public final class PositionTrading {
@@ -38,6 +40,7 @@ public final class PositionTrading {
     private final StopWatch stops;
     private final TradeWatch trades;
     private final DecisionWatch decisions;
+    private final BackstopWatch backstops;
     private final FaultWatch faults;
     private final SharedStopWatch sharedStops;
     private final RestrictionWatch restrictions;
@@ -58,6 +61,7 @@ public final class PositionTrading {
         stops = new StopWatch(observer);
         trades = new TradeWatch(observer);
         decisions = new DecisionWatch(observer);
+        backstops = new BackstopWatch(observer);
         faults = new FaultWatch(observer);
         sharedStops = new SharedStopWatch(observer);
         restrictions = new RestrictionWatch(observer);
@@ -71,7 +75,7 @@ public final class PositionTrading {
         }
     }
 
-    public void poll(long elapsedNs) {
+    public void poll(long elapsedNs) throws IOException {
         if (!isManual) {
             bot.poll();
         }
@@ -79,6 +83,7 @@ public final class PositionTrading {
             return; // every member is replaying its log
         }
         sometimes(isManual ? 0 : 2 * elapsedNs, bot::act);
+        interruptReplacement();
         sometimes(ordersPerSecond * elapsedNs, orders::submit);
         sometimes(commandsPerSecond * elapsedNs, isManual ? commands::actForModel : commands::act);
         sometimes(
@@ -87,6 +92,16 @@ public final class PositionTrading {
         sometimes(
                 elapsedNs,
                 () -> world.market().jump(random.nextInt(TradedWorld.SHARDS), random.nextLong(-JUMP_PPM, JUMP_PPM)));
+    }
+
+    /** Replacements take milliseconds, so random faults would rarely hit one. */
+    private void interruptReplacement() throws IOException {
+        if (BackstopWatch.backstops(world.engine()).stream()
+                        .anyMatch(each -> BackstopWatch.isBeingReplaced(world.engine(), each))
+                && world.isCalm()
+                && random.nextInt(100) == 0) {
+            world.killGateway(random.nextInt(world.gateways()));
+        }
     }
 
     private void sometimes(long chancePpb, Runnable action) {
@@ -99,6 +114,7 @@ public final class PositionTrading {
         stops.onApplied(entry, state);
         trades.onApplied(state);
         decisions.onApplied(entry, state);
+        backstops.onApplied(entry, state);
         faults.onApplied(state);
         sharedStops.onApplied(entry, state);
         restrictions.onApplied(state);
@@ -115,6 +131,7 @@ public final class PositionTrading {
             observer.onViolation(Checker.SETTLED, world.condition());
             return;
         }
+        checkBackstops();
         crossStops();
         if (random.nextInt(3) == 0) {
             world.operator().setTrading(false);
@@ -156,10 +173,19 @@ public final class PositionTrading {
         return isClear;
     }
 
+    private void checkBackstops() throws IOException {
+        final Supplier<List<String>> uncovered = () -> BackstopWatch.uncovered(world.engine(), world.venue());
+        if (!uncovered.get().isEmpty()
+                && !await(2 * EXIT_WITHIN_NS, () -> uncovered.get().isEmpty())) {
+            uncovered.get().forEach(each -> observer.onViolation(Checker.BACKSTOPPED, each));
+        }
+    }
+
     private void crossStops() throws IOException {
         final int[] directions = new int[TradedWorld.SHARDS];
         for (int shardId = 0; shardId < directions.length; shardId++) {
-            directions[shardId] = random.nextBoolean() ? 1 : -1;
+            final int instrumentId = world.market().instrument(shardId);
+            directions[shardId] = instrumentId != shardId ? directions[instrumentId] : random.nextBoolean() ? 1 : -1;
             world.market().jump(shardId, directions[shardId] * CRASH_PPM);
         }
         await(EXIT_WITHIN_NS, () -> stops.unfinished(world.engine(), directions).isEmpty());

@@ -17,7 +17,7 @@ final class RandomLimits {
 
     long value(RiskLimit limit) {
         return switch (limit) {
-            case BACKSTOP_PPM -> -1;
+            case BACKSTOP_PPM -> random.nextLong(500, 10_000);
             case CLOSE_ON_LOSS -> random.nextInt(2);
             case MAX_ORDER_LOTS, MAX_POSITION_LOTS -> random.nextLong(200, 2_000);
             case MAX_ORDER_NOTIONAL_UNITS, GROSS_EXPOSURE_UNITS, NET_EXPOSURE_UNITS, FUNDS_UNITS ->

@@ -65,7 +65,8 @@ final class SharedStopWatch {
                     && !order.isHeld()
                     && Owner.of(order).equals(owner)) {
                 stopLots += isStop(order) ? order.leavesLots() : 0;
-                closingLots += order.terms().type() == OrderType.MARKET ? order.leavesLots() : 0;
+                final boolean takesProfit = order.terms().type() == OrderType.TAKE_PROFIT_MARKET && order.isTriggered();
+                closingLots += order.terms().type() == OrderType.MARKET || takesProfit ? order.leavesLots() : 0;
             }
         }
         final long before = Math.max(0, side * positions[id]);

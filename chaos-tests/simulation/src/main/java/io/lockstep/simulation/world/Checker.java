@@ -47,6 +47,8 @@ public enum Checker {
     OUTLIVED,
     /** Trades obey their position limit, cooldown and profit targets by age. */
     MANAGED,
+    /** A stop has its backstop at the venue, which ends with its position and never sells it a second time. */
+    BACKSTOPPED,
     /** A close succeeds whenever the venue would accept it. */
     CLOSED,
     /** Nothing throws. */

@@ -9,6 +9,7 @@ import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.Position;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.order.PositionSide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -76,16 +77,23 @@ public final class LedgerComparison {
     private void compareShard(int id) {
         final PaperAccount account = account(TradedWorld.account(id));
         final Shard shard = Objects.requireNonNull(engine.shards().find(id));
-        final Holding holding =
-                account.holdingOf(venue.exchange().listings().all().get(id));
+        final Holding holding = account.holdingOf(
+                venue.exchange().listings().all().get(shard.instrument().instrumentId()));
+        final PositionSide side =
+                PositionSide.valueOf(shard.positionSide().name().replace("NET", "BOTH"));
         final String name = market(TradedWorld.account(id)) + " " + TradedWorld.symbol(id);
         compare(
                 name + " position in lots",
-                holding.positionLots(),
+                side == PositionSide.BOTH
+                        ? holding.positionLots()
+                        : holding.position(side).lots(),
                 shard.position().lots());
         compare(
                 name + " fees",
-                holding.trades().stream().mapToLong(PaperTrade::feeUnits).sum(),
+                holding.trades().stream()
+                        .filter(trade -> trade.positionSide() == side)
+                        .mapToLong(PaperTrade::feeUnits)
+                        .sum(),
                 shard.position().feesUnits());
     }
 

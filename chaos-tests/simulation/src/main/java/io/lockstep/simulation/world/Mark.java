@@ -60,6 +60,10 @@ public enum Mark {
     RAISE_ASKED_TOO_EARLY,
     /** The behaviour level was raised while orders were open. */
     RAISED_WITH_OPEN_ORDERS,
+    /** A backstop filled after the engine's stop had triggered. */
+    BOTH_STOPS_FIRED,
+    /** A lease ended while a backstop was being replaced. */
+    FAILOVER_DURING_REPLACEMENT,
     /** A risk service took over while the other was still active. */
     TWO_RISK_SERVICES_ACTIVE,
     /** A cell placed a reducing order after its budget had expired. */

@@ -6,6 +6,9 @@ import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.venue.FrontEnd;
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.account.PaperOrder;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.ledger.Fact;
 import io.lockstep.venue.exchange.ledger.VenueLedger;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Listings;
@@ -23,7 +26,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The paper venue without its sockets, in virtual time. */
 public final class ModelledVenue implements AutoCloseable {
@@ -111,6 +117,25 @@ public final class ModelledVenue implements AutoCloseable {
         venue.accounts()
                 .transfers()
                 .transfer(apiKey, Market.USDM, "USDT", BigDecimal.valueOf(SMALL_WALLET_UNITS, 8), true);
+    }
+
+    /** The client order ids of the stops that wait at the venue, in Lockstep's spelling. */
+    public Set<String> openStops() {
+        return Stream.concat(
+                        venue.orders().waitingAlgos().stream().map(Fact.Waiting::clientAlgoId),
+                        venue.orders().open().stream()
+                                .filter(order -> !order.isWorking())
+                                .map(PaperOrder::clientOrderId))
+                .map(name -> name.replace('X', '-'))
+                .collect(Collectors.toSet());
+    }
+
+    void hedge() {
+        try {
+            venue.account(TradedWorld.apiKey(served.perpetual())).settings().setHedged(true, List.of());
+        } catch (Refusal refusal) {
+            throw new IllegalStateException("the account is already in hedge mode", refusal);
+        }
     }
 
     public FaultPlan faults() {

@@ -23,6 +23,8 @@ public final class SeededMarket {
     private final long[] asks = TradedWorld.MIDDLES.clone();
     private final long[] anchors = TradedWorld.MIDDLES.clone();
     private long extraLots;
+    private boolean isHedged;
+    private boolean tradesOnJumps;
     private long quotedNs;
     private long markedNs;
     private long sequence;
@@ -45,12 +47,16 @@ public final class SeededMarket {
     }
 
     /** The price gaps to a new level, and stays near it. */
-    public void jump(int id, long ppm) {
+    public void jump(int shardId, long ppm) {
+        final int id = instrument(shardId);
         final long ticks = anchors[id] * ppm / 1_000_000;
         anchors[id] += ticks;
         bids[id] += ticks;
         asks[id] += ticks;
         quote(id);
+        if (tradesOnJumps) {
+            trade(id);
+        }
     }
 
     /** From now on, each quote is large enough for any position. */
@@ -58,12 +64,29 @@ public final class SeededMarket {
         extraLots = 1_000_000;
     }
 
-    public long bidTicks(int instrument) {
-        return bids[instrument];
+    /** A jump then triggers the venue's stops together with the engine's. */
+    void tradeOnJumps() {
+        tradesOnJumps = true;
     }
 
-    long askTicks(int instrument) {
-        return asks[instrument];
+    void hedge() {
+        isHedged = true;
+    }
+
+    boolean isHedged() {
+        return isHedged;
+    }
+
+    public int instrument(int shardId) {
+        return TradedWorld.instrument(shardId, isHedged);
+    }
+
+    public long bidTicks(int shardId) {
+        return bids[instrument(shardId)];
+    }
+
+    long askTicks(int shardId) {
+        return asks[instrument(shardId)];
     }
 
     void poll() {

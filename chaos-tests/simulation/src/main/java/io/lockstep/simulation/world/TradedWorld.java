@@ -62,6 +62,18 @@ public final class TradedWorld {
                 .orElse(symbol(shard));
     }
 
+    /** In hedge mode the two derivative shards are the long and the short side of one instrument. */
+    static int instrument(int shard, boolean isHedged) {
+        return isHedged && !isSpot(shard) ? BASES.size() : shard;
+    }
+
+    private static PositionSide side(int shard, boolean isHedged) {
+        if (!isHedged || isSpot(shard)) {
+            return PositionSide.NET;
+        }
+        return shard == BASES.size() ? PositionSide.LONG : PositionSide.SHORT;
+    }
+
     static String base(int shard) {
         return BASES.get(shard % BASES.size());
     }
@@ -109,13 +121,13 @@ public final class TradedWorld {
     }
 
     /** Tells the engine what is to be traded, when it knows what can be. */
-    static void define(Voice operator) {
+    static void define(Voice operator, boolean isHedged) {
         for (int id = 0; id < SHARDS; id++) {
             operator.say(operator.begin(new ShardDefinedEncoder())
                     .shardId(id)
                     .accountId(account(id))
-                    .instrumentId(id)
-                    .positionSide(PositionSide.NET));
+                    .instrumentId(instrument(id, isHedged))
+                    .positionSide(side(id, isHedged)));
             operator.say(operator.begin(new RiskLimitsSetEncoder())
                     .shardId(id)
                     .maxOrderLots(MUCH)

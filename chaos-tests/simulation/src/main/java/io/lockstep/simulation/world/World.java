@@ -1,5 +1,8 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.codecs.log.RiskLimit;
+import io.lockstep.codecs.log.RiskLimitSetEncoder;
+import io.lockstep.codecs.log.Scope;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -105,6 +108,22 @@ public final class World implements AutoCloseable {
         return new RandomOperator(time, chance, voice, this::engine, market, settings.actsPerSecond());
     }
 
+    /** Puts the derivatives account into hedge mode. To be called before {@link #start}. */
+    public void hedge() {
+        market.hedge();
+        venue.hedge();
+    }
+
+    /** Turns backstops on, at a venue whose dead-man switch would cancel them. */
+    public void useBackstops(long distancePpm) {
+        market.tradeOnJumps();
+        venue.exchange().orderRequests().cancelAlgosOnCountdown();
+        desk.say(desk.begin(new RiskLimitSetEncoder())
+                .scopeKind(Scope.TOTAL)
+                .limitKind(RiskLimit.BACKSTOP_PPM)
+                .value(distancePpm));
+    }
+
     /** Until the gateways trade. Nothing goes wrong so far. */
     public void start() throws IOException {
         final long untilNs = time.nowNs() + STARTED_WITHIN_NS;
@@ -114,7 +133,7 @@ public final class World implements AutoCloseable {
         }
         TradedWorld.list(settings.exchange(), feed, settings.hasPositions());
         awaitTaken(feed, untilNs);
-        TradedWorld.define(desk);
+        TradedWorld.define(desk, market.isHedged());
         awaitTaken(desk, untilNs);
         isMarketOpen = true;
         market.open();

@@ -33,7 +33,7 @@ public final class BackstopAgenda {
         }
     }
 
-    /** To be called when the distance has changed in any scope. */
+    /** To be called when any scope has halted, or changed the distance. */
     public void addAll() {
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             onOrder(order);

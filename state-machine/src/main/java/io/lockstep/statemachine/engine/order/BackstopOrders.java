@@ -99,6 +99,7 @@ public final class BackstopOrders {
             shrinkStops(backstop, lots);
         } else {
             leg.onBackstopFill();
+            cancelArmedExits(backstop);
         }
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             final boolean sharesPosition = order.strategyId == backstop.strategyId
@@ -113,6 +114,17 @@ public final class BackstopOrders {
                     worker.cancel(order, RejectReason.REDUCE_ONLY);
                 }
             }
+        }
+    }
+
+    private void cancelArmedExits(SyntheticOrder backstop) {
+        SyntheticOrder order = orders.firstOpen();
+        while (order != null) {
+            final SyntheticOrder next = orders.after(order);
+            if (order.shard() == backstop.shard() && order.strategyId == backstop.strategyId && order.isArmed()) {
+                worker.cancel(order, RejectReason.NONE);
+            }
+            order = next;
         }
     }
 

@@ -58,21 +58,29 @@ final class BackstopPlan {
             }
         }
         hasOneHolder = holders == 1;
-        isGuarded = hasOneHolder && !isSpot;
+
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             if (order.shard() == shard) {
                 ofShard.put(orderCount++, order);
+                hasOneHolder &= order.terms.side == side || order.attempt.liveLots() == 0 || isOfHolder(order);
                 isClosing |= order.terms.side == side && order.terms.isImmediate() && order.attempt.liveLots() > 0;
                 if (order.terms.type.isStop() && !order.held) {
                     addCover(shard, order.strategyId);
                 }
             }
         }
+        isGuarded = hasOneHolder && !isSpot;
         for (SyntheticOrder backstop = shard.backstops().first(); backstop != null; backstop = backstop.next) {
             isGuarded &= backstop.filledLots == 0 && backstop.leavesLots() >= netLots;
             addCover(shard, backstop.strategyId);
         }
         allocate(shard);
+    }
+
+    /** Another owner's entry could fill between two sales, and reduce-only would then let the second one through. */
+    private static boolean isOfHolder(SyntheticOrder entry) {
+        final PortfolioLeg leg = entry.shard().owners().find(entry.strategyId);
+        return (leg == null ? entry.shard().owners().sharedLots(entry.shard()) : leg.lots()) != 0;
     }
 
     private void addCover(Shard shard, int ownerId) {
@@ -182,13 +190,13 @@ final class BackstopPlan {
         return order.terms.algorithm == Algorithm.NONE ? order.reservedLots : order.attempt.liveLots();
     }
 
-    /** Whether a backstop covers what an order claims, or is left over from an earlier position and could close the next. */
+    /** Whether a backstop covers what an order claims, or is too large and could sell what an entry buys. */
     boolean blocks(SyntheticOrder order) {
         for (SyntheticOrder backstop = order.shard().backstops().first(); backstop != null; backstop = backstop.next) {
             final boolean conflicts = backstop.terms.side == order.terms.side
-                    ? claimedLots(order) > 0 && openLots(backstop) > wantedLots(backstop)
-                    : wantedLots(backstop) == 0 && (netLots == 0 || order.terms.side != side);
-            if (conflicts) {
+                    ? claimedLots(order) > 0
+                    : (netLots == 0 || order.terms.side != side) && !mayOverlap(order.shard(), wantedLots(backstop));
+            if (conflicts && openLots(backstop) > wantedLots(backstop)) {
                 return true;
             }
         }

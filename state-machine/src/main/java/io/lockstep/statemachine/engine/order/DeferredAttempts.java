@@ -25,15 +25,17 @@ public final class DeferredAttempts {
     /** Returns false if it has withdrawn an attempt, which invalidates the plan. */
     boolean review(Shard shard, BackstopPlan plan) {
         final ShardBackstops state = shard.backstops();
+        if (state.deferredSinceNs != 0 && clock.nowNs() - state.deferredSinceNs > TIMEOUT_NS) {
+            state.deferredSinceNs = 0;
+            markTimedOut(plan);
+        }
         boolean isWaiting = false;
         for (int i = 0; i < plan.orderCount(); i++) {
             final SyntheticOrder order = plan.order(i);
             if (!order.attempt.isDeferred()) {
                 continue;
             }
-            if (isOutOfDate(order)
-                    || (state.deferredSinceNs != 0 && clock.nowNs() - state.deferredSinceNs > TIMEOUT_NS)) {
-                state.deferredSinceNs = 0;
+            if (isOutOfDate(order)) {
                 executions.withdraw(order);
                 return false;
             }
@@ -51,9 +53,19 @@ public final class DeferredAttempts {
 
     private boolean isOutOfDate(SyntheticOrder order) {
         final Shard shard = order.shard();
-        return order.goal != SyntheticOrder.Goal.FILL
+        return order.attempt.venueCode != 0
+                || order.goal != SyntheticOrder.Goal.FILL
                 || !shard.account().isLeased()
                 || (rules.areSuspended(shard, order.strategyId)
                         && !ExitRules.isOperatorClose(order.strategyId, order.terms));
+    }
+
+    /** Marks all at once, so that the retries which their withdrawal causes get a new timeout. */
+    private static void markTimedOut(BackstopPlan plan) {
+        for (int i = 0; i < plan.orderCount(); i++) {
+            if (plan.order(i).attempt.isDeferred()) {
+                plan.order(i).attempt.venueCode = NotSentCause.BACKSTOP.code();
+            }
+        }
     }
 }

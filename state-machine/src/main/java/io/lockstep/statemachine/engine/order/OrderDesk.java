@@ -262,6 +262,7 @@ public final class OrderDesk {
     public void halt(RiskScope scope) {
         if (levels.has(Behaviour.PROTECTED_POSITIONS)) {
             worker.lists().exits.onHalt(scope);
+            worker.backstops.addAll();
         } else {
             cancelAll(scope);
         }

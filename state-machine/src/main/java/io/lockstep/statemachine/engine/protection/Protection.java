@@ -191,7 +191,7 @@ public final class Protection {
         final boolean awaitsOthers = stop.state() == OrderState.WAITING
                 && stop.terms().algorithm() == Algorithm.NONE
                 && (stop.sliceTimerId() == Timers.NONE || stop.reason() == RejectReason.REDUCE_ONLY);
-        if (awaitsOthers || stop.state() == OrderState.IN_DOUBT) {
+        if (awaitsOthers || stop.attempt().isDeferred() || stop.state() == OrderState.IN_DOUBT) {
             return StopState.BLOCKED;
         }
         final boolean isRetried =
