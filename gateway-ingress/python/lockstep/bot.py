@@ -51,7 +51,7 @@ class Bot:
     _lockstep: Context
     # For the bot that runs a Freqtrade strategy.
     _backtest_capital = _backtest_fees = ""
-    _min_checked_rows = 0
+    _sampled_rows = range(10_000)
     _warmup_name = "warmup"
 
     def signals(self, frame: pd.DataFrame) -> pd.DataFrame | None:

@@ -188,7 +188,7 @@ def test_protections(method, settings, locked):
 
     protections.apply({"method": method, "lookback_period": 600, "stop_duration_candles": 2, **settings}, book)
 
-    book.now += 2 * HOUR
+    book.now += 3 * HOUR
     assert "".join(pair for pair in "AB" if book.lock_of(pair, "long")) == locked
     book.now += HOUR
     assert not book.lock_of("B", "long")

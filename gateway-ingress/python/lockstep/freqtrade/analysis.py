@@ -22,7 +22,8 @@ WINDOW = 1_000
 
 _MAX_REASONS = 8
 _SIGNALS = ("enter_long", "enter_short", "exit_long", "exit_short")
-_STANDARD = {"date", *FIELDS, *_SIGNALS, "buy", "sell"}
+_TAGS = ("enter_tag", "exit_tag")
+_STANDARD = {"date", *FIELDS, *_SIGNALS, *_TAGS, "buy", "sell"}
 _OLD_COLUMNS = {"enter_long": "buy", "exit_long": "sell", "enter_tag": "buy_tag"}
 
 
@@ -44,16 +45,20 @@ class Analysis:
                 frame, added, strategy.timeframe, each.timeframe, each.ffill, False, rename("date")
             )
         frame = self._checked("populate_indicators", strategy.populate_indicators(frame, {"pair": pair})).copy()
-        for tag in ("enter_tag", "exit_tag"):
+        unread = {name for name in frame.columns if not definition.source.is_decisive(name)} | _STANDARD
+        for tag in _TAGS:
             frame[tag] = pd.Series("", frame.index, object)
         for method in ("populate_entry_trend", "populate_exit_trend"):
             frame = self._checked(method, getattr(strategy, method)(frame, {"pair": pair}))
+        # pandas gives a column this type if it is created by an assignment to no rows.
+        for name in [name for name, dtype in frame.dtypes.items() if dtype.kind == "V"]:
+            frame[name] = np.nan
         for new, old in _OLD_COLUMNS.items():
             if old in frame and (new not in frame or (frame[new] == "").all()):
                 frame[new] = frame[old]
         self._frame: pd.DataFrame = frame
-        names = filter(definition.source.is_decisive, frame.columns.drop_duplicates(keep=False))
-        self._inputs = {name: frame[name].to_numpy() for name in names if name not in _STANDARD}
+        names = frame.columns.drop_duplicates(keep=False)
+        self._inputs = {name: frame[name].to_numpy() for name in names if name not in unread}
         self.flags = {name: self._flag(name, strategy.can_short) for name in _SIGNALS}
 
     def _checked(self, method: str, frame: object) -> pd.DataFrame:
@@ -65,7 +70,7 @@ class Analysis:
     def _flag(self, name: str, can_short: bool) -> NDArray[np.bool_]:
         if name not in self._frame or (name.endswith("short") and not can_short):
             return np.zeros(len(self._frame), bool)
-        return (self._frame[name] == 1).to_numpy(bool, na_value=False)
+        return np.asarray(self._frame[name].to_numpy(na_value=0) == 1)
 
     @cached_property
     def entries(self) -> list[int]:
@@ -79,8 +84,12 @@ class Analysis:
         if self.row == len(self._open_ns) or self._open_ns.item(self.row) != open_ns:
             self.row = int(self._open_ns.searchsorted(open_ns, "right")) - 1
 
+    @cached_property
+    def _tags(self) -> dict[str, NDArray[Any]]:
+        return {name: self._frame[name].to_numpy() for name in _TAGS if name in self._frame}
+
     def tag(self, name: str) -> str | None:
-        value = self._frame[name].iat[self.row] if name in self._frame else None
+        value = self._tags[name].item(self.row) if name in self._tags else None
         return value if isinstance(value, str) and value else None
 
     def reasons(self) -> dict[str, float]:

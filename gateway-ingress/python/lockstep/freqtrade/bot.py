@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import warnings
 from datetime import datetime, timedelta
 from typing import ClassVar
 
@@ -25,6 +26,9 @@ from lockstep.freqtrade.trader import Trader
 from lockstep.trade_rules import TradeRules
 
 _STATE_KEY = "freqtrade/1"
+# After a restart, the bot sees past positions, which lack the entries that it is sending late. By default, the engine
+# applies none that is older than this.
+_ENTRY_TIMEOUT_SECONDS = 60
 # The taker fees that a backtest assumes.
 _FEES = {"spot": 0.001, "futures": 0.0005}
 
@@ -39,12 +43,13 @@ class FreqtradeBot(Bot):
 
     max_history = WINDOW
     timeout = 120
-    # Many strategies declare no start-up candles, and fail on a few rows. A live bot always has more.
-    _min_checked_rows = WINDOW
+    # For the look-ahead check. Many strategies fail on a few rows, which a live bot never has, or are slow on many.
+    _sampled_rows = range(500, WINDOW + 200)
     _warmup_name = "startup_candle_count"
 
     def __init__(self) -> None:
         imports.install()
+        warnings.simplefilter("ignore", pd.errors.PerformanceWarning)  # otherwise one for each column and call
         self._run = _Run(self)
 
     def signals(self, frame: pd.DataFrame) -> pd.DataFrame:
@@ -148,7 +153,7 @@ class _Run:
         for analysis in current.values():
             analysis.advance(buffer.close_ns - buffer.length_ns)
         if self._is_live or self._bot.open_positions() != len(self._book.open):
-            self._trader.reconcile()
+            self._trader.reconcile(_ENTRY_TIMEOUT_SECONDS if self._is_live else 0)
         self._trader.on_candles(current)
         self._save()
 
@@ -164,8 +169,10 @@ class _Run:
             self._has_started = True
             if _STATE_KEY in self._bot.state:
                 self._book.restore(self._bot.state[_STATE_KEY])
-            if not self._is_live and not self._bot.allow_look_ahead:
-                self._callbacks.hide_future()
+            if not self._is_live:
+                self._trader.exits.warn_if_too_tight(self._analyses.values())
+                if not self._bot.allow_look_ahead:
+                    self._callbacks.hide_future()
 
     def _save(self) -> None:
         if self._is_live:

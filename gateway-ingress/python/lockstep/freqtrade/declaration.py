@@ -7,12 +7,12 @@ from typing import Any
 
 from lockstep.bot import Bot
 from lockstep.freqtrade import pairs
-from lockstep.freqtrade.api.helpers import RunMode, timeframe_to_seconds
+from lockstep.freqtrade.api.helpers import RunMode
 from lockstep.freqtrade.api.parameters import Parameter
 from lockstep.freqtrade.api.provider import DataProvider
 from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.bot import FreqtradeBot
-from lockstep.freqtrade.definition import TIMEFRAME, Definition
+from lockstep.freqtrade.definition import Definition, can_inform
 from lockstep.freqtrade.features import Feature, features
 from lockstep.params import MAX_NAME_LENGTH, Param
 
@@ -38,6 +38,7 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
     ]
     members = {
         "__module__": definition.cls.__module__,
+        "signals": FreqtradeBot.signals,  # so that messages about it name the line of the strategy's class
         "definition": definition,
         "features": features(definition, strategy) + renamed,
         "param_names": names,
@@ -59,8 +60,7 @@ def _informative(definition: Definition, strategy: IStrategy, traded: list[str])
     found = [(each.pair(pair, stake), each.timeframe) for _, each in definition.informatives for pair in traded]
     if definition.source.uses("get_pair_dataframe", "ohlcv", "historic_ohlcv"):
         found += [(pair, timeframe or strategy.timeframe) for pair, timeframe, *_ in strategy.informative_pairs() or ()]
-    shortest = timeframe_to_seconds(strategy.timeframe)
-    return [each for each in found if TIMEFRAME.fullmatch(each[1]) and timeframe_to_seconds(each[1]) >= shortest]
+    return [(pair, timeframe) for pair, timeframe in found if can_inform(timeframe, strategy)]
 
 
 def _param_names(declared: list[str]) -> dict[str, str]:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from lockstep.errors import DefinitionError
-from lockstep.freqtrade.api.helpers import Informative, RunMode
+from lockstep.freqtrade.api.helpers import Informative, RunMode, timeframe_to_seconds
 from lockstep.freqtrade.api.parameters import Parameter
 from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.config import PACKAGED_NAME, read_config, read_json
@@ -25,11 +25,11 @@ OLD_NAMES = {
     "ignore_roi_if_entry_signal": "ignore_roi_if_buy_signal",
 }
 SETTINGS = tuple(IStrategy.__annotations__)
-TIMEFRAME = re.compile(r"[1-9][0-9]*[smhd]")
+_TIMEFRAME = re.compile(r"[1-9][0-9]*[smhd]")
 
 _DEFAULTS: dict[str, Any] = {"exchange": {}, "stake_currency": "USDT", "tradable_balance_ratio": 0.99}
 _RULES: dict[str, tuple[str, Callable[[Any], object]]] = {
-    "timeframe": ("in minutes, hours or days, such as '5m'", TIMEFRAME.fullmatch),
+    "timeframe": ("in minutes, hours or days, such as '5m'", _TIMEFRAME.fullmatch),
     "startup_candle_count": ("from 0 to 99999", lambda value: 0 <= value < 100_000),
     "stoploss": ("a negative fraction, such as -0.1", lambda value: abs(value) > 0),
     "minimal_roi": (
@@ -53,6 +53,12 @@ _RULES: dict[str, tuple[str, Callable[[Any], object]]] = {
         lambda value: all(map(re.compile, value.get("pair_whitelist", []) + value.get("pair_blacklist", []))),
     ),
 }
+
+
+def can_inform(timeframe: str, strategy: IStrategy) -> bool:
+    """Whether a bot can have these candles beside those of the strategy."""
+    is_valid = _TIMEFRAME.fullmatch(timeframe) is not None
+    return is_valid and timeframe_to_seconds(timeframe) >= timeframe_to_seconds(strategy.timeframe)
 
 
 class Definition:

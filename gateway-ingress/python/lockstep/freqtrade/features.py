@@ -13,7 +13,7 @@ from lockstep.freqtrade.api.provider import DataProvider, Wallets
 from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.api.trades import MAX_CLOSED_TRADES, PairLocks, Trade
 from lockstep.freqtrade.config import SERVICES
-from lockstep.freqtrade.definition import OLD_NAMES, SETTINGS, TIMEFRAME, Definition
+from lockstep.freqtrade.definition import OLD_NAMES, SETTINGS, Definition, can_inform
 from lockstep.freqtrade.imports import INDICATORS, NAMES
 from lockstep.freqtrade.source import defined_name
 
@@ -167,8 +167,12 @@ def _structured(definition: Definition, strategy: IStrategy) -> Iterator[Feature
         if not pairs.is_pattern(pair) and not pairs.matches(pair, [f".*/{strategy.stake_currency}"]):
             yield supported_if(False, "exchange", pair, "its quote currency must be the stake_currency")
     for method, each in definition.informatives:
-        remedy = "use a time frame in minutes, hours or days"
-        yield supported_if(TIMEFRAME.fullmatch(each.timeframe), method, f"informative {each.timeframe}", remedy)
+        remedy = f"use minutes, hours or days, and at least {strategy.timeframe}"
+        yield supported_if(can_inform(each.timeframe, strategy), method, f"informative {each.timeframe}", remedy)
+    for _, timeframe, *_ in strategy.informative_pairs() or ():
+        if timeframe and not can_inform(timeframe, strategy):
+            note = f"reading it stops the run: use minutes, hours or days, and at least {strategy.timeframe}"
+            yield Feature(definition.locate("informative_pairs"), f"informative {timeframe}", "unsupported", note)
     if definition.config.get("entry_pricing", {}).get("check_depth_of_market", {}).get("enabled"):
         yield Feature(definition.locate("entry_pricing"), "check_depth_of_market", "unsupported", "disable it", "live")
     for space, values in definition.saved.items():

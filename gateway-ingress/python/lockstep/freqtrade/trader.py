@@ -40,7 +40,7 @@ class Trader:
         """Exits come first, so that their slots are free for the entries."""
         self._callbacks.call("bot_loop_start", None)
         for pair, trade in self._book.open.items():
-            if trade.amount and pair in analyses:
+            if pair in analyses:
                 symbol = self._symbols[pair]
                 # An exit that has failed is requested again.
                 trade.exit_reason = trade.exit_reason or self.exits.review(symbol, trade, analyses[pair])
@@ -115,15 +115,15 @@ class Trader:
             if analysis and analysis.entries[analysis.row] == -trade.sign and pair in self._whitelist:
                 self._enter(pair, analysis)
 
-    def reconcile(self) -> None:
+    def reconcile(self, entry_timeout: float) -> None:
         """Finds failed entries, positions that were liquidated or closed by hand, and those of an earlier bot."""
         for pair in self._book.open.keys() - self._symbols.keys():
             del self._book.open[pair]
         for pair in self._symbols:
             self._follow_position(pair, None)
-        filled = {pair: trade for pair, trade in self._book.open.items() if trade.amount}
-        if self._bot.open_positions() <= sum(not each.exit_reason for each in filled.values()):
-            self._book.open = filled
+        trades, oldest = self._book.open, self._book.now.timestamp() - entry_timeout
+        if self._bot.open_positions() <= sum(each.amount > 0 for each in trades.values()):
+            self._book.open = {pair: each for pair, each in trades.items() if each.amount or each.opened > oldest}
 
     def _follow_position(self, pair: str, fill: Fill | None) -> None:
         symbol = self._symbols[pair]

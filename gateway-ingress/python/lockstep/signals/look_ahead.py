@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import contextlib
+import io
 import random
+import warnings
 from collections.abc import Sequence
 from typing import Any
 
@@ -17,8 +20,6 @@ from lockstep.signals.columns import SignalColumns
 
 _TRADE_SAMPLES = 12
 _RANDOM_SAMPLES = 12
-# A recalculation costs time in proportion to its row, so all but a few samples are among this many rows.
-_EARLY_ROWS = 10_000
 _ROUNDING = 1e-9
 _WARM_UP_TOLERANCE = 1e-3
 
@@ -32,18 +33,22 @@ class LookAheadCheck:
         self.unsettled: dict[str, str] = {}
         self._columns = columns
         self._buffers = columns.market.buffers[-1]
-        for leg, row in sorted(self._samples(trades)):
-            self._check(self._buffers[leg], row)
+        # The first calculation has already shown its prints and warnings.
+        with contextlib.redirect_stdout(io.StringIO()), warnings.catch_warnings(record=True):
+            for leg, row in sorted(self._samples(trades)):
+                self._check(self._buffers[leg], row)
 
     def _samples(self, trades: Sequence[tuple[int, int]]) -> set[tuple[int, int]]:
         rng = random.Random(0)
         legs = range(len(self._buffers))
         firsts = {leg: row for leg in legs if (row := self._columns.first_warm_row(leg)) is not None}
+        # A recalculation costs time in proportion to its row, so all but a few samples are early.
+        span = self._columns.cls._sampled_rows
         for leg, first in firsts.items():
             half = len(self._buffers[leg].signals.close_ns) // 2
-            firsts[leg] = max(first, min(self._columns.cls._min_checked_rows, half))
+            firsts[leg] = max(first, min(span.start, half))
         samples = set(firsts.items())
-        ends = {leg: min(len(self._buffers[leg].signals.close_ns), row + _EARLY_ROWS) for leg, row in firsts.items()}
+        ends = {leg: min(len(self._buffers[leg].signals.close_ns), row + len(span)) for leg, row in firsts.items()}
         ends_ns = {leg: int(self._buffers[leg].signals.close_ns[end - 1]) for leg, end in ends.items()}
         early = [(leg, time_ns) for leg, time_ns in trades if time_ns <= ends_ns.get(leg, 0)] or trades
         for leg, time_ns in [*rng.sample(early, min(len(early), _TRADE_SAMPLES)), *trades[-1:]]:
@@ -74,7 +79,8 @@ class LookAheadCheck:
 
         try:
             truncated = self._columns.recalculate(buffer, row, is_window=False).values
-            window = self._columns.recalculate(buffer, row, is_window=True).values
+            fits = row < buffer.keep
+            window = truncated if fits else self._columns.recalculate(buffer, row, is_window=True).values
         except Exception as error:
             raise LockstepError(
                 f"signals fails on the bars that a live bot has at {when(row)} ({error!r}):"

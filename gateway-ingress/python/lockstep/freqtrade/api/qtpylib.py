@@ -6,17 +6,16 @@ from typing import Any, TypeAlias
 
 import numpy as np
 import pandas as pd
+from numpy.lib.stride_tricks import sliding_window_view
 
 # Strategies pass Series, arrays and constants alike.
 _Values: TypeAlias = Any
 
 
 def crossed(series1: _Values, series2: _Values, direction: str | None = None) -> _Values:
-    gap = pd.Series(series1 - series2, dtype=float)
-    before = gap.shift()
-    if direction is None:
-        return (gap.abs() > 0) & (gap * before <= 0)
-    return (gap > 0) & (before <= 0) if direction == "above" else (gap < 0) & (before >= 0)
+    sides = np.sign(np.asarray(series1, float) - np.asarray(series2, float))
+    arrives = np.isin(sides, {"above": [1], "below": [-1], None: [1, -1]}[direction])
+    return pd.Series(arrives & (abs(np.diff(sides, prepend=np.nan)) > 0), getattr(series1, "index", None))
 
 
 def crossed_above(series1: _Values, series2: _Values) -> _Values:
@@ -36,14 +35,21 @@ def mid_price(bars: pd.DataFrame) -> _Values:
 
 
 def heikinashi(bars: pd.DataFrame) -> pd.DataFrame:
-    close = (bars.open + bars.high + bars.low + bars.close) / 4
-    first = close.shift().fillna((bars.open + bars.close) / 2).ewm(alpha=0.5, adjust=False).mean()
-    high, low = np.maximum(bars.high, first), np.minimum(bars.low, first)
-    return pd.DataFrame({"open": first, "high": high, "low": low, "close": close})
+    opens, highs, lows, closes = (bars[name].to_numpy() for name in ("open", "high", "low", "close"))
+    close = (opens + highs + lows + closes) / 4
+    earlier = pd.Series(np.concatenate([(opens + closes)[:1] / 2, close[:-1]]))
+    first = earlier.ewm(alpha=0.5, adjust=False).mean().to_numpy()
+    high, low = np.maximum(highs, first), np.minimum(lows, first)
+    return pd.DataFrame({"open": first, "high": high, "low": low, "close": close}, bars.index)
 
 
 def rolling_mean(series: _Values, window: int = 200, min_periods: int | None = None) -> _Values:
-    return pd.Series(series).rolling(window, min_periods).mean()
+    values = pd.Series(series)
+    means = values.rolling(window, min_periods).mean()
+    if min_periods in (None, window) and len(values) >= window:
+        # A running sum rounds differently, which matters where a price equals its average.
+        means.iloc[window - 1 :] = sliding_window_view(values.to_numpy(float), window).mean(axis=1)
+    return means
 
 
 def rolling_std(series: _Values, window: int = 200, min_periods: int | None = None) -> _Values:

@@ -155,7 +155,7 @@ class Book:
         self.profit += trade.calc_profit(rate)
 
     def lock_of(self, pair: str, side: str) -> Lock | None:
-        self.locks = [each for each in self.locks if each.until > self.now.timestamp()]
+        self.locks = [each for each in self.locks if each.until >= self.now.timestamp()]
         return next((each for each in self.locks if each.pair in (pair, "*") and each.side in (side, "*")), None)
 
     def save(self) -> str:
@@ -176,11 +176,11 @@ class Locking:
 
     @staticmethod
     def lock_pair(pair: str, until: datetime, reason: str | None = None, side: str = "*", **_: object) -> None:
-        """The lock lasts to the end of the candle that contains `until`."""
+        """The last signal that it blocks is that of the candle which contains `until`."""
         book = Book.current
         end = ((as_utc(until) - EPOCH) // book.candle + 1) * book.candle
         lock = Lock(pair, side, end.total_seconds(), reason or "lock_pair")
-        book.locks = [*(each for each in book.locks if each != lock and each.until > book.now.timestamp()), lock]
+        book.locks = [*(each for each in book.locks if each != lock and each.until >= book.now.timestamp()), lock]
 
     @staticmethod
     def unlock_pair(pair: str) -> None:

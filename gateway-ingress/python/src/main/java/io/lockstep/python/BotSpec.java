@@ -42,6 +42,7 @@ public record BotSpec(
     private static final long HAS_COLUMNS = 1L << 32;
     private static final int MAX_NAME_LENGTH = 32;
     private static final int MAX_BARS = 100_000;
+    private static final int MAX_CHOICES = 100_000;
     private static final int MAX_PARAMS = 1_000;
     private static final Pattern NEW_WORD = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
 
@@ -104,7 +105,7 @@ public record BotSpec(
                     records.word(),
                     protocol == Protocol.FIRST_VERSION
                             ? List.of()
-                            : records.texts("the number of choices", MAX_PARAMS)));
+                            : records.texts("the number of choices", MAX_CHOICES)));
         }
         final long bits = records.word();
         final Set<Callback> callbacks = EnumSet.allOf(Callback.class);

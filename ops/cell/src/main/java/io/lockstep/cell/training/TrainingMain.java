@@ -33,6 +33,7 @@ public final class TrainingMain {
 
     private static int run(Path directory, long orders) {
         try {
+            TrainingBacktest.run(directory);
             final Cell cell = new Cell(
                     directory,
                     new Cell.Plan(new Cell.Market("synthetic", SPEED, 1), null, 2),

@@ -1,0 +1,43 @@
+package io.lockstep.cell.training;
+
+import io.lockstep.backtest.BacktestMain;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.StringJoiner;
+import picocli.CommandLine;
+
+/** Adds a backtest on candles to the AOT cache, because a short one otherwise spends most of its time warming up. */
+final class TrainingBacktest {
+    private static final int CANDLES = 5_000;
+    private static final long START_MS = 1_704_067_200_000L;
+    private static final long HOUR_MS = 3_600_000;
+
+    private TrainingBacktest() {}
+
+    static void run(Path directory) throws IOException {
+        final StringJoiner candles = new StringJoiner(",", "[", "]");
+        for (int i = 0; i < CANDLES; i++) {
+            final double open = price(i);
+            final double close = price(i + 1);
+            final List<Number> candle =
+                    List.of(START_MS + i * HOUR_MS, open, Math.max(open, close), Math.min(open, close), close, 500.125);
+            candles.add(candle.toString());
+        }
+        final Path file = Files.writeString(directory.resolve("BTC_USDT_USDT-1h-futures.json"), candles.toString());
+        final int exitCode = new CommandLine(new BacktestMain())
+                .setOut(new PrintWriter(Writer.nullWriter()))
+                .execute("--strategy=momentum", "--source=" + file, "--no-progress");
+        Files.delete(file);
+        if (exitCode != 0) {
+            throw new IOException("its backtest ended with exit code " + exitCode);
+        }
+    }
+
+    private static double price(int hour) {
+        return Math.rint(400_000 + 20_000 * Math.sin(hour / 5.0)) / 10;
+    }
+}
