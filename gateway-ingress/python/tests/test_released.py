@@ -4,10 +4,12 @@ import importlib
 import inspect
 import json
 import os
+import subprocess
 from pathlib import Path
 
 import pytest
 
+from candles import write_folder
 from manual import ROOT
 
 RELEASED = ROOT / "ops/compatibility/src/test/resources/released/python.txt"
@@ -58,3 +60,32 @@ def test_a_released_bot_trades(engine):
     Path("BTCUSDT-1s.csv").write_text("\n".join(["time,open,high,low,close,volume", *rows]))
     result = json.loads(engine.run("backtest", "--json", "--bot", bot, "--source", "BTCUSDT-1s.csv").stdout)
     assert result["fills"] == 1
+
+
+@pytest.mark.slow
+@pytest.mark.long
+def test_the_installed_package_of_a_release_gives_the_same_fills(engine, monkeypatch):
+    """Needs the repository's history."""
+    archive = Path("released.zip").resolve()
+    subprocess.run(
+        ["git", "archive", "-o", archive, "c04bf2de:gateway-ingress/python", "lockstep"], cwd=ROOT, check=True
+    )
+    write_folder(Path("candles"))
+    Path("flip.py").write_text("""
+import lockstep
+print(lockstep.__file__)
+class Flip(lockstep.Bot):
+    timeframe = "1h"
+    hour = lockstep.Param(5)
+    def on_bar(self, bar):
+        if bar.time.hour == self.hour:
+            self.target_weight(bar.symbol, 0 if self.position(bar.symbol) else 0.3, because={"equity": self.equity})
+""")
+    command = ["backtest", "--json", "--bot=flip.py", "--source=candles"]
+    current = engine.run(*command)
+    monkeypatch.setenv("PYTHONPATH", str(archive))
+
+    released = engine.run(*command)
+
+    assert "released.zip" in released.stderr
+    assert json.loads(released.stdout)["fillList"] == json.loads(current.stdout)["fillList"]

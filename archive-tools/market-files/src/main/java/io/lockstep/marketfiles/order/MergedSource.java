@@ -183,9 +183,7 @@ public final class MergedSource implements EventSource {
         for (int i = 0; i < count; i++) {
             all.addAll(at(i).source.remarks());
         }
-        if (repetitions.repeated() > 0) {
-            all.add("skipped duplicate events: " + repetitions.repeated());
-        }
+        repetitions.addRemarks(all);
         return all;
     }
 

@@ -2,7 +2,9 @@ package io.lockstep.marketfiles.order;
 
 import io.lockstep.marketfiles.events.MarketEvent;
 import io.lockstep.marketfiles.events.MarketEvent.Kind;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Notices what is told again at the same time, since a row stands twice or two files overlap: a trade with the same number, a
@@ -45,6 +47,16 @@ final class Repetitions {
             return false;
         }
 
+        /** Keeps the prices of a new candle, and compares those of a repeated one. */
+        private boolean contradicts(MarketEvent candle, boolean isNew) {
+            boolean differs = false;
+            for (int i = 0; i < VALUES; i++) {
+                values[i] = isNew ? candle.value(i + 1) : values[i];
+                differs |= values[i] != candle.value(i + 1);
+            }
+            return differs;
+        }
+
         private boolean addValues(MarketEvent event) {
             boolean isNew = event.timeNs() != timeNs;
             timeNs = event.timeNs();
@@ -58,6 +70,8 @@ final class Repetitions {
 
     private final Told[][] told;
     private long repeated;
+    private long conflicting;
+    private long firstConflictNs;
 
     Repetitions(int instruments) {
         told = new Told[Kind.values().length][instruments];
@@ -75,12 +89,22 @@ final class Repetitions {
             case QUOTE, MARK -> before.addValues(event);
             case DEPTH -> true;
         };
-        repeated += isNew ? 0 : 1;
+        if (event.kind() == Kind.CANDLE && before.contradicts(event, isNew)) {
+            firstConflictNs = conflicting++ == 0 ? event.openTimeNs() : firstConflictNs;
+        } else if (!isNew) {
+            repeated++;
+        }
         return isNew;
     }
 
-    /** How many were not new. */
-    long repeated() {
-        return repeated;
+    void addRemarks(List<String> remarks) {
+        if (repeated > 0) {
+            remarks.add("skipped duplicate events: " + repeated);
+        }
+        if (conflicting > 0) {
+            remarks.add("skipped candles that repeat a time with other prices: " + conflicting + ", the first at "
+                    + Instant.ofEpochSecond(0, firstConflictNs)
+                    + ". Check for overlapping files, a missing symbol column, or local times without --zone");
+        }
     }
 }

@@ -38,6 +38,7 @@ final class DataCommandsTest {
             1704067260,11,10,9,11,5
             1704067500,11,22,11,22,5
             1704067500,11,22,11,22,5
+            1704067500,11,22,11,21,5
             Total,,,,,20
             """);
         final Cli check = Cli.run("check", file);
@@ -48,7 +49,8 @@ final class DataCommandsTest {
                         "1 candle whose open or close is outside its high-low range, the first at 2024-01-01T00:02:00Z",
                         "1 price jump",
                         "skipped duplicate events: 1",
-                        "line 6: time: Total is not a time");
+                        "repeat a time with other prices: 1, the first at 2024-01-01T00:05:00Z",
+                        "line 7: time: Total is not a time");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.codecs.log.BestQuoteDecoder;
 import io.lockstep.codecs.log.DepthUpdateDecoder;
+import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
@@ -12,6 +13,8 @@ import io.lockstep.codecs.log.TradeDecoder;
 import io.lockstep.gatewayingress.feed.MarketData;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -42,6 +45,9 @@ final class LoggedPlayback implements Playback {
     private final DepthUpdateDecoder depth = new DepthUpdateDecoder();
     private final MarkPriceDecoder mark = new MarkPriceDecoder();
     private final FeedStatusDecoder status = new FeedStatusDecoder();
+    /** A feed's status has no time, so those at the log's beginning wait for the first price. */
+    private final Map<Integer, FeedState> earlyStates = new TreeMap<>();
+
     private int number;
     private long nowNs;
     private boolean isDepthOpen;
@@ -81,6 +87,10 @@ final class LoggedPlayback implements Playback {
             final int offset = nextOffset + Integer.BYTES;
             nextOffset += BitUtil.align(Integer.BYTES + piece.getInt(nextOffset), Long.BYTES);
             wrap(offset);
+            if (nowNs == 0 && number != UNKNOWN && header.templateId() == FeedStatusDecoder.TEMPLATE_ID) {
+                earlyStates.put(number, status.state());
+                number = UNKNOWN;
+            }
         } while (number == UNKNOWN);
         return true;
     }
@@ -112,6 +122,10 @@ final class LoggedPlayback implements Playback {
 
     @Override
     public void tell() {
+        if (!earlyStates.isEmpty()) {
+            earlyStates.forEach(to::feedState);
+            earlyStates.clear();
+        }
         switch (header.templateId()) {
             case BestQuoteDecoder.TEMPLATE_ID ->
                 to.bestQuote(

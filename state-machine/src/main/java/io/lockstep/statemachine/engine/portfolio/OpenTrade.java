@@ -60,6 +60,13 @@ public final class OpenTrade {
         state[ACTIVATION_TICKS] = ticks;
     }
 
+    /** The strategy's request replaces what was added to that exit. */
+    void onExitRequested(ExitKind kind) {
+        if (kind != ExitKind.STOP_LOSS) {
+            state[kind == ExitKind.TRAILING_STOP ? ACTIVATION_TICKS : TARGET_TICKS] = 0;
+        }
+    }
+
     void pauseEntries(long durationNs) {
         state[PAUSED_UNTIL_NS] = nowNs() + durationNs;
     }
@@ -131,11 +138,13 @@ public final class OpenTrade {
             state[DUE_NS] = entryNs() + rules.nextAgeNs(ageNs);
             leg.portfolio().expect(dueNs());
         }
-        state[TARGET_TICKS] = targetTicks(rules.returnPpm(ageNs));
-        if (level != state[TARGET_TICKS]) {
-            leg.exits().request(ExitKind.TAKE_PROFIT, state[TARGET_TICKS]);
+        final long ticks = targetTicks(rules.returnPpm(ageNs));
+        if (ticks == state[TARGET_TICKS]) {
+            return false; // also if an operator has cancelled it
         }
-        return level != state[TARGET_TICKS];
+        state[TARGET_TICKS] = ticks;
+        leg.exits().request(ExitKind.TAKE_PROFIT, ticks);
+        return true;
     }
 
     /** False while the position is being closed out or reversed, because the exits then belong to the next one. */

@@ -62,9 +62,7 @@ public final class PortfolioLeg {
     /** @param level see {@link Exits#level} */
     public void requestExit(ExitKind kind, long level) {
         exits.request(kind, level);
-        if (kind == ExitKind.TRAILING_STOP) {
-            trade.setActivationTicks(0);
-        }
+        trade.onExitRequested(kind);
         markChanged();
     }
 
