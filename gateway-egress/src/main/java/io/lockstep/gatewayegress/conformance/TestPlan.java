@@ -34,9 +34,7 @@ public record TestPlan(
     /** Uses the smallest size that is valid at all its prices, and that can still be sold after a fee in the base asset. */
     public static TestPlan of(
             VenueShard shard, int cell, FeedInstrument rules, long lastTicks, boolean isTestnet, long startNs) {
-        final long byValue = BigDecimal.valueOf(rules.minNotionalUnits(), UNIT_DECIMALS)
-                .divide(lotValue(rules, lastTicks).multiply(LOWEST_PRICE), 0, RoundingMode.CEILING)
-                .longValueExact();
+        final long byValue = lotsWorth(BigDecimal.valueOf(rules.minNotionalUnits(), UNIT_DECIMALS), rules, lastTicks);
         final long step = Math.max(
                 rules.quantityStepLots(), rules.filters().marketOrders().stepLots());
         final long least = Math.max(
@@ -52,6 +50,18 @@ public record TestPlan(
                 step,
                 isTestnet,
                 startNs);
+    }
+
+    /** The same with orders of at least this value, in the quote asset. */
+    public TestPlan worthAtLeast(BigDecimal value, FeedInstrument rules) {
+        final long least = Math.ceilDiv(lotsWorth(value, rules, lastTicks), stepLots) * stepLots;
+        return new TestPlan(
+                shard, cell, lastTicks, priceStepTicks, Math.max(lots, least), stepLots, isTestnet, startNs);
+    }
+
+    private static long lotsWorth(BigDecimal value, FeedInstrument rules, long ticks) {
+        return value.divide(lotValue(rules, ticks).multiply(LOWEST_PRICE), 0, RoundingMode.CEILING)
+                .longValueExact();
     }
 
     private static BigDecimal lotValue(FeedInstrument rules, long ticks) {

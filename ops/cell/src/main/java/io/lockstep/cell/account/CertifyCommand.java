@@ -55,6 +55,9 @@ final class CertifyCommand implements Callable<Integer> {
     /** The highest cell number, which is zz in a client order id. */
     private static final int TEST_CELL = 1_295;
 
+    /** The paper venue also enforces its minimum order value through protocols that cannot publish one. */
+    private static final int PAPER_ORDER_VALUE = 100;
+
     @Mixin
     private final SettingsOptions settings = new SettingsOptions();
 
@@ -81,6 +84,13 @@ final class CertifyCommand implements Callable<Integer> {
     private @Nullable BigDecimal maxAmount;
 
     @Option(
+            names = "--order-value",
+            paramLabel = "N",
+            description =
+                    "Minimum value of each order in the quote asset, if the exchange rejects its published minimum size.")
+    private int orderValue;
+
+    @Option(
             names = "--traffic",
             paramLabel = "FILE",
             description = "A new file for the requests and responses, without secrets (default: certify-TIME.jsonl).")
@@ -103,6 +113,9 @@ final class CertifyCommand implements Callable<Integer> {
             }
             if (maxAmount != null && maxAmount.signum() <= 0) {
                 throw new IllegalArgumentException("--max-amount must be positive, but is " + maxAmount);
+            }
+            if (orderValue < 0) {
+                throw new IllegalArgumentException("--order-value must not be negative, but is " + orderValue);
             }
             if (traffic != null
                     && (Files.exists(traffic)
@@ -152,12 +165,13 @@ final class CertifyCommand implements Callable<Integer> {
                 key = client.key();
             }
             final TestPlan plan = TestPlan.of(
-                    AccountCheck.venueShard(target.account, target.shard, rules),
-                    target.gateway.cell() == TEST_CELL ? TEST_CELL - 1 : TEST_CELL,
-                    rules,
-                    price.movePointLeft(rules.priceExponent()).longValue(),
-                    target.gateway.environment() == Environment.TESTNET,
-                    ProcessClock.epochNs());
+                            AccountCheck.venueShard(target.account, target.shard, rules),
+                            target.gateway.cell() == TEST_CELL ? TEST_CELL - 1 : TEST_CELL,
+                            rules,
+                            price.movePointLeft(rules.priceExponent()).longValue(),
+                            target.gateway.environment() == Environment.TESTNET,
+                            ProcessClock.epochNs())
+                    .worthAtLeast(orderValue(target, rules), rules);
             final String amount = plan.amount(rules).toPlainString() + " " + rules.quoteAsset();
             if (maxAmount != null && plan.amount(rules).compareTo(maxAmount) > 0) {
                 System.err.println("certify: the minimum orders on " + rules.symbol() + " need " + amount
@@ -171,6 +185,12 @@ final class CertifyCommand implements Callable<Integer> {
             System.err.println("certify: " + e.getMessage());
             return INCOMPLETE;
         }
+    }
+
+    private BigDecimal orderValue(Target target, FeedInstrument rules) {
+        final boolean isUnpublished =
+                target.gateway.environment() == Environment.PAPER && rules.minNotionalUnits() == 0;
+        return BigDecimal.valueOf(orderValue == 0 && isUnpublished ? PAPER_ORDER_VALUE : orderValue);
     }
 
     private int run(Target target, TestPlan plan, VenueKey key) throws IOException {

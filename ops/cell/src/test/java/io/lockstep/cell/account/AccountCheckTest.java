@@ -341,6 +341,19 @@ final class AccountCheckTest {
         assertThat(Traffic.replay(traffic).with(Verdict.HELD)).contains(Assumption.FILL, Assumption.BACKSTOP);
     }
 
+    @Tag("long")
+    @Test
+    void shouldCertifyThroughAProtocolWithoutAMinimumOrderValue() throws IOException {
+        final Path cell = Files.writeString(
+                directory.resolve("okx.conf"),
+                "cell { instruments=[{id=0,venue=OKX_SWAP,symbol=BTC-USDT-SWAP}], strategies=[], shards=[{id=0,account=0,instrument=0,"
+                        + LIMITS + "}] }");
+        final String line =
+                "certify --set venue-url=%s --set accounts=[{id=0,venue=OKX_SWAP,api-key=o}] --cell %s --traffic %s"
+                        .formatted(url(), cell, directory.resolve("okx.jsonl"));
+        assertThat(execute(List.of(line.split(" ")))).isZero();
+    }
+
     /** The exchange's addresses are the test's own venue. */
     @Test
     void shouldCertifyALiveAccountOnlyWithTheOptionAndWithinACap() throws IOException {
