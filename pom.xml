@@ -27,6 +27,7 @@
     <module>archive-tools/history</module>
     <module>gateway-egress/venue-simulator</module>
     <module>gateway-egress</module>
+    <module>gateway-egress/observer</module>
     <module>gateway-egress/edge</module>
     <module>gateway-egress/connect</module>
     <module>gateway-egress/firm-risk</module>
@@ -143,6 +144,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>backtest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>bots</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>observer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>firm-risk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>edge</artifactId><version>${project.version}</version></dependency>

@@ -17,6 +17,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>commands</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>archive-tools</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>observer</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

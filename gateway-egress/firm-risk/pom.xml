@@ -12,6 +12,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>archive-tools</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>observer</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>process</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId></dependency>
@@ -20,5 +21,8 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

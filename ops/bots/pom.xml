@@ -14,7 +14,8 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>commands</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>edge</artifactId></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>observer</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-ingress</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>history</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>process</artifactId></dependency>

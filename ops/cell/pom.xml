@@ -29,6 +29,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>market-files</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>firm-risk</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-egress</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>observer</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>edge</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>backtest</artifactId></dependency>

@@ -2,8 +2,8 @@ package io.lockstep.archivetools.history;
 
 import io.lockstep.archivetools.log.SegmentFiles;
 import io.lockstep.archivetools.log.SegmentFiles.Segment;
-import io.lockstep.archivetools.wire.WireReader;
 import io.lockstep.codecs.Release;
+import io.lockstep.codecs.WireJournalLayout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -71,8 +71,8 @@ public final class Slice {
         folder("node-0/strategies/", history.archive().resolveSibling("strategies"), "*.jar");
         for (final Path gateway : gateways) {
             folder(
-                    gateway.getFileName() + "/" + WireReader.DIRECTORY + "/",
-                    gateway.resolve(WireReader.DIRECTORY),
+                    gateway.getFileName() + "/" + WireJournalLayout.DIRECTORY + "/",
+                    gateway.resolve(WireJournalLayout.DIRECTORY),
                     "*.rec");
         }
     }

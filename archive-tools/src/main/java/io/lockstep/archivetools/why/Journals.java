@@ -4,6 +4,7 @@ import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.why.Story.Step;
 import io.lockstep.archivetools.wire.WireEntry;
 import io.lockstep.archivetools.wire.WireReader;
+import io.lockstep.codecs.WireJournalLayout;
 import io.lockstep.codecs.wire.WireKind;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -75,7 +76,7 @@ final class Journals {
             if (found.isEmpty() && Files.isDirectory(directory)) {
                 try (DirectoryStream<Path> gateways = Files.newDirectoryStream(directory, "gateway-*")) {
                     gateways.forEach(gateway -> {
-                        if (Files.isDirectory(gateway.resolve(WireReader.DIRECTORY))) {
+                        if (Files.isDirectory(gateway.resolve(WireJournalLayout.DIRECTORY))) {
                             found.add(gateway);
                         }
                     });

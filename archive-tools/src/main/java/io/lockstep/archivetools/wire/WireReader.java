@@ -5,6 +5,7 @@ import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.archivetools.log.SegmentFiles;
 import io.lockstep.archivetools.log.WholeMessages;
 import io.lockstep.archivetools.log.WrittenEnd;
+import io.lockstep.codecs.WireJournalLayout;
 import io.lockstep.codecs.wire.MessageHeaderDecoder;
 import io.lockstep.codecs.wire.WireRecordDecoder;
 import java.io.IOException;
@@ -16,11 +17,6 @@ import org.agrona.DirectBuffer;
 
 /** Reads a gateway's wire journal: each of its runs is a recording, and they follow each other. */
 public final class WireReader {
-    /** The journal's stream in the gateway's archive. */
-    public static final int STREAM = 200;
-
-    /** The archive's directory below a gateway's. */
-    public static final String DIRECTORY = "wire";
 
     private static final long STRIDE = 1 << 22;
     private static final long PROBE = 1 << 16;
@@ -57,7 +53,7 @@ public final class WireReader {
      */
     public static void readGrowing(Path dataDir, Consumer<WireEntry> consumer, long fromNs, long toNs)
             throws IOException {
-        read(dataDir, consumer, recording -> WrittenEnd.ofGrowing(recording, STREAM), fromNs, toNs);
+        read(dataDir, consumer, recording -> WrittenEnd.ofGrowing(recording, WireJournalLayout.STREAM), fromNs, toNs);
     }
 
     private interface End {
@@ -66,11 +62,11 @@ public final class WireReader {
 
     private static void read(Path dataDir, Consumer<WireEntry> consumer, End end, long fromNs, long toNs)
             throws IOException {
-        final Path journal = dataDir.resolve(DIRECTORY);
+        final Path journal = dataDir.resolve(WireJournalLayout.DIRECTORY);
         if (!Files.isDirectory(journal)) {
             throw new IOException("no wire journal in " + dataDir + ", which must be a gateway's directory");
         }
-        final List<List<SegmentFiles.Segment>> recordings = SegmentFiles.recordings(journal, STREAM);
+        final List<List<SegmentFiles.Segment>> recordings = SegmentFiles.recordings(journal, WireJournalLayout.STREAM);
         if (recordings.isEmpty()) {
             throw new IOException("no wire journal in " + dataDir + " yet");
         }
@@ -89,7 +85,7 @@ public final class WireReader {
     }
 
     private void read(List<SegmentFiles.Segment> recording, long end, long toNs) throws IOException {
-        final LogReader log = new LogReader(recording, STREAM, true);
+        final LogReader log = new LogReader(recording, WireJournalLayout.STREAM, true);
         final WholeMessages messages = new WholeMessages(this::onMessage);
         boolean isMore = true;
         while (isMore && lastNs <= toNs && log.position() < end) {
@@ -104,7 +100,7 @@ public final class WireReader {
             final List<SegmentFiles.Segment> rest = recording.subList(i, recording.size());
             final WireReader first = new WireReader(entry -> {});
             try {
-                new LogReader(rest, STREAM, false)
+                new LogReader(rest, WireJournalLayout.STREAM, false)
                         .read(rest.getFirst().position() + PROBE, new WholeMessages(first::onMessage));
             } catch (DamagedLogException _) {
                 // an earlier one will do

@@ -6,6 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.recorded.MadeSegment;
+import io.lockstep.codecs.WireJournalLayout;
 import io.lockstep.codecs.wire.MessageHeaderEncoder;
 import io.lockstep.codecs.wire.WireChannel;
 import io.lockstep.codecs.wire.WireKind;
@@ -53,8 +54,8 @@ final class WireFuzzTest {
     @MethodSource("journals")
     @FuzzTest
     void shouldReadRecordsOrNameTheDamage(byte[] input) throws IOException {
-        final Path archive = Files.createDirectories(directory.resolve(WireReader.DIRECTORY));
-        MadeSegment.write(input, archive, WireReader.STREAM);
+        final Path archive = Files.createDirectories(directory.resolve(WireJournalLayout.DIRECTORY));
+        MadeSegment.write(input, archive, WireJournalLayout.STREAM);
         final List<WireEntry> entries = new ArrayList<>();
         try {
             WireReader.read(directory, entries::add);

@@ -41,22 +41,24 @@ final class ModulesTest {
         archive-tools/market-files: codecs gateway-ingress
         archive-tools/history: codecs market-files process
         gateway-egress/venue-simulator: codecs gateway-ingress process
-        gateway-egress: archive-tools codecs events gateway-ingress process state-machine
-        gateway-egress/edge: archive-tools codecs commands events gateway-egress history process state-machine strategies
-        gateway-egress/connect: archive-tools codecs commands events gateway-egress process state-machine strategies
-        gateway-egress/firm-risk: archive-tools codecs gateway-egress process state-machine strategies
+        gateway-egress: codecs gateway-ingress process state-machine
+            gateway-egress/observer: archive-tools codecs events process state-machine strategies
+        gateway-egress/edge: archive-tools codecs commands events history observer process state-machine strategies
+        gateway-egress/connect: archive-tools codecs commands events gateway-egress observer process state-machine strategies
+        gateway-egress/firm-risk: archive-tools codecs gateway-egress observer process state-machine strategies
         ops/backtest: archive-tools codecs events gateway-egress gateway-ingress history market-files process python\
          state-machine strategies venue-simulator
-        ops/bots: archive-tools backtest codecs commands edge gateway-egress gateway-ingress history process python state-machine\
+        ops/bots: archive-tools backtest codecs commands edge events gateway-ingress history observer process python state-machine\
          strategies
         ops/offsite: archive-tools cluster-node codecs process
         ops/cli: cluster-node codecs gateway-egress gateway-ingress
         ops/cell: archive-tools backtest bots cli cluster-node codecs edge events firm-risk gateway-egress gateway-ingress history\
-         market-files process python state-machine strategies venue-simulator
+         market-files observer process python state-machine strategies venue-simulator
         chaos-tests: archive-tools cell cluster-node codecs connect events firm-risk gateway-egress gateway-ingress process\
          services state-machine venue-simulator
         chaos-tests/services:
-        chaos-tests/simulation: cell codecs firm-risk gateway-egress gateway-ingress process state-machine strategies venue-simulator
+        chaos-tests/simulation: cell codecs events firm-risk gateway-egress gateway-ingress observer process state-machine strategies\
+         venue-simulator
         chaos-tests/benchmarks: archive-tools backtest cell chaos-tests cluster-node codecs connect events gateway-egress\
          gateway-ingress market-files process services state-machine venue-simulator
         ops/compatibility:

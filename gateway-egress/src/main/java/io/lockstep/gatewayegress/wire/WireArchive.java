@@ -6,7 +6,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
-import io.lockstep.archivetools.wire.WireReader;
+import io.lockstep.codecs.WireJournalLayout;
 import io.lockstep.process.ErrorLines;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.RuntimeDirectory;
@@ -45,7 +45,7 @@ final class WireArchive implements AutoCloseable {
         server = Archive.launch(new Archive.Context()
                 .aeronDirectoryName(aeronDirectory)
                 .epochClock(ProcessClock::epochMs)
-                .archiveDir(dataDir.resolve(WireReader.DIRECTORY).toFile())
+                .archiveDir(dataDir.resolve(WireJournalLayout.DIRECTORY).toFile())
                 .markFileDir(runtime.file("wire-mark"))
                 .controlChannelEnabled(false)
                 .localControlChannel(CONTROL)
@@ -71,7 +71,7 @@ final class WireArchive implements AutoCloseable {
                     .controlResponseChannel(CONTROL));
             shelf = new WireShelf(archive, SEGMENT_LENGTH, maxBytes);
             // This one alone: that of a recording that has failed may still be there.
-            publication = archive.addRecordedExclusivePublication(CHANNEL, WireReader.STREAM);
+            publication = archive.addRecordedExclusivePublication(CHANNEL, WireJournalLayout.STREAM);
         } catch (RuntimeException e) {
             CloseHelper.quietCloseAll(aeron, server);
             throw e;

@@ -2,7 +2,7 @@ package io.lockstep.gatewayegress.wire;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.status.RecordingPos;
-import io.lockstep.archivetools.wire.WireReader;
+import io.lockstep.codecs.WireJournalLayout;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.status.CountersReader;
@@ -70,7 +70,7 @@ final class WireShelf {
                         channel,
                         originalChannel,
                         source) -> {
-                    if (streamId == WireReader.STREAM) {
+                    if (streamId == WireJournalLayout.STREAM) {
                         found.add(new Recording(id, startPosition, stopPosition, termLength));
                     }
                 });

@@ -6,6 +6,7 @@ import io.aeron.driver.MediaDriver;
 import io.lockstep.archivetools.cli.WireCommand;
 import io.lockstep.archivetools.wire.WireEntry;
 import io.lockstep.archivetools.wire.WireReader;
+import io.lockstep.codecs.WireJournalLayout;
 import io.lockstep.codecs.wire.WireChannel;
 import io.lockstep.codecs.wire.WireKind;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
@@ -157,7 +158,7 @@ final class WireRecordingTest {
     /** Its second file cannot be made. */
     @Test
     void itGoesOnAfterAWriteHasFailed() throws IOException {
-        final Path wire = directory.resolve(WireReader.DIRECTORY);
+        final Path wire = directory.resolve(WireJournalLayout.DIRECTORY);
         record(64 * MIB, recording -> {
             final Path obstacle = Files.createDirectory(wire.resolve("0-" + 16 * MIB + ".rec"));
             writeUntil(recording, () -> Files.exists(wire.resolve("1-0.rec")) ? 1 : 0, "x".repeat(100_000));
@@ -204,7 +205,11 @@ final class WireRecordingTest {
         record(64 * MIB, recording -> recording.of(1).write(1, WireKind.PINGED, WireChannel.ORDERS, "first"));
         record(64 * MIB, recording -> recording.of(1).write(2, WireKind.PINGED, WireChannel.ORDERS, "second"));
         try (RandomAccessFile first = new RandomAccessFile(
-                directory.resolve(WireReader.DIRECTORY).resolve("0-0.rec").toFile(), "rw")) {
+                directory
+                        .resolve(WireJournalLayout.DIRECTORY)
+                        .resolve("0-0.rec")
+                        .toFile(),
+                "rw")) {
             first.seek(40);
             first.write(0xFF);
         }
@@ -238,7 +243,7 @@ final class WireRecordingTest {
     }
 
     private long bytes() throws IOException {
-        try (Stream<Path> files = Files.list(directory.resolve(WireReader.DIRECTORY))) {
+        try (Stream<Path> files = Files.list(directory.resolve(WireJournalLayout.DIRECTORY))) {
             return files.filter(file -> file.toString().endsWith(".rec"))
                     .mapToLong(file -> file.toFile().length())
                     .sum();

@@ -2,32 +2,39 @@ package io.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** This module's dependencies are the class path of the processes that hold keys, and these tests run on it. */
 final class CoreClassPathTest {
+    /** Whatever is added here can read the venue keys. */
+    private static final Pattern ALLOWED = Pattern.compile("""
+            cluster-node | codecs | commands | gateway-egress | gateway-ingress | process | state-machine | strategies | strategy-api
+            | aeron-.* | agrona | netty-.* | jackson-(core|databind|annotations) | bcprov-jdk18on | config | picocli | jspecify
+            | slf4j-api | logback-.* | simpleclient.*
+            | curator-.* | zookeeper.* | audience-annotations | commons-io
+            | guava | checker-qual | error_prone_annotations | failureaccess | j2objc-annotations | jsr305 | listenablefuture
+            """, Pattern.COMMENTS);
+
     private static boolean has(String resource) {
         return CoreClassPathTest.class.getClassLoader().getResource(resource) != null;
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "io/lockstep/edge",
-                "io/lockstep/backtest",
-                "io/lockstep/venue",
-                "io/lockstep/connect",
-                "io/lockstep/marketfiles",
-                "io/lockstep/cell",
-                "org/apache/kafka",
-                "org/postgresql",
-                "org/jline"
-            })
-    void shouldNotContain(String directory) {
-        assertThat(has("io/lockstep/clusternode")).as("packages can be found").isTrue();
-        assertThat(has(directory)).isFalse();
+    @Test
+    void shouldContainOnlyTheAllowedJars() throws IOException {
+        assertThat(Files.readString(Path.of("target/classpath.txt")).strip().split(File.pathSeparator))
+                .hasSizeGreaterThan(20)
+                .extracting(CoreClassPathTest::artifact)
+                .allMatch(name -> ALLOWED.matcher(name).matches());
+    }
+
+    /** Maven lists a module that it has not packaged as MODULE/target/classes. */
+    private static String artifact(String entry) {
+        return new File(entry.replaceFirst("/target/classes$", "")).getName().replaceFirst("-[0-9].*", "");
     }
 
     @Test

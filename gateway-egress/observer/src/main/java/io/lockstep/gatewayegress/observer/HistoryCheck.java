@@ -8,7 +8,7 @@ import io.lockstep.events.stream.StreamStart;
  * Verifies at each connection that the log continues the history that was applied. The last applied entry is read again, and must have the
  * same position and timestamp: a restored log reuses positions, but at later times.
  */
-final class HistoryCheck {
+public final class HistoryCheck {
     private long entryStart;
     private long entryEnd;
     private long entryTimeNs;
@@ -22,7 +22,7 @@ final class HistoryCheck {
     }
 
     /** Returns where to read a member's log. One that is shorter is read from its end, until it proves to be late or different. */
-    long onConnect(long logBegin, long commitPosition) {
+    public long onConnect(long logBegin, long commitPosition) {
         isVerified = entryStart == entryEnd || logBegin >= entryEnd;
         return isVerified ? entryEnd : Math.max(logBegin, Math.min(entryStart, commitPosition));
     }
@@ -32,7 +32,7 @@ final class HistoryCheck {
      *
      * @throws EventStreamException if it belongs to another history
      */
-    boolean admit(long position, long timeNs) {
+    public boolean admit(long position, long timeNs) {
         if (isVerified) {
             entryStart = entryEnd;
             entryEnd = position;
@@ -40,14 +40,18 @@ final class HistoryCheck {
             latestTimeNs = Math.max(latestTimeNs, timeNs);
             return true;
         }
-        isVerified = position == entryEnd && timeNs == entryTimeNs;
+        isVerified = isLastEntry(position, timeNs);
         if (!isVerified && (position >= entryEnd || timeNs > latestTimeNs + StreamStart.CLOCK_TOLERANCE_NS)) {
             throw mismatch();
         }
         return false;
     }
 
-    boolean isVerified() {
+    private boolean isLastEntry(long position, long timeNs) {
+        return position == entryEnd && timeNs == entryTimeNs;
+    }
+
+    public boolean isVerified() {
         return isVerified;
     }
 

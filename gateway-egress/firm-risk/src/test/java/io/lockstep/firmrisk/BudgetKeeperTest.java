@@ -1,4 +1,4 @@
-package io.lockstep.simulation.firm;
+package io.lockstep.firmrisk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,6 @@ import io.lockstep.firmrisk.budget.CellView;
 import io.lockstep.firmrisk.budget.FirmLimit;
 import io.lockstep.firmrisk.budget.FirmPolicy;
 import io.lockstep.gatewayegress.venue.VenuePosition;
-import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.budget.Grant;
 import io.lockstep.statemachine.engine.market.Venue;
 import java.util.ArrayList;
@@ -16,37 +15,31 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Two real engines without orders, and a network without faults. */
 final class BudgetKeeperTest {
+    private static final long SECOND = 1_000_000_000;
     private static final long ONE = 100_000_000;
-    private static final Venue VENUE = Venue.valueOf(FirmCell.VENUE.name());
+    private static final Venue VENUE = Venue.valueOf(IdleCell.VENUE.name());
 
-    private final List<FirmCell> cells = new ArrayList<>();
+    private final List<IdleCell> cells = new ArrayList<>();
     private final Map<Integer, Long> foreignLots = new HashMap<>();
     private final Set<String> unreachable = new HashSet<>();
     private final Set<Integer> unreadable = new HashSet<>();
-    private long nowNs = VirtualTime.START_NS;
+    private long nowNs = 1_700_000_000 * SECOND;
     private FirmPolicy policy = policy(1_000, List.of(0), List.of(1));
     private BudgetKeeper keeper = new BudgetKeeper(policy, 0, 1, nowNs);
 
     BudgetKeeperTest() {
-        List.of("a", "b")
-                .forEach(name -> cells.add(new FirmCell(name, cells.size(), nowNs, new SplittableRandom(1), _ -> {})));
+        List.of("a", "b").forEach(name -> cells.add(new IdleCell(name, cells.size(), nowNs)));
     }
 
     private static FirmPolicy policy(long limit, List<Integer> ofA, List<Integer> ofB) {
         final List<FirmLimit> limits = List.of(FirmLimit.ofAsset("BTC", limit * ONE), FirmLimit.ofDailyLoss(100 * ONE));
-        return new FirmPolicy(
-                "USDT",
-                limits,
-                new TreeMap<>(Map.of("a", ofA, "b", ofB)),
-                FirmSimulation.LIFETIME_NS,
-                VirtualTime.SECOND);
+        return new FirmPolicy("USDT", limits, new TreeMap<>(Map.of("a", ofA, "b", ofB)), IdleCell.LIFETIME_NS, SECOND);
     }
 
     private void restart(FirmPolicy next) {
@@ -56,9 +49,9 @@ final class BudgetKeeperTest {
 
     private void run() {
         for (int step = 0; step < 30; step++) {
-            nowNs += 100 * VirtualTime.MS;
-            for (final FirmCell cell : cells) {
-                cell.keepAlive(nowNs, step % 2);
+            nowNs += SECOND / 10;
+            for (final IdleCell cell : cells) {
+                cell.keepAlive(nowNs);
                 final VenuePosition position = new VenuePosition(
                         "BTCUSDT", VenuePosition.Side.BOTH, foreignLots.getOrDefault(cell.accountId, 0L) * 1_000, 0);
                 if (!unreadable.contains(cell.accountId)) {
@@ -87,7 +80,7 @@ final class BudgetKeeperTest {
     @Test
     void shouldGrantABudgetToARestoredCell() {
         run();
-        cells.set(1, new FirmCell("b", 1, nowNs, new SplittableRandom(1), _ -> {}));
+        cells.set(1, new IdleCell("b", 1, nowNs));
         run();
         assertThat(shares(0)).containsExactly(500L, 500L);
     }

@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.4.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>observer</artifactId>
+  <name>Lockstep observer</name>
+  <description>Follows the committed log of a running cell with an engine of its own.</description>
+
+  <dependencies>
+    <dependency><groupId>io.lockstep</groupId><artifactId>archive-tools</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>events</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>process</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId></dependency>
+    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
+    <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId></dependency>
+    <dependency><groupId>io.aeron</groupId><artifactId>aeron-archive</artifactId></dependency>
+    <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+  </dependencies>
+</project>
