@@ -437,6 +437,11 @@
         <field name="priceTicks" id="3" type="Ticks"/>
     </sbe:message>
 
+    <sbe:message name="ConfirmedIdsRow" id="99" sinceVersion="4" description="The next order id at an account's last lease renewal outside a recovery.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="firstUnconfirmedOrderId" id="2" type="OrderId"/>
+    </sbe:message>
+
     <sbe:message name="OrderIdsRow" id="50" sinceVersion="3" description="Follows all orders. Absent while it has its initial values.">
         <field name="highestOpenedOrderId" id="1" type="OrderId" description="-1 while it is not tracked."/>
         <field name="firstSafeOrderId" id="2" type="OrderId" description="The first after the last recovery; 0 without one."/>

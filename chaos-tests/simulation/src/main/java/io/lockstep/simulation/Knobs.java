@@ -46,6 +46,11 @@ record Knobs(
     private static final int OLD_TAILS = 5;
     private static final int STANDSTILLS = 6;
     private static final int UPGRADE = 7;
+    private static final Set<Long> RECOVERIES = Set.of(4L, 6L);
+
+    static boolean hasRecovery(long seed) {
+        return RECOVERIES.contains(Math.abs(seed % 10));
+    }
 
     static Knobs of(long seed) {
         final SplittableRandom random = new SplittableRandom(seed);

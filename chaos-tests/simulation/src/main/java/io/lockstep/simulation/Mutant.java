@@ -229,6 +229,26 @@ enum Mutant {
             "an expired budget still admits new risk",
             Checker.BUDGET,
             engine("risk.BudgetChecks", "isValidFor", new Change.SaysYes())),
+    REBOOT_IGNORED(
+            "a send journal counts as complete after a power cut",
+            Checker.UNSENT,
+            gateway("outbox.SendJournal", "isCompleteSince", new Change.SaysYes())),
+    HISTORY_NOT_CHECKED(
+            "a reader continues at its position in a restored log",
+            Checker.PREFIX,
+            gateway("observer.HistoryCheck", "isLastEntry", new Change.SaysYes())),
+    UNOWNED_NOT_IN_SNAPSHOT(
+            "snapshots lack the unowned positions",
+            Checker.RESTORED,
+            wire("RecoveryTables", "read", new Change.LeavesOut("set"))),
+    BOUGHT_TWICE(
+            "a recovered position does not block its strategy",
+            Checker.RECOVERED,
+            engine("portfolio.UnownedPosition", "add", new Change.DoesNothing())),
+    ORDER_IDS_REUSED(
+            "a recovery skips no order ids",
+            Checker.RECOVERED,
+            engine("Recovery", "begin", new Change.LeavesOut("skipTo"))),
     STOP_NOT_RESIZED(
             "a stop does not grow with its position",
             Checker.PROTECTED,

@@ -5,6 +5,7 @@ import io.lockstep.cell.audit.OrderAudit;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.simulation.firm.FirmSimulation;
 import io.lockstep.simulation.positions.PositionTrading;
+import io.lockstep.simulation.recovery.RecoverySimulation;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.DoubtEvidence;
@@ -26,6 +27,7 @@ import io.lockstep.venue.faults.Fault;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -95,9 +97,17 @@ final class Simulation implements ClusterObserver {
     Outcome run() throws IOException {
         try (world) {
             try {
-                live();
+                if (!RecoverySimulation.CHECKERS.containsAll(checkers)) {
+                    live();
+                }
                 if (violations.isEmpty() && positions == null && checkers.contains(Checker.BUDGET)) {
                     new FirmSimulation(seed, this).run();
+                }
+                if (violations.isEmpty()
+                        && positions == null
+                        && Knobs.hasRecovery(seed)
+                        && !Collections.disjoint(checkers, RecoverySimulation.CHECKERS)) {
+                    new RecoverySimulation(seed, directory.resolve("recovery"), this).run();
                 }
             } catch (RuntimeException | Error e) {
                 onViolation(

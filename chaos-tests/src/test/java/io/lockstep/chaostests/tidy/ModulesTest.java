@@ -42,7 +42,7 @@ final class ModulesTest {
         archive-tools/history: codecs market-files process
         gateway-egress/venue-simulator: codecs gateway-ingress process
         gateway-egress: codecs gateway-ingress process state-machine
-            gateway-egress/observer: archive-tools codecs events process state-machine strategies
+        gateway-egress/observer: archive-tools codecs events process state-machine strategies
         gateway-egress/edge: archive-tools codecs commands events history observer process state-machine strategies
         gateway-egress/connect: archive-tools codecs commands events gateway-egress observer process state-machine strategies
         gateway-egress/firm-risk: archive-tools codecs gateway-egress observer process state-machine strategies

@@ -56,7 +56,10 @@ final class RiskServiceTest {
     @Test
     void shouldWithholdBudgetsDuringFailuresAndResumeByItself() throws Exception {
         Principals.create(directory.resolve("principals"), List.of("member-0", "risk-1"));
-        try (RiskService service = new RiskService(config())) {
+        final RiskConfig config = config();
+        final Path file = Files.writeString(
+                directory.resolve("lockstep.conf"), "deployment.members = [\"127.0.0.1:" + memberPort + "\"]\nrisk {}");
+        try (RiskService service = new RiskService(config, new LimitsEndpoint(file, List.of(), config.policy()))) {
             try (Member _ = member("node")) {
                 await(
                         "a budget without the account",

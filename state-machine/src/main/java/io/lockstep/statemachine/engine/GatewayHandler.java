@@ -66,7 +66,11 @@ final class GatewayHandler implements GatewayInputs {
     @Override
     public RejectReason onLeaseRenew(
             long sessionId, int accountId, long epoch, long acknowledgedSequence, VenueEnvironment environment) {
-        return leases.renew(sessionId, accountId, epoch, acknowledgedSequence, environment);
+        final RejectReason reason = leases.renew(sessionId, accountId, epoch, acknowledgedSequence, environment);
+        if (reason == RejectReason.NONE) {
+            recovery.onRenewed(accounts.get(accountId));
+        }
+        return reason;
     }
 
     @Override

@@ -121,6 +121,12 @@ final class Recovery {
         }
     }
 
+    void onRenewed(Account account) {
+        if (levels.has(Behaviour.RECOVERED_OWNERS) && !state.awaitsComparison(account.accountId())) {
+            account.setFirstUnconfirmedOrderId(orders.nextOrderId());
+        }
+    }
+
     void onCompared(Account account) {
         final RecoveryState.Findings findings = state.findings(account.accountId());
         if (findings != null) {

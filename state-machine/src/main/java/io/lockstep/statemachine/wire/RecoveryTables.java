@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.codecs.snapshot.ConfirmedIdsRowDecoder;
+import io.lockstep.codecs.snapshot.ConfirmedIdsRowEncoder;
 import io.lockstep.codecs.snapshot.OrderIdsRowDecoder;
 import io.lockstep.codecs.snapshot.OrderIdsRowEncoder;
 import io.lockstep.codecs.snapshot.RecoveryExitsRowDecoder;
@@ -14,6 +16,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RecoveryState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.portfolio.UnownedPosition;
 
 /** The snapshot rows for used order ids, send journals and the findings of a recovery. Each read returns the row's length. */
@@ -49,6 +52,18 @@ final class RecoveryTables {
                         .isCompared((short) (findings.isCompared() ? 1 : 0)));
             }
         }
+        writeOwners(rows, state);
+    }
+
+    private static void writeOwners(SnapshotRows rows, EngineState state) {
+        for (int id = 0; id < state.accounts().end(); id++) {
+            final Account account = state.accounts().find(id);
+            if (account != null && account.firstUnconfirmedOrderId() != 0) {
+                rows.done(rows.begin(new ConfirmedIdsRowEncoder())
+                        .accountId(id)
+                        .firstUnconfirmedOrderId(account.firstUnconfirmedOrderId()));
+            }
+        }
         for (int id = 0; id < state.shards().end(); id++) {
             final Shard shard = state.shards().find(id);
             if (shard != null && shard.owners().unowned().exists()) {
@@ -67,6 +82,11 @@ final class RecoveryTables {
                 .owners()
                 .unowned()
                 .set(UnownedPosition.Extent.values()[row.extent()], row.priceTicks());
+        return row.encodedLength();
+    }
+
+    static int read(ConfirmedIdsRowDecoder row, EngineState state) {
+        state.accounts().get(row.accountId()).setFirstUnconfirmedOrderId(row.firstUnconfirmedOrderId());
         return row.encodedLength();
     }
 

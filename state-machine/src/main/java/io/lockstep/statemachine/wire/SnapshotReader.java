@@ -11,6 +11,7 @@ import io.lockstep.codecs.snapshot.BracketsRowDecoder;
 import io.lockstep.codecs.snapshot.BudgetRowDecoder;
 import io.lockstep.codecs.snapshot.ChangeRowDecoder;
 import io.lockstep.codecs.snapshot.ComparisonRowDecoder;
+import io.lockstep.codecs.snapshot.ConfirmedIdsRowDecoder;
 import io.lockstep.codecs.snapshot.DeploymentRowDecoder;
 import io.lockstep.codecs.snapshot.DepthRowDecoder;
 import io.lockstep.codecs.snapshot.DiskRowDecoder;
@@ -197,6 +198,8 @@ public final class SnapshotReader {
                 RecoveryTables.read(wrap(new SendJournalRowDecoder(), buffer, at), state);
             case UnownedPositionRowDecoder.TEMPLATE_ID ->
                 RecoveryTables.read(wrap(new UnownedPositionRowDecoder(), buffer, at), state);
+            case ConfirmedIdsRowDecoder.TEMPLATE_ID ->
+                RecoveryTables.read(wrap(new ConfirmedIdsRowDecoder(), buffer, at), state);
             case RecoveryRowDecoder.TEMPLATE_ID ->
                 RecoveryTables.read(wrap(new RecoveryRowDecoder(), buffer, at), state);
             case RateRowDecoder.TEMPLATE_ID -> scopes.rate(wrap(new RateRowDecoder(), buffer, at));

@@ -29,6 +29,9 @@ public final class ModelAccount {
     /** By asset: what orders from outside the cell have locked. */
     final Map<String, Long> locked = new HashMap<>();
 
+    /** From a recovery until it is compared with the venue, even if trading resumes earlier. */
+    boolean mayLackFills;
+
     ModelAccount(int id) {
         this.id = id;
     }

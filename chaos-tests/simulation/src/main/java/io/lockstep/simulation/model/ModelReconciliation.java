@@ -190,6 +190,7 @@ final class ModelReconciliation {
         }
         if (report.settled()) {
             world.total.unconfirmedAccounts.remove(account.id);
+            account.mayLackFills = false;
         }
         if (report.amount() == Long.MIN_VALUE || report.asset().isEmpty()) {
             return RejectReason.INVALID_VALUE;
@@ -210,6 +211,7 @@ final class ModelReconciliation {
         }
         if (report.settled()) {
             world.total.unconfirmedAccounts.remove(shard.account.id);
+            shard.account.mayLackFills = false;
         }
         final BigInteger units = shard.instrument.units(whole(report.lots()));
         if (!Amounts.fits(units)) {

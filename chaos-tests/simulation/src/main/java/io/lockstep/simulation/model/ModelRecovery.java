@@ -62,6 +62,7 @@ final class ModelRecovery {
                 .max()
                 .orElseThrow();
         world.lostOrderIds = world.orderIds;
+        world.accounts.values().forEach(account -> account.mayLackFills = true);
         changes.haltForRecovery();
     }
 }

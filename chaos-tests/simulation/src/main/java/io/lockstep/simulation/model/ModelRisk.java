@@ -168,10 +168,10 @@ final class ModelRisk {
                 && !reduces) {
             return RejectReason.PRICES_NOT_LIVE;
         }
-        if (shard.isUnowned
+        if ((shard.isUnowned || shard.account.mayLackFills)
                 && wish.strategy() != SyntheticOrder.NO_STRATEGY
                 && wish.lots() > exits.held(shard, wish.side())) {
-            return RejectReason.UNOWNED_POSITION;
+            return shard.isUnowned ? RejectReason.UNOWNED_POSITION : RejectReason.SHARD_IN_DOUBT;
         }
         if (world.inDoubt(shard) > 0 && !reduces) {
             return RejectReason.SHARD_IN_DOUBT;

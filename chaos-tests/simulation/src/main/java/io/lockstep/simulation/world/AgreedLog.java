@@ -37,6 +37,14 @@ public final class AgreedLog {
         return snapshots;
     }
 
+    /** Forgets the entries that a restore has undone. */
+    void truncate(int size) {
+        entries.subList(size, entries.size()).clear();
+        hashes.subList(size, hashes.size()).clear();
+        snapshots.keySet().removeIf(index -> index >= size);
+        snapshotHashes.keySet().removeIf(index -> index >= size);
+    }
+
     void onOutput(LogEntry entry, DirectBuffer bytes, int offset, int length) {
         begin(entry);
         if (entry.index() == hashes.size()) {

@@ -35,6 +35,14 @@ public enum Checker {
     MODEL,
     /** Budgets and exposure stay within the firm's limits, and a cell without a budget only reduces positions. */
     BUDGET,
+    /** No attempt that was reported NOT_SENT is at the venue. */
+    UNSENT,
+    /** A reader's entries are a prefix of the surviving log, or it resets to one. */
+    PREFIX,
+    /** Restoring a snapshot at any input leaves the later outputs unchanged. */
+    RESTORED,
+    /** After log loss no order id repeats, all fills are booked, and new risk waits for the resume and for the right position. */
+    RECOVERED,
     /** A position with a declared stop has an armed or working exit for its whole size, or an alert. */
     PROTECTED,
     /** Within 30 s of healing, a triggered stop has closed its position, and has not reversed it. */

@@ -30,6 +30,18 @@ public final class LogPlayer {
         }
     }
 
+    /** Another engine, restored from a snapshot of this one. */
+    public LogPlayer restored() {
+        final LogPlayer next = new LogPlayer();
+        next.closed.addAll(closed);
+        SnapshotWriter.write(host, true, new SnapshotReader(next.host)::read);
+        return next;
+    }
+
+    public EngineHost host() {
+        return host;
+    }
+
     /** All entries from one on. */
     public void play(AgreedLog log, int from) {
         for (final LogEntry entry : log.entries().subList(0, from)) {
@@ -42,7 +54,7 @@ public final class LogPlayer {
         }
     }
 
-    private void play(LogEntry entry) {
+    public void play(LogEntry entry) {
         switch (entry.kind()) {
             case NEW_TERM -> host.onNewTerm(0, entry.newestLevel());
             case SNAPSHOT -> {}

@@ -7,6 +7,7 @@ import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.LogWriter;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -16,7 +17,7 @@ final class ModelledClient implements Voice, ClusterLink.Listener {
     private static final int WINDOW = 1 << 18;
 
     private final VirtualTime time;
-    private final LogWriter writer;
+    private final LongFunction<LogWriter> writers;
     private final ModelledSession session;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OriginDecoder origin = new OriginDecoder();
@@ -24,13 +25,16 @@ final class ModelledClient implements Voice, ClusterLink.Listener {
     /** What was sent and has no answer so far, by its number. */
     private final TreeMap<Long, UnsafeBuffer> unanswered = new TreeMap<>();
 
+    private LogWriter writer;
+
     private ModelledClient(
             VirtualTime time, int source, long writerId, ModelledSession session, boolean isToldOfRejections) {
         this.time = time;
         this.session = session;
-        writer = isToldOfRejections
-                ? new LogWriter(source, writerId, WINDOW, this::onRejection)
-                : new LogWriter(source, writerId, WINDOW);
+        writers = id -> isToldOfRejections
+                ? new LogWriter(source, id, WINDOW, this::onRejection)
+                : new LogWriter(source, id, WINDOW);
+        writer = writers.apply(writerId);
     }
 
     /** A feed only counts what is rejected. */
@@ -86,6 +90,13 @@ final class ModelledClient implements Voice, ClusterLink.Listener {
                                 + " is taken, and the log has another one there, or none");
             }
         }
+    }
+
+    /** A new process takes its place, and continues after the log's last input of this source. */
+    void restart() {
+        session.die();
+        unanswered.clear();
+        writer = writers.apply(time.nowNs());
     }
 
     /** The process is gone. */

@@ -47,7 +47,19 @@ public final class ModelledGateway implements ClusterLink.Listener {
      * @param directory where its journal is
      * @param clockNs the machine's, which may be wrong
      */
-    public record Place(int id, Node node, Path directory, LongSupplier clockNs) {}
+    public record Place(int id, Node node, Path directory, LongSupplier clockNs, int boots) {
+        public Place(int id, Node node, Path directory, LongSupplier clockNs) {
+            this(id, node, directory, clockNs, 1);
+        }
+
+        Place rebooted() {
+            return new Place(id, node, directory, clockNs, boots + 1);
+        }
+
+        Path journal() {
+            return directory.resolve("sent-" + id + ".journal");
+        }
+    }
 
     /** What it finds around it. */
     public record Surroundings(
@@ -92,7 +104,7 @@ public final class ModelledGateway implements ClusterLink.Listener {
         this.around = around;
         this.end = end;
         writer = new LogWriter(FIRST_SOURCE + place.id, random.nextLong(), WINDOW);
-        journal = new SendJournal(place.directory, place.id, place.clockNs);
+        journal = new SendJournal(place.directory, place.id, place.clockNs, "boot-" + place.boots);
         for (int account = 0; account < around.accounts.size(); account++) {
             accounts.add(open(account, random.split()));
         }
@@ -246,8 +258,7 @@ public final class ModelledGateway implements ClusterLink.Listener {
         wires.forEach(wire -> wire.die());
         journal.close();
         if (where.equals(FailPoint.IN_JOURNAL.name())) {
-            try (FileChannel file = FileChannel.open(
-                    place.directory.resolve("sent-" + place.id + ".journal"), StandardOpenOption.WRITE)) {
+            try (FileChannel file = FileChannel.open(place.journal(), StandardOpenOption.WRITE)) {
                 file.truncate(file.size() - HALF_A_RECORD);
             }
         }

@@ -1,7 +1,9 @@
 package io.lockstep.simulation.world;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,7 @@ final class ModelledProcess {
     private final ModelledCluster cluster;
     private final ModelledZooKeeper zooKeeper;
     private final SplittableRandom random;
-    private final ModelledGateway.Place place;
+    private ModelledGateway.Place place;
     private @Nullable ModelledGateway gateway;
     private @Nullable ModelledSession session;
     private long bornNs;
@@ -72,6 +74,20 @@ final class ModelledProcess {
     void dieForEver() throws IOException {
         die("for ever");
         bornNs = Long.MAX_VALUE;
+    }
+
+    /** Ends the wait of a gateway that is down. */
+    void startNow() {
+        bornNs = 0;
+    }
+
+    /** The machine reboots, and its send journal lacks its last bytes. */
+    void cutPower(long lostBytes) throws IOException {
+        die("power cut");
+        place = place.rebooted();
+        try (FileChannel file = FileChannel.open(place.journal(), StandardOpenOption.WRITE)) {
+            file.truncate(Math.max(0, file.size() - lostBytes));
+        }
     }
 
     void poll() throws IOException {

@@ -254,6 +254,10 @@ public final class World implements AutoCloseable {
         return market;
     }
 
+    List<ModelledClient> clients() {
+        return List.of(feed, desk, secondDesk);
+    }
+
     /** Each gateway, as its process has it. */
     List<ModelledProcess> processes() {
         return gateways;
@@ -323,7 +327,7 @@ public final class World implements AutoCloseable {
 
     /** What a client was told to be taken must be in the log. */
     public void checkAcknowledged(TakenInputs log, ClusterObserver told) {
-        final List<ModelledClient> clients = new ArrayList<>(List.of(feed, desk, secondDesk));
+        final List<ModelledClient> clients = new ArrayList<>(clients());
         if (twin != null) {
             clients.add(twin.desk);
         }

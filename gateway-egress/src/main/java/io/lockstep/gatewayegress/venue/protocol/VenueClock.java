@@ -20,6 +20,10 @@ public final class VenueClock {
     public static final long STALE_NS = TimeUnit.MINUTES.toNanos(5);
 
     private static final long MAX_BACK_OFF_NS = TimeUnit.SECONDS.toNanos(8);
+
+    /** No exit can be sent until the median shows that the clock has been corrected, as after a reboot. */
+    private static final long MEASURE_BAD_NS = TimeUnit.SECONDS.toNanos(5);
+
     private static final int COUNTED = 5;
     private static final long HALF_MS_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
@@ -40,7 +44,8 @@ public final class VenueClock {
 
     /** Whether the time should be asked for now; if so it counts as asked. */
     public boolean ask(long nowNs) {
-        final long pauseNs = last.size() < COUNTED ? MEASURE_FIRST_NS : MEASURE_AGAIN_NS;
+        final long pauseNs =
+                last.size() < COUNTED ? MEASURE_FIRST_NS : isGood(nowNs) ? MEASURE_AGAIN_NS : MEASURE_BAD_NS;
         if (nowNs - askedNs < Math.max(pauseNs, backOffNs)) {
             return false;
         }

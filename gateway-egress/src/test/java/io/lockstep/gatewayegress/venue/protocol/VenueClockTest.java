@@ -75,4 +75,14 @@ final class VenueClockTest {
         assertThat(clock.isGood(T0 + 299 * SECOND)).isTrue();
         assertThat(clock.isGood(T0 + 302 * SECOND)).isFalse();
     }
+
+    @Test
+    void shouldNoticeACorrectedClockSoon() {
+        for (int second = 0; second <= 20; second++) {
+            if (clock.ask(T0 + second * SECOND)) {
+                measure(T0 + second * SECOND, second < 5 ? 40_000 : 0, 5, 5);
+            }
+        }
+        assertThat(clock.isGood(T0 + 21 * SECOND)).isTrue();
+    }
 }

@@ -158,6 +158,7 @@ public final class Executions implements Leases.Listener {
 
         // From here on the fill must succeed.
         final boolean isLate = remember(shard, fill);
+        recovered.checkReusedId(shard, fill);
         final int ownerId = order == null ? recovered.attribute(shard, fill, sharedBefore) : order.strategyId;
         shard.owners()
                 .onTrade(

@@ -21,6 +21,7 @@ public final class Account {
     long holderSessionId = NO_SESSION;
     int holderGatewayId = NO_GATEWAY;
     long expiresNs;
+    private long firstUnconfirmedOrderId;
     long expiryTimerId = Timers.NONE;
 
     long lastSequence;
@@ -80,6 +81,15 @@ public final class Account {
 
     public int holderGatewayId() {
         return holderGatewayId;
+    }
+
+    /** A restored log admits no gateway until it has halted, so only ids from here on can have been issued in two histories. */
+    public long firstUnconfirmedOrderId() {
+        return firstUnconfirmedOrderId;
+    }
+
+    public void setFirstUnconfirmedOrderId(long orderId) {
+        firstUnconfirmedOrderId = orderId;
     }
 
     public long expiresNs() {

@@ -48,6 +48,18 @@ public final class RecoveredFills {
         return SyntheticOrder.NO_STRATEGY;
     }
 
+    /** Strategies run briefly before a restored cell halts, and can be given the id of another strategy's lost order. */
+    public void checkReusedId(Shard shard, ExecutionReport fill) {
+        if (fill.orderId() < orders.firstSafeId()
+                && fill.orderId() >= shard.account().firstUnconfirmedOrderId()
+                && shard.owners().count() > 1
+                && orders.find(fill.orderId()) != null
+                && levels.has(Behaviour.RECOVERED_OWNERS)) {
+            final UnownedPosition unowned = shard.owners().unowned();
+            unowned.set(UnownedPosition.Extent.ALL_PARTS, unowned.exists() ? unowned.priceTicks() : fill.priceTicks());
+        }
+    }
+
     /** These trade the shard's whole position, so every fill is theirs. A shard without strategies may have lost a definition. */
     private boolean hasOnlyIncludedStrategies(Shard shard) {
         boolean hasAny = false;

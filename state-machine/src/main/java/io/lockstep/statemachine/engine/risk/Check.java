@@ -44,7 +44,8 @@ public enum Check {
             Unit.SETTLE,
             Bound.NONE,
             "exposure in the asset, or at the venue, is within the cell's share of the firm's limit"),
-    OWNERS_KNOWN("no recovered position on the shard lacks an owner, or the strategy only closes its own");
+    OWNERS_KNOWN(
+            "after a recovery, the account has been compared and every position has an owner, or the strategy only closes its own");
 
     /** What a check's numbers are. */
     public enum Unit {

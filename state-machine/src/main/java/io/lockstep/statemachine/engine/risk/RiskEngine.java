@@ -30,6 +30,7 @@ public final class RiskEngine {
     private final VenueFilters venueFilters;
     private final BudgetChecks budgetChecks;
     private final ExitRules exitRules;
+    private final RecoveryState recovery;
     private final SpotFunds spotFunds;
     private final CheckedOrder order = new CheckedOrder();
 
@@ -43,6 +44,7 @@ public final class RiskEngine {
         this.clock = clock;
         this.scopes = scopes;
         this.levels = levels;
+        this.recovery = recovery;
         checks = new Checks();
         exitRules = new ExitRules(scopes, levels, recovery);
         spotFunds = portfolio.newSpotFunds();
@@ -248,8 +250,11 @@ public final class RiskEngine {
         if (shard.lacksLivePrices() && !checks.flag(Check.LIVE_PRICES, reduces)) {
             return RejectReason.PRICES_NOT_LIVE;
         }
-        if (shard.owners().unowned().exists() && !checks.flag(Check.OWNERS_KNOWN, isManualOrClosing())) {
-            return RejectReason.UNOWNED_POSITION;
+        final boolean isUnowned = shard.owners().unowned().exists();
+        final boolean mayLackFills =
+                recovery.awaitsComparison(shard.account().accountId()) && levels.has(Behaviour.RECOVERED_OWNERS);
+        if ((isUnowned || mayLackFills) && !checks.flag(Check.OWNERS_KNOWN, isManualOrClosing())) {
+            return isUnowned ? RejectReason.UNOWNED_POSITION : RejectReason.SHARD_IN_DOUBT;
         }
         return checks.show(Check.IN_DOUBT, shard.inDoubt(), 0, reduces || shard.inDoubt() == 0)
                 ? budgetChecks.checkAttempt(order)

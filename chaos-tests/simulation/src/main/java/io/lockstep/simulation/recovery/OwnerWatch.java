@@ -1,0 +1,131 @@
+package io.lockstep.simulation.recovery;
+
+import io.lockstep.codecs.log.PositionAssignedDecoder;
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.codecs.outbox.Side;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.LogEntry;
+import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import org.agrona.DirectBuffer;
+
+/** Knows the strategy of every order in every history, and checks that none takes new risk on a wrong position (RECOVERED). */
+final class OwnerWatch {
+    static final List<Integer> STRATEGIES = List.of(0, 1);
+
+    /** @param tradeId 0 for an operator's decision */
+    private record Booking(int index, int shardId, int strategyId, long lots, long tradeId) {}
+
+    private final BiConsumer<Checker, String> violations;
+    private final Map<Long, Integer> owners = new HashMap<>();
+    private final List<Booking> booked = new ArrayList<>();
+    private final List<Booking> lost = new ArrayList<>();
+    private final List<Long> placed = new ArrayList<>();
+    private final boolean[] wasUnowned = new boolean[TradedWorld.SHARDS];
+    private boolean awaitsResume;
+
+    OwnerWatch(BiConsumer<Checker, String> violations) {
+        this.violations = violations;
+    }
+
+    void onRestore(int entries) {
+        booked.stream()
+                .filter(each -> each.index >= entries && each.tradeId != 0)
+                .forEach(lost::add);
+        booked.removeIf(each -> each.index >= entries);
+        Arrays.fill(wasUnowned, false);
+        awaitsResume = true;
+    }
+
+    void onResume() {
+        awaitsResume = false;
+    }
+
+    void onOutput(LogEntry entry, DirectBuffer buffer, int offset) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        if (header.templateId() == PlaceOrderDecoder.TEMPLATE_ID) {
+            placed.add(new PlaceOrderDecoder()
+                    .wrapAndApplyHeader(buffer, offset, header)
+                    .orderId());
+        } else if (header.templateId() == FillAppliedDecoder.TEMPLATE_ID) {
+            final FillAppliedDecoder fill = new FillAppliedDecoder().wrapAndApplyHeader(buffer, offset, header);
+            lost.removeIf(each -> each.shardId == fill.shardId() && each.tradeId == fill.tradeId());
+            booked.add(new Booking(
+                    entry.index(),
+                    fill.shardId(),
+                    owners.getOrDefault(fill.orderId(), SyntheticOrder.NO_STRATEGY),
+                    fill.side() == Side.BUY ? fill.quantityLots() : -fill.quantityLots(),
+                    fill.tradeId()));
+        }
+    }
+
+    void onApplied(LogEntry entry, EngineState state) {
+        for (int id = 0; id < state.shards().end(); id++) {
+            final Shard shard = state.shards().get(id);
+            final boolean isUnowned = shard.owners().unowned().exists();
+            final boolean isAssignment = entry.kind() == LogEntry.Kind.MESSAGE
+                    && new MessageHeaderDecoder().wrap(entry.bytes(), 0).templateId()
+                            == PositionAssignedDecoder.TEMPLATE_ID;
+            final boolean hasBooking = !booked.isEmpty() && booked.getLast().index == entry.index();
+            if ((isAssignment && wasUnowned[id] && !isUnowned) || (hasBooking && isFlat(shard))) {
+                accept(entry, shard);
+            }
+            wasUnowned[id] = isUnowned;
+        }
+        placed.forEach(orderId -> check(Objects.requireNonNull(state.orders().find(orderId))));
+        placed.clear();
+    }
+
+    private static boolean isFlat(Shard shard) {
+        return shard.position().lots() == 0 && STRATEGIES.stream().allMatch(id -> held(shard, id) == 0);
+    }
+
+    /** An operator's assignment is right by definition, and a closed position has no owner. */
+    private void accept(LogEntry entry, Shard shard) {
+        STRATEGIES.forEach(id -> booked.add(new Booking(entry.index(), shard.shardId(), id, -missing(shard, id), 0)));
+    }
+
+    private void check(SyntheticOrder order) {
+        final Shard shard = order.shard();
+        final int id = order.strategyId();
+        owners.put(order.orderId(), id);
+        if (order.side().sign() * held(shard, id) < 0) {
+            return;
+        }
+        final String entry =
+                "order " + order.orderId() + " of strategy " + id + " takes new risk on shard " + shard.shardId();
+        if (awaitsResume) {
+            violations.accept(Checker.RECOVERED, entry + " before the operator has resumed");
+        } else if (lost.stream().anyMatch(each -> each.shardId == shard.shardId())) {
+            violations.accept(Checker.RECOVERED, entry + " before the lost fills are booked");
+        } else if (missing(shard, id) != 0) {
+            violations.accept(Checker.RECOVERED, entry + ", but its position lacks " + missing(shard, id) + " lots");
+        }
+    }
+
+    /** What a strategy's orders have traded beyond the position that the engine gives it. */
+    long missing(Shard shard, int strategyId) {
+        return booked.stream()
+                        .filter(each -> each.shardId == shard.shardId() && each.strategyId == strategyId)
+                        .mapToLong(Booking::lots)
+                        .sum()
+                - held(shard, strategyId);
+    }
+
+    private static long held(Shard shard, int strategyId) {
+        final PortfolioLeg leg = shard.owners().find(strategyId);
+        return leg == null ? 0 : leg.lots();
+    }
+}

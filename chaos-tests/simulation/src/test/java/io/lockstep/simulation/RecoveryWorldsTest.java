@@ -1,0 +1,36 @@
+package io.lockstep.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("slow")
+@Timeout(300)
+final class RecoveryWorldsTest {
+    @ParameterizedTest
+    @ValueSource(longs = {4, 24, 34})
+    void shouldRecover(long seed) {
+        assertThat(Knobs.hasRecovery(seed)).isTrue();
+        assertThat(Campaign.run(new Trace(seed, Knobs.of(seed)), null).violations())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "REBOOT_IGNORED",
+                "HISTORY_NOT_CHECKED",
+                "UNOWNED_NOT_IN_SNAPSHOT",
+                "BOUGHT_TWICE",
+                "ORDER_IDS_REUSED"
+            })
+    void shouldCatchAPlantedDefect(Mutant mutant) {
+        assertThat(MutantRun.seek(mutant, 4, 50, EnumSet.of(mutant.checker())).by())
+                .containsExactly(mutant.checker());
+    }
+}
