@@ -99,9 +99,15 @@ public final class BackstopOrders {
             shrinkStops(backstop, lots);
         } else {
             leg.onBackstopFill();
-            cancelArmedExits(backstop);
+            cancelExits(backstop);
         }
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            if (isRacing(order, backstop) && !order.terms.reduceOnly) {
+                // It was reduce-only because it fitted the position. A repeated outbox entry or a further attempt must
+                // be so too.
+                order.terms.reduceOnly = true;
+                order.shard().countReduceOnly(1);
+            }
             final boolean sharesPosition = order.strategyId == backstop.strategyId
                     || order.shard().owners().find(order.strategyId) == null;
             if (order.shard() == backstop.shard()
@@ -117,11 +123,23 @@ public final class BackstopOrders {
         }
     }
 
-    private void cancelArmedExits(SyntheticOrder backstop) {
+    /** Whether the owner's own close is on its way to the venue, with a quantity from before the backstop's fill. */
+    private static boolean isRacing(SyntheticOrder order, SyntheticOrder backstop) {
+        return order.shard() == backstop.shard()
+                && order.strategyId == backstop.strategyId
+                && order.terms.side == backstop.terms.side
+                && order.terms.isImmediate()
+                && order.attempt.liveLots() > 0
+                && !order.attempt.isDeferred();
+    }
+
+    private void cancelExits(SyntheticOrder backstop) {
         SyntheticOrder order = orders.firstOpen();
         while (order != null) {
             final SyntheticOrder next = orders.after(order);
-            if (order.shard() == backstop.shard() && order.strategyId == backstop.strategyId && order.isArmed()) {
+            if (order.shard() == backstop.shard()
+                    && order.strategyId == backstop.strategyId
+                    && (order.isArmed() || isRacing(order, backstop))) {
                 worker.cancel(order, RejectReason.NONE);
             }
             order = next;
