@@ -164,8 +164,10 @@ final class StopWatch {
         return coveredLots(stop, open) == 0 && isReportedDust(state, stop.owner, stop.owner.lots(state));
     }
 
+    /** An operator's stop may also guard the positions of others, and then has none of its own to report. */
     private static boolean isReportedDust(EngineState state, Owner owner, long lots) {
-        return Owner.isBelowMinimum(state.shards().get(owner.shardId()), lots) && owner.hasAlert(state);
+        return Owner.isBelowMinimum(state.shards().get(owner.shardId()), lots)
+                && (owner.hasAlert(state) || owner.lots(state) == 0);
     }
 
     private static String describe(SyntheticOrder order) {

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine.order;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.portfolio.ShardOwners;
 
 /** Moves resting orders out of the way of an exit: those that reserve its position, and those that it would trade with. */
 final class Displacement {
@@ -55,9 +56,7 @@ final class Displacement {
 
     private static boolean closesShare(SyntheticOrder order) {
         final Shard shard = order.shard();
-        final boolean sellsPosition = order.terms.side == Side.SELL
-                && shard.instrument().kind().isSpot()
-                && shard.accounts().heldUnits() <= shard.position().units();
+        final boolean sellsPosition = order.terms.side == Side.SELL && ShardOwners.hasNoSpareCoins(shard);
         final boolean isOfStrategy =
                 order.strategyId != SyntheticOrder.NO_STRATEGY && shard.owners().find(order.strategyId) == null;
         return Brackets.isExit(order) || (isOfStrategy && (order.terms.reduceOnly || sellsPosition));

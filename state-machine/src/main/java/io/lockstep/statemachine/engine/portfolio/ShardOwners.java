@@ -70,11 +70,18 @@ public final class ShardOwners {
         final PortfolioLeg owner = find(strategyId);
         if (owner != null) {
             owner.book(priceTicks, units, feeUnits);
-        } else if (strategyId == SyntheticOrder.NO_STRATEGY && legs.end() > 0) {
+        } else if (legs.end() > 0
+                && (strategyId == SyntheticOrder.NO_STRATEGY || (sparesExits && units < 0 && hasNoSpareCoins(shard)))) {
             closeFromOutside(priceTicks, sharedUnits(shard) - units, units, sparesExits);
         }
         shard.lostStops().onTrade(shard);
         unowned.clearIfClosed(shard);
+    }
+
+    /** Whether a spot wallet holds only the position. A tick strategy that sells more than the shared part then sells the portfolios' coins. */
+    public static boolean hasNoSpareCoins(Shard shard) {
+        return shard.instrument().kind().isSpot()
+                && shard.accounts().heldUnits() <= shard.position().units();
     }
 
     /**
