@@ -62,6 +62,9 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 public abstract class VenueContract {
+    /** The paper venue's minimum, which not every protocol can publish. */
+    private static final BigDecimal PAPER_ORDER_VALUE = BigDecimal.valueOf(100);
+
     private static final Duration WINDOW = Duration.ofSeconds(20);
 
     /** The approximate value of an order in the quote asset. */
@@ -257,7 +260,8 @@ public abstract class VenueContract {
                 TestLoop own = new TestLoop();
                 SocketEnvironment sockets = new SocketEnvironment(VenueHosts.at(fresh.url()), Route.direct())) {
             own.add(fresh::poll);
-            final TestPlan plan = TestPlan.of(shard, 1, rules, price(0), false, now());
+            final TestPlan plan =
+                    TestPlan.of(shard, 1, rules, price(0), false, now()).worthAtLeast(PAPER_ORDER_VALUE, rules);
             final Findings findings = own.call(
                     () -> Conformance.run(plan, adapter, SessionRig.key(TestVenue.SECRET), sockets, WireJournal.NONE));
             assertThat(findings.with(Verdict.VIOLATED)).as("%s", findings).isEmpty();
