@@ -5,6 +5,7 @@ import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
 import io.lockstep.codecs.outbox.AttemptChangedEncoder;
 import io.lockstep.codecs.outbox.FillAppliedEncoder;
+import io.lockstep.codecs.outbox.FillOrigin;
 import io.lockstep.codecs.outbox.Liquidity;
 import io.lockstep.codecs.outbox.MessageHeaderEncoder;
 import io.lockstep.codecs.outbox.OrderState;
@@ -70,6 +71,7 @@ final class Committed {
                 .attempt(ATTEMPT)
                 .side(Side.BUY)
                 .liquidity(Liquidity.MAKER)
+                .fillOrigin(FillOrigin.ORDER)
                 .orderId(orderId)
                 .tradeId(tradeId)
                 .quantityLots(lots);
