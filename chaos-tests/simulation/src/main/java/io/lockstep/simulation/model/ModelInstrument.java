@@ -31,6 +31,7 @@ public final class ModelInstrument {
     public long ask;
     public long lastTrade;
     public long mark;
+    long fundingPpb;
     long markedNs;
     List<Input.Tier> tiers = List.of();
     /** By price, the best first. */

@@ -178,6 +178,7 @@ final class ModelMarkets {
             return RejectReason.INVALID_VALUE;
         }
         instrument.mark = mark.mark();
+        instrument.fundingPpb = mark.fundingPpb();
         instrument.markedNs = world.nowNs;
         orders.onPrice(instrument, TriggerBy.MARK);
         return RejectReason.NONE;
@@ -193,6 +194,7 @@ final class ModelMarkets {
             instrument.ask = 0;
             instrument.lastTrade = 0;
             instrument.mark = 0;
+            instrument.fundingPpb = 0;
         } else if (feed.origin() != MarketOrigin.UNKNOWN
                 && List.of(MarketOrigin.UNKNOWN, MarketOrigin.EXCHANGE).contains(instrument.origin)) {
             instrument.origin = feed.origin();

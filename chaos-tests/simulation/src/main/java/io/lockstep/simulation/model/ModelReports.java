@@ -5,6 +5,7 @@ import static io.lockstep.simulation.model.Amounts.whole;
 import io.lockstep.simulation.model.ModelLedger.LedgerKey;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
+import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.order.FillOrigin;
@@ -267,8 +268,22 @@ final class ModelReports {
                 funding.transaction(),
                 funding.amount(),
                 funding.venueNs(),
-                new LedgerKey(LedgerKind.FUNDING, shard.id, settle),
+                new LedgerKey(LedgerKind.FUNDING, funded(shard, funding.amount()).id, settle),
                 settle);
+    }
+
+    /** In hedge mode, funding belongs to the open side; if both are open, to the one that the rate makes pay or receive it. */
+    private ModelShard funded(ModelShard named, long amount) {
+        final int sign = (amount < 0) == (named.instrument.fundingPpb >= 0) ? 1 : -1;
+        return world.shards.values().stream()
+                .filter(each -> named.side != PositionSide.NET
+                        && each.account == named.account
+                        && each.instrument == named.instrument)
+                .filter(each -> world.positionLots(each).signum() != 0)
+                .filter(each -> world.positionLots(named).signum() == 0
+                        || world.positionLots(each).signum() == sign)
+                .findFirst()
+                .orElse(named);
     }
 
     RejectReason transfer(Input.Transfer transfer) {

@@ -77,7 +77,7 @@ final class ModelRetries {
         return switch (order.attemptState == OrderState.NOT_SENT ? order.venueCode : 0) {
             case 1, 2 -> RejectReason.VENUE_RATE_LIMIT;
             case 10, 14 -> RejectReason.VENUE_UNREACHABLE;
-            case 11 -> RejectReason.SEND_DEADLINE;
+            case 11, 21 -> RejectReason.SEND_DEADLINE;
             case 12, 13, 15 -> RejectReason.GATEWAY_FAILOVER;
             case 16, 17, 18 -> RejectReason.GATEWAY_BLOCKED;
             case 19 -> RejectReason.FIRM_EXPOSURE;

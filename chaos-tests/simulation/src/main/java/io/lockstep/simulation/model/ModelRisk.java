@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Whether an order may go out; the checks are in the order of the engine's list, {@code Check}. */
 final class ModelRisk {
-    private static final int MOST_ATTEMPTS = 65_535;
+    /** The next number identifies a backstop. */
+    private static final int MOST_ATTEMPTS = 65_534;
 
     private final ModelWorld world;
     private final ModelExitRules exits;
