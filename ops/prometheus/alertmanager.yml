@@ -1,4 +1,4 @@
-# Alertmanager routes for Lockstep's alerts: ops/docs/operations/alerts.md. Alerts without the label `stage` are treated as production.
+# Alertmanager routes for Lockstep's alerts: ops/docs/operations/monitoring.md. Alerts without the label `stage` are treated as production.
 route:
   receiver: chat
   group_by: [cell, alertname]

@@ -1,4 +1,4 @@
-# Prometheus alert rules for cells of three members. Set-up: ops/docs/operations/alerts.md. Severity critical pages; warning does not.
+# Prometheus alert rules for cells of three members. Set-up: ops/docs/operations/monitoring.md. Severity critical pages; warning does not.
 # Rules on the engine's state use only the leader's samples, because a member that is catching up exports old state.
 groups:
   - name: lockstep-money

@@ -1,4 +1,4 @@
-# Service level objectives over 30 days, with multi-window burn rate alerts. Definitions: ops/docs/operations/alerts.md.
+# Service level objectives over 30 days, with multi-window burn rate alerts. Definitions: ops/docs/operations/monitoring.md.
 groups:
   - name: lockstep-slo
     interval: 10s # the burn rates divide by the number of evaluations in their window

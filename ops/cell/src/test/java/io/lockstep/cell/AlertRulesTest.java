@@ -62,10 +62,9 @@ final class AlertRulesTest {
                 "docs/operations/monitoring.md",
                 "docs/integrations/connect.md",
                 "docs/operations/backup.md",
-                "docs/operations/disaster-recovery.md",
-                "docs/operations/firm-risk.md",
+                "docs/operations/several-cells.md",
                 "docs/integrations/notifications.md",
-                "docs/strategies/supervisor.md");
+                "docs/strategies/python-live.md");
 
         assertThat(find("(?<!:)(lockstep_(?!aeron_)\\w+)", rules))
                 .isNotEmpty()

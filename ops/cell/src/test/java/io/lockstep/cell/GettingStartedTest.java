@@ -83,9 +83,6 @@ final class GettingStartedTest {
             runDemoCommand(command);
         }
         Files.copy(home.resolve("data/rotation/cell.conf"), home.resolve("my-cell.conf"));
-        for (final String command : ManualShell.commands("strategies/deploy.md")) {
-            deploy(command + " --config data/rotation/operator.conf --offline");
-        }
         Files.writeString(home.resolve("my-cell.conf"), ADDED_STRATEGY, StandardOpenOption.APPEND);
         for (final String command : strategyCommands(true)) {
             final String options = " --config data/rotation/operator.conf --set timeout=2m";

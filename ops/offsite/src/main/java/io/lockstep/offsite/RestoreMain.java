@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Exit codes: 0 restored, 1 not restored, 2 invalid options or settings.",
-            "--set takes the settings of ops/config/offsite.conf. More: ops/docs/operations/disaster-recovery.md"
+            "--set takes the settings of ops/config/offsite.conf. More: ops/docs/operations/backup.md"
         })
 @SuppressWarnings("NullAway.Init")
 public final class RestoreMain implements Callable<Integer> {
@@ -98,7 +98,7 @@ public final class RestoreMain implements Callable<Integer> {
                 out.println("restored and verified " + target);
             }
             out.println(
-                    "Restore all members before you start any. The cell then starts halted: see ops/docs/operations/disaster-recovery.md");
+                    "Restore all members before you start any. The cell then starts halted: see ops/docs/operations/backup.md");
             return 0;
         } catch (IOException e) {
             spec.commandLine().getErr().println("lockstep restore: " + FileErrors.text(e));

@@ -50,7 +50,7 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
                   zookeeper = %s
                 }
 
-                # Limits across all cells, in USDT: ops/docs/operations/firm-risk.md.
+                # Limits across all cells, in USDT: ops/docs/operations/several-cells.md.
                 risk.limits {
                   assets { BTC = 5000, ETH = 5000 }
                   venues { %s = 8000 }
