@@ -29,13 +29,19 @@ function Amend({ order }) {
   return html`<div class="amend">${awaitsTrigger && field('trigger', 'Trigger price')}${order.price && field('price', 'Limit price')}${field('quantity', 'Total quantity')}</div>`;
 }
 
+const BACKSTOP_ATTEMPT = 65535;
+
+/** @param {Api<'Order'>} order */
+const isBackstop = (order) => order.attempts.some((each) => each.number === BACKSTOP_ATTEMPT);
+
 /** @param {{order: Api<'Order'>}} props */
 function Details({ order }) {
   const terms = [TYPES[order.type]?.name, order.timeInForce, order.algorithm, order.list, order.postOnly && 'post-only', order.reduceOnly && 'reduce-only',
     order.trailingDistance && `trailing by ${order.trailingDistance}`, order.averagePrice && `average price ${exact(order.averagePrice)}`, `placed ${clock(order.opened)}`];
   return html`<tr class="attempts"><td colspan="10">
     <p class="dim">${terms.filter(Boolean).join(' · ')}</p>
-    ${!hasEnded(order) && may('trade') && html`<${Amend} order=${order} />`}
+    ${isBackstop(order) && html`<p>A backstop follows its stop. To move or cancel it, change that stop.</p>`}
+    ${!hasEnded(order) && !isBackstop(order) && may('trade') && html`<${Amend} order=${order} />`}
     ${order.why && html`<p>Reason: ${order.why}.</p>`}
     <p><a href="#why/${order.id}">Explain this order</a></p>
     <ol tabindex="0">${order.attempts.toReversed().map(
@@ -59,12 +65,12 @@ function Row({ order, isOneMarket, mayCancel }) {
   return html`<tr class=${isOpen ? 'chosen' : ''}>
       <td class="id"><button class="more" aria-expanded=${isOpen} onClick=${toggle}>${order.id}</button></td>
       ${!isOneMarket && html`<td class="market">${marketOf(order.shard)}</td><td class="wide">${accountOf(order.shard)}</td>`}
-      <td class="side"><${Side} side=${order.side} /> <span class="dim">${TYPES[order.type]?.name}</span></td>
+      <td class="side"><${Side} side=${order.side} /> <span class="dim">${isBackstop(order) ? 'Backstop' : TYPES[order.type]?.name}</span></td>
       <td class="num price">${order.price ? exact(order.price) : 'market'}${order.trigger && html`<small>trigger ${exact(order.trigger)}</small>`}</td>
       <td class="num filled"><i style=${{ width: `${percent(order.filled, order.quantity)}%` }}></i><span>${exact(order.filled)} / ${exact(order.quantity)}</span></td>
       <td class="status"><${State} state=${order.state} /></td>
       ${!isOneMarket && html`<td class="wide dim">${sourceOf(order.strategy)}</td><td class="num wide dim"><${Since} since=${order.opened} /></td>`}
-      <td class="num action">${mayCancel && html`<button class="small" disabled=${hasEnded(order)} onClick=${() => cancelOrder(order)}>Cancel</button>`}</td>
+      <td class="num action">${mayCancel && !isBackstop(order) && html`<button class="small" disabled=${hasEnded(order)} onClick=${() => cancelOrder(order)}>Cancel</button>`}</td>
     </tr>
     ${isOpen && html`<${Details} order=${order} />`}`;
 }
