@@ -384,7 +384,7 @@
         <field name="goal" id="13" type="Goal"/>
         <field name="isHeld" id="14" type="uint8" description="Waits for its turn in a list."/>
         <field name="isTriggered" id="15" type="uint8"/>
-        <field name="hasExpired" id="16" type="uint8" description="It is being cancelled because its time is over."/>
+        <field name="hasExpired" id="16" type="uint8" description="Bit 0: it is being cancelled because it has expired. Bit 1: it closes only what no portfolio owns."/>
         <field name="retriesLeft" id="17" type="uint16"/>
         <field name="slices" id="18" type="uint16"/>
         <field name="slicesLeft" id="19" type="uint16"/>

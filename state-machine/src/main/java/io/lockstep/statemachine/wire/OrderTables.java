@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The tables of a snapshot that tell of orders: open ones, ended ones that are remembered, and what is asked of venues. */
 final class OrderTables {
+    // The bits of the field hasExpired.
+    private static final int EXPIRED = 1;
+    private static final int SHARE_ONLY = 2;
+
     /** Writes them. */
     static final class Writer {
         private final SnapshotRows rows;
@@ -119,7 +123,8 @@ final class OrderTables {
                     .childId(order.childId())
                     .isHeld(flag(order.isHeld()))
                     .isTriggered(flag(order.isTriggered()))
-                    .hasExpired(flag(order.hasExpired()))
+                    .hasExpired(
+                            (short) ((order.hasExpired() ? EXPIRED : 0) | (order.closesShareOnly() ? SHARE_ONLY : 0)))
                     .extremeTicks(order.extremeTicks())
                     .slicesLeft(order.slicesLeft())
                     .expiryTimerId(order.expiryTimerId())
@@ -174,7 +179,12 @@ final class OrderTables {
         order.restoreList(
                 require(ListKind.values(), row.listKindRaw()), row.partnerId(), row.parentId(), row.childId());
         order.restoreWaiting(
-                row.isHeld() != 0, row.isTriggered() != 0, row.hasExpired() != 0, row.extremeTicks(), row.slicesLeft());
+                row.isHeld() != 0,
+                row.isTriggered() != 0,
+                (row.hasExpired() & EXPIRED) != 0,
+                row.extremeTicks(),
+                row.slicesLeft());
+        order.restoreClosesShareOnly((row.hasExpired() & SHARE_ONLY) != 0);
         order.restoreTimers(row.expiryTimerId(), row.sliceTimerId());
         order.restoreRetryUntil(Math.max(0, row.retryUntilNs())); // negative in a snapshot without the field
         readAttempt(row, order.attempt());

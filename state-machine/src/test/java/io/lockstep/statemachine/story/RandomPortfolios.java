@@ -52,10 +52,19 @@ public final class RandomPortfolios {
     private long sequence = 1_000;
     private long fills;
 
+    private long backstopFills;
+
     public RandomPortfolios(long seed) {
+        this(seed, false);
+    }
+
+    public RandomPortfolios(long seed, boolean hasBackstops) {
         random = new SplittableRandom(seed);
         final StoryWorld world = new StoryWorld(RandomPortfolios::create);
         world.run("three-markets");
+        if (hasBackstops) {
+            world.run("limit BACKSTOP_PPM 20000");
+        }
         world.run("transfer 0 1 100000000 USDT");
         for (int shard = 0; shard < SHARDS; shard++) {
             world.run("agreed limits " + shard
@@ -86,6 +95,10 @@ public final class RandomPortfolios {
 
     public EngineHost host() {
         return host;
+    }
+
+    public long backstopFills() {
+        return backstopFills;
     }
 
     public long fills() {
@@ -123,6 +136,7 @@ public final class RandomPortfolios {
                         .tradeId(++sequence)
                         .priceTicks(prices[id])
                         .quantityLots(1));
+        respondToBackstops(host.state().shards().get(id));
         final SyntheticOrders orders = host.state().orders();
         int count = 0;
         for (SyntheticOrder order = orders.firstOpen();
@@ -132,9 +146,30 @@ public final class RandomPortfolios {
         }
         for (int i = 0; i < count; i++) {
             final SyntheticOrder order = orders.findOpen(liveOrderIds[i]);
-            if (order != null && !order.attempt().state().isFinal() && (isReliable || random.nextInt(3) == 0)) {
+            if (order != null
+                    && !order.attempt().state().isFinal()
+                    && !order.attempt().isDeferred()
+                    && (isReliable || random.nextInt(3) == 0)) {
                 respond(order, isReliable ? 99 : random.nextInt(100));
             }
+        }
+    }
+
+    private void respondToBackstops(Shard shard) {
+        SyntheticOrder backstop = shard.backstops().first();
+        while (backstop != null) {
+            final SyntheticOrder next = host.state().orders().after(backstop);
+            if (backstop.state() == OrderState.PENDING) {
+                report(backstop, random.nextInt(20) == 0 ? ExecutionKind.NOT_SENT : ExecutionKind.ACCEPTED, 0);
+            } else if (backstop.side().sign()
+                            * (prices[shard.shardId()] - backstop.terms().triggerTicks())
+                    >= 0) {
+                backstopFills++;
+                report(backstop, ExecutionKind.FILL, backstop.leavesLots());
+            } else if (backstop.goal() == SyntheticOrder.Goal.CANCEL) {
+                report(backstop, ExecutionKind.CANCELLED, 0);
+            }
+            backstop = next;
         }
     }
 

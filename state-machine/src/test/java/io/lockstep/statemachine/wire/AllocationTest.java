@@ -56,7 +56,17 @@ final class AllocationTest {
     /** Includes the strategy's own calls: bars, an indicator, a schedule, a ranking, targets, exits and limit orders. */
     @Test
     void shouldAllocateNothingForPortfolios() {
-        final RandomPortfolios trading = new RandomPortfolios(3);
+        assertNoAllocation(new RandomPortfolios(3));
+    }
+
+    @Test
+    void shouldAllocateNothingForBackstops() {
+        final RandomPortfolios trading = new RandomPortfolios(4, true);
+        assertNoAllocation(trading);
+        assertThat(trading.backstopFills()).isGreaterThan(100);
+    }
+
+    private void assertNoAllocation(RandomPortfolios trading) {
         long allocated = Long.MAX_VALUE;
         for (int round = 0; round < 20 && allocated > 0; round++) {
             final long before = threads.getCurrentThreadAllocatedBytes();

@@ -90,7 +90,10 @@ final class ModelExits {
         return persists(order)
                 && switch (reason) {
                     case QUANTITY_STEP, QUANTITY_BELOW_MINIMUM, PRICE_STEP, ATTEMPTS_EXHAUSTED -> false;
-                    case NOTIONAL_BELOW_MINIMUM -> order.fills.isEmpty();
+                    case NOTIONAL_BELOW_MINIMUM ->
+                        order.fills.isEmpty()
+                                || (order.strategy == ModelWorld.OPERATORS
+                                        && order.leg.type().isStop());
                     default -> true;
                 };
     }

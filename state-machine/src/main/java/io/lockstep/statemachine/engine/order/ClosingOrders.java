@@ -99,7 +99,7 @@ final class ClosingOrders {
                 && worker.lists()
                         .exits
                         .isSendable(proposal.shard(), proposal.strategyId(), proposal.terms(), proposal.quantityLots())
-                && worker.lists().displacement.makeRoom(proposal.shard(), proposal.side(), proposal.quantityLots());
+                && worker.lists().displacement.makeRoomFor(proposal);
     }
 
     /** Opens the order of a proposal that {@link #displaces} others. It is marked as its own child. */

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.portfolio.ShardOwners;
+import io.lockstep.statemachine.engine.strategy.Proposal;
 
 /** Moves resting orders out of the way of an exit: those that reserve its position, and those that it would trade with. */
 final class Displacement {
@@ -26,9 +27,23 @@ final class Displacement {
                 false);
     }
 
-    /** Whether an exit of a bracket or tick strategy, together with the others, exceeds what no portfolio owns. */
+    /** Whether an exit of the shared position, together with the others, exceeds what no portfolio owns. */
     boolean exceedsShare(SyntheticOrder exit) {
         return closesShare(exit) && excessOverShare(exit.shard(), exit.terms.side, exit.leavesLots()) > 0;
+    }
+
+    /** Whether a tick strategy's new market order, together with the open sales, would sell the coins of portfolios. */
+    boolean oversellsShare(Proposal sale) {
+        final Shard shard = sale.shard();
+        return sale.terms().type == OrderType.MARKET
+                && shard.instrument().kind().isSpot()
+                && isTickStrategyClose(shard, sale.strategyId(), sale.terms())
+                && excessOverShare(shard, sale.side(), sale.quantityLots()) > 0;
+    }
+
+    boolean makeRoomFor(Proposal close) {
+        return (oversellsShare(close) && trimShare(close.shard(), close.side(), close.quantityLots()))
+                || makeRoom(close.shard(), close.side(), close.quantityLots());
     }
 
     boolean makeRoomInShare(SyntheticOrder exit) {
@@ -55,11 +70,13 @@ final class Displacement {
     }
 
     private static boolean closesShare(SyntheticOrder order) {
-        final Shard shard = order.shard();
-        final boolean sellsPosition = order.terms.side == Side.SELL && ShardOwners.hasNoSpareCoins(shard);
-        final boolean isOfStrategy =
-                order.strategyId != SyntheticOrder.NO_STRATEGY && shard.owners().find(order.strategyId) == null;
-        return Brackets.isExit(order) || (isOfStrategy && (order.terms.reduceOnly || sellsPosition));
+        return PositionExits.isOfShare(order) || isTickStrategyClose(order.shard(), order.strategyId, order.terms);
+    }
+
+    private static boolean isTickStrategyClose(Shard shard, int strategyId, OrderTerms terms) {
+        return strategyId != SyntheticOrder.NO_STRATEGY
+                && shard.owners().find(strategyId) == null
+                && (terms.reduceOnly || (terms.side == Side.SELL && ShardOwners.hasNoSpareCoins(shard)));
     }
 
     private boolean release(Shard shard, Side side, long lots, boolean isOfShare) {

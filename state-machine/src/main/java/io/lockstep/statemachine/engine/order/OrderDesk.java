@@ -100,6 +100,10 @@ public final class OrderDesk {
         if (worker.lists().displacement.isReserved(legs[0].shard(), legs[0].terms())) {
             return RejectReason.REDUCING;
         }
+        if (levels.has(Behaviour.PROTECTED_POSITIONS)
+                && worker.lists().displacement.oversellsShare(legs[0])) {
+            return RejectReason.BALANCE;
+        }
         // From here on the orders must succeed.
         for (int leg = 0; leg < count; leg++) {
             opened[leg] = orders.add(legs[leg].orderId());
@@ -109,6 +113,7 @@ public final class OrderDesk {
         link(kind, count);
         worker.backstops.keepSpotTargetInEngine(opened[count - 1]);
         for (int leg = 0; leg < count; leg++) {
+            worker.lists().exits.bind(opened[leg]);
             worker.begin(opened[leg], isFirstHeld || isHeld(kind, leg));
         }
         return RejectReason.NONE;
@@ -185,12 +190,16 @@ public final class OrderDesk {
                 return reason;
             }
         }
+        final boolean grows = quantityLots > order.wantedLots();
         final RejectReason reason = priceTicks == 0 && quantityLots == 0
                 ? RejectReason.NONE
                 : replace(
                         order,
                         priceTicks == 0 ? order.wantedTicks() : priceTicks,
                         quantityLots == 0 ? order.wantedLots() : quantityLots);
+        if (reason == RejectReason.NONE && grows) {
+            worker.lists().exits.bind(order);
+        }
         if (reason == RejectReason.NONE && triggerTicks > 0) {
             triggers.remove(order);
             order.terms.triggerTicks = triggerTicks;

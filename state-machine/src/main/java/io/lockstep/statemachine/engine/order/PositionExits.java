@@ -76,11 +76,29 @@ final class PositionExits {
                 && isExit(stop);
     }
 
+    /** To be called when an order is given its size. An operator's exit that fits the shared position stays bound to it when it shrinks. */
+    void bind(SyntheticOrder order) {
+        final Shard shard = order.shard();
+        order.closesShareOnly = order.strategyId == SyntheticOrder.NO_STRATEGY
+                && order.terms.reduceOnly
+                && order.terms.type != OrderType.MARKET
+                && order.parentId == SyntheticOrder.NONE
+                && hasExitTerms(order)
+                && order.wantedLots() - order.filledLots
+                        <= -order.terms.side.sign() * shard.owners().sharedLots(shard)
+                && levels.has(Behaviour.PROTECTED_POSITIONS);
+    }
+
+    /** Whether an exit belongs to the part of the position that no portfolio owns. */
+    static boolean isOfShare(SyntheticOrder order) {
+        return order.closesShareOnly || Brackets.isExit(order);
+    }
+
     private static long closableLots(SyntheticOrder order) {
         final Shard shard = order.shard();
         final long step = ExitRules.stepLots(shard);
         final long sharedLots = -order.terms.side.sign() * shard.owners().sharedLots(shard);
-        final long lots = Brackets.isExit(order) && sharedLots >= step
+        final long lots = isOfShare(order) && sharedLots >= step
                 ? sharedLots
                 : shard.owners().closableLots(shard, order.strategyId, order.terms.side);
         return lots / step * step;
@@ -103,11 +121,14 @@ final class PositionExits {
         }
     }
 
-    /** Whether an order waits for a failed risk check to pass. A remainder that is too small to trade does not. */
+    /** Whether an order waits for a failed risk check to pass. Of remainders that are worth too little, only an operator's stop does: a strategy would wait for its order's end. */
     boolean outlasts(SyntheticOrder order, RejectReason reason) {
         return switch (reason) {
             case ATTEMPTS_EXHAUSTED, QUANTITY_STEP, QUANTITY_BELOW_MINIMUM, PRICE_STEP -> false;
-            case NOTIONAL_BELOW_MINIMUM -> order.filledLots == 0 && isPersistent(order);
+            case NOTIONAL_BELOW_MINIMUM ->
+                isPersistent(order)
+                        && (order.filledLots == 0
+                                || (order.strategyId == SyntheticOrder.NO_STRATEGY && order.terms.type.isStop()));
             case HALTED -> isPersistent(order) || (order.terms.type == OrderType.LIMIT && isExit(order));
             default -> isPersistent(order);
         };
@@ -198,6 +219,7 @@ final class PositionExits {
         exit.terms.quantityLots = old.leavesLots();
         exit.terms.reduceOnly = true;
         exit.extremeTicks = old.extremeTicks;
+        exit.closesShareOnly = old.closesShareOnly;
         moveLinks(old, exit);
         worker.begin(exit, old.held || isDue);
         worker.cancel(old, RejectReason.NONE);
@@ -260,7 +282,7 @@ final class PositionExits {
         return hasExitTerms(order)
                 && order.shard().owners().find(order.strategyId) == null
                 && (order.terms.type != OrderType.MARKET || order.isReady())
-                && (Brackets.isExit(order)
+                && (isOfShare(order)
                         || (order.terms.reduceOnly && isFlat)
                         || (order.leavesLots() <= closedLots && order.terms.type != OrderType.MARKET));
     }

@@ -61,6 +61,7 @@ public final class SyntheticOrder {
 
     boolean triggered;
     boolean expired;
+    boolean closesShareOnly;
     long extremeTicks;
     int slicesLeft;
     long expiryTimerId;
@@ -94,6 +95,7 @@ public final class SyntheticOrder {
         held = false;
         triggered = !newTerms.type.isTriggered();
         expired = false;
+        closesShareOnly = false;
         extremeTicks = 0;
         slicesLeft = newTerms.slices;
         expiryTimerId = Timers.NONE;
@@ -288,6 +290,15 @@ public final class SyntheticOrder {
     /** Whether it is being cancelled because it has expired. */
     public boolean hasExpired() {
         return expired;
+    }
+
+    /** Whether it is an operator's exit that was sized for the part of the position that no portfolio owns. */
+    public boolean closesShareOnly() {
+        return closesShareOnly;
+    }
+
+    public void restoreClosesShareOnly(boolean value) {
+        closesShareOnly = value;
     }
 
     /** The best price since a trailing stop began; 0 is none yet. */

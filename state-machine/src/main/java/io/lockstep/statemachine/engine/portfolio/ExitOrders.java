@@ -165,6 +165,9 @@ final class ExitOrders {
             }
         }
         exits.acceptChanges();
+        if (leg.hasClosableRemainder()) {
+            beginCloseOut(leg, null);
+        }
         if (leg.trade().review()) {
             update(leg);
         }
@@ -190,6 +193,7 @@ final class ExitOrders {
     /** To be called before a stop is given up. Monitoring then reports a remainder that is too small to be closed. */
     void reportRemainder(PortfolioLeg leg) {
         if (leg.lots() != 0 && leg.reliesOnStop() && risk.exitRules().apply()) {
+            leg.trade().setRemainder(leg.side() == 0);
             final long level = leg.exits().level(ExitKind.STOP_LOSS);
             leg.shard()
                     .lostStops()
@@ -277,6 +281,7 @@ final class ExitOrders {
             return;
         }
         exits.setOrderId(kind, proposal.orderId());
+        leg.trade().setRemainder(false);
         final SyntheticOrder order = open(leg, kind);
         if (trails && order != null) {
             beginTrailing(leg, order);

@@ -18,7 +18,8 @@ public final class OpenTrade {
     private static final int TARGET_TICKS = 5;
 
     private static final int DUE_NS = 6;
-    private static final int TAG = 7;
+    private static final int HAS_REMAINDER = 7;
+    private static final int TAG = 8;
     private static final int NEXT_TAG = TAG + TAG_WORDS;
 
     private final PortfolioLeg leg;
@@ -88,6 +89,15 @@ public final class OpenTrade {
             // A remainder below the venue's minimum could have no stop.
             leg.requestTarget(Target.Kind.LOTS, OrderSizes.isTradable(leg.shard(), -rest) ? rest : 0);
         }
+    }
+
+    /** Whether the position lost its stop because it was below the venue's minimum. It is closed once the venue would accept that. */
+    boolean hasRemainder() {
+        return state[HAS_REMAINDER] != 0;
+    }
+
+    void setRemainder(boolean exists) {
+        state[HAS_REMAINDER] = exists ? 1 : 0;
     }
 
     void onPositionChanged() {

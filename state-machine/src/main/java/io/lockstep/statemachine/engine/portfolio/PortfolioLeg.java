@@ -80,6 +80,10 @@ public final class PortfolioLeg {
         }
     }
 
+    boolean hasClosableRemainder() {
+        return trade.hasRemainder() && side() != 0 && !holdsLimitOrders() && firstLimitOrder() == null;
+    }
+
     void closeOut(Target.CloseOut cause) {
         target.set(Target.Kind.NONE, 0, portfolio.nowNs(), portfolio.orders().nextOrderId());
         target.setCloseOut(cause);
@@ -90,6 +94,9 @@ public final class PortfolioLeg {
 
     void book(long priceTicks, long units, long feeUnits) {
         position.book(priceTicks, units, feeUnits);
+        if (trade.hasRemainder() && Long.signum(units) * lots() >= 0) {
+            trade.setRemainder(false); // it is closed, or part of a new position
+        }
         trade.onPositionChanged();
         markChanged();
     }

@@ -166,6 +166,10 @@ public final class StrategyPortfolio {
         if (shard.book().lastTradeTicks() == 0 && midTicks > 0) {
             onTrade(shard, midTicks, 0);
         }
+        final PortfolioLeg leg = shard.owners().find(strategyId);
+        if (leg != null && leg.hasClosableRemainder()) {
+            leg.markChanged();
+        }
     }
 
     /** @return the length of a bar that cannot be built from such candles; 0 if there is none */
