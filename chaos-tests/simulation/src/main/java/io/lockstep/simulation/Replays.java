@@ -19,7 +19,7 @@ final class Replays {
 
     private static List<String> compare(AgreedLog log) {
         final List<String> differences = new ArrayList<>();
-        final LogPlayer whole = new LogPlayer();
+        final LogPlayer whole = new LogPlayer(log.quarantines());
         whole.play(log, 0);
         if (whole.hash() != log.lastHash()) {
             differences.add("a replay from the start reaches a different state");
@@ -29,7 +29,7 @@ final class Replays {
             latest = each;
         }
         if (latest != null) {
-            final LogPlayer tail = new LogPlayer(latest.getValue());
+            final LogPlayer tail = new LogPlayer(log.quarantines(), latest.getValue());
             tail.play(log, latest.getKey() + 1);
             if (tail.hash() != log.lastHash() || !tail.snapshot().equals(whole.snapshot())) {
                 differences.add(

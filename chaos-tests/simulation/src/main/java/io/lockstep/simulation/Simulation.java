@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 final class Simulation implements ClusterObserver {
     private static final int MOST_VIOLATIONS = 20;
     private static final int MANUAL_WORLD_EVERY = 10;
+    private static final int QUARANTINE_DIGIT = 8;
     private static final long CAUGHT_UP_WITHIN_NS = 120 * VirtualTime.SECOND;
 
     private final long seed;
@@ -130,7 +131,7 @@ final class Simulation implements ClusterObserver {
         }
         isRunning = true;
         if (positions != null) {
-            positions.start();
+            positions.start(Math.floorMod(seed, 10) == QUARANTINE_DIGIT);
         }
         nemesis.begin();
         for (final Fault fault : knobs.venueFaults()) {
@@ -244,7 +245,12 @@ final class Simulation implements ClusterObserver {
             haltWatch.onOutput(buffer, offset); // position worlds have RestrictionWatch
         }
         sources.onOutput(buffer, offset);
-        onceWatch.onOutput(sources.isAgain() && entry.timeNs() < dueNs, buffer, offset);
+        onceWatch.onOutput(
+                sources.isAgain()
+                        && entry.timeNs() < dueNs
+                        && world.cluster().agreed().quarantines().of(entry) == null,
+                buffer,
+                offset);
         markWatch.onOutput(entry, buffer, offset);
         if (modelWatch != null) {
             modelWatch.onOutput(buffer, offset, length);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 final class PositionWorldsTest {
     @ParameterizedTest
-    @ValueSource(longs = {1, 3, 4, 6, 9, 10, 12, 15, 22, 41, 86, 99, 102, 1046, 2073, 3254, 50294})
+    @ValueSource(longs = {1, 3, 4, 6, 9, 10, 12, 15, 18, 22, 41, 86, 99, 102, 1046, 2073, 3254, 50294, 100045})
     void shouldProtectAndClosePositions(long seed) {
         final Outcome outcome = Campaign.run(new Trace(seed, Knobs.of(seed, true)), null);
 

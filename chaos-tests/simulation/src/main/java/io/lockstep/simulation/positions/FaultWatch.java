@@ -5,9 +5,11 @@ import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.StrategyBugs;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.strategy.Quarantine;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /** Checks {@link Checker#ISOLATED} at the input at which a portfolio strategy faults. An error that escapes the engine is {@link Checker#THROWN}. */
 final class FaultWatch {
@@ -18,21 +20,27 @@ final class FaultWatch {
         this.observer = observer;
     }
 
-    void onApplied(EngineState state) {
+    void onApplied(EngineState state, @Nullable Quarantine quarantine) {
         for (int id : Traders.PORTFOLIOS) {
             final StrategySlot slot = state.strategies().find(id);
+            final boolean isQuarantined = quarantine != null && quarantine.faults(id);
+            if (isQuarantined && slot != null && slot.state() == StrategyState.RUNNING) {
+                observer.onViolation(Checker.ISOLATED, "strategy " + id + " runs despite its quarantine");
+            }
             if (slot == null || slot.state() != StrategyState.FAULTED) {
                 faulted.clear(id);
             } else if (!faulted.get(id)) {
                 faulted.set(id);
-                check(state, slot);
+                check(state, slot, isQuarantined);
             }
         }
     }
 
-    private void check(EngineState state, StrategySlot slot) {
+    private void check(EngineState state, StrategySlot slot, boolean isQuarantined) {
         final RuntimeException fault = slot.lastFault(); // null after a restore
-        if (fault != null && !fault.getStackTrace()[0].getClassName().equals(StrategyBugs.class.getName())) {
+        if (fault != null
+                && !isQuarantined
+                && !fault.getStackTrace()[0].getClassName().equals(StrategyBugs.class.getName())) {
             observer.onViolation(
                     Checker.ISOLATED,
                     "strategy " + slot.strategyId() + " faulted outside its own bug: " + fault.getMessage());

@@ -14,6 +14,7 @@ import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import java.io.IOException;
@@ -47,6 +48,7 @@ public final class PositionTrading {
     private final boolean isManual;
     private final int ordersPerSecond;
     private final int commandsPerSecond;
+    private boolean hasQuarantines;
 
     /** @param isManual whether only the operator trades, so that the independent model can follow */
     public PositionTrading(World world, ClusterObserver observer, SplittableRandom random, boolean isManual) {
@@ -69,7 +71,8 @@ public final class PositionTrading {
         commandsPerSecond = random.nextInt(4);
     }
 
-    public void start() {
+    public void start(boolean withQuarantines) {
+        hasQuarantines = withQuarantines;
         if (!isManual) {
             traders.start();
         }
@@ -84,6 +87,11 @@ public final class PositionTrading {
         }
         sometimes(isManual ? 0 : 2 * elapsedNs, bot::act);
         interruptReplacement();
+        if (hasQuarantines) {
+            sometimes(
+                    elapsedNs / 5,
+                    () -> world.cluster().agreed().quarantines().addAtNextEntry(random.nextInt(Traders.COUNT)));
+        }
         sometimes(ordersPerSecond * elapsedNs, orders::submit);
         sometimes(commandsPerSecond * elapsedNs, isManual ? commands::actForModel : commands::act);
         sometimes(
@@ -115,7 +123,7 @@ public final class PositionTrading {
         trades.onApplied(state);
         decisions.onApplied(entry, state);
         backstops.onApplied(entry, state);
-        faults.onApplied(state);
+        faults.onApplied(state, world.cluster().agreed().quarantines().of(entry));
         sharedStops.onApplied(entry, state);
         restrictions.onApplied(state);
     }
@@ -213,7 +221,14 @@ public final class PositionTrading {
                 : shard.position().lots();
     }
 
+    /** A portfolio's stop that is cancelled during a kill stays declared and keeps its backstop, so it is cancelled again after the kill. */
     private boolean cancelAll() {
+        if (world.isAnswered()
+                && world.engine().orders().openCount() == 0
+                && BackstopWatch.backstops(world.engine()).stream()
+                        .anyMatch(each -> !Owner.of(each).isOperator() && each.goal() != SyntheticOrder.Goal.CANCEL)) {
+            unkill();
+        }
         world.operator().cancelAll();
         return world.isQuiet();
     }

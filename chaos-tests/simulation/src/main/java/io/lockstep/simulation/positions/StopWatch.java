@@ -1,5 +1,6 @@
 package io.lockstep.simulation.positions;
 
+import io.lockstep.codecs.log.AmendOrderDecoder;
 import io.lockstep.codecs.log.CancelAllDecoder;
 import io.lockstep.codecs.log.CancelOrderDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
@@ -12,9 +13,11 @@ import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -31,6 +34,8 @@ final class StopWatch {
     private final Map<Long, Stop> stops = new TreeMap<>();
     /** The strategies' positions that have had a stop. No simulated strategy removes one. */
     private final List<Stop> declared = new ArrayList<>();
+    /** The operator's stops that exceeded the shared position when they were placed or amended, and so guard the whole shard. */
+    private final Set<Long> shardWide = new HashSet<>();
 
     StopWatch(ClusterObserver observer) {
         this.observer = observer;
@@ -43,17 +48,22 @@ final class StopWatch {
         final boolean isCancel = input == CancelOrderDecoder.TEMPLATE_ID || input == CancelAllDecoder.TEMPLATE_ID;
         final List<SyntheticOrder> open = Owner.openOrders(state);
         stops.entrySet().removeIf(each -> !follow(state, each.getKey(), each.getValue(), isCancel));
-        open.forEach(order -> learn(state, order));
-        declared.removeIf(stop -> held(state, stop) <= 0 || isGivenUp(state, stop, open));
+        open.forEach(order -> learn(state, order, input == AmendOrderDecoder.TEMPLATE_ID));
+        declared.removeIf(stop -> held(state, stop) <= 0);
         declared.forEach(stop -> checkCovered(state, stop, open));
     }
 
-    private void learn(EngineState state, SyntheticOrder order) {
+    private void learn(EngineState state, SyntheticOrder order, boolean isAmendment) {
         final OrderType type = order.terms().type();
         if (order.isArmed()
                 && !order.awaitsActivation()
                 && (type == OrderType.STOP_MARKET || type == OrderType.TRAILING_STOP)) {
             final Stop stop = new Stop(Owner.of(order), -order.side().sign());
+            if ((isAmendment || !stops.containsKey(order.orderId()))
+                    && stop.owner.isOperator()
+                    && order.leavesLots() > held(state, stop)) {
+                shardWide.add(order.orderId());
+            }
             if (held(state, stop) > 0) {
                 stops.put(order.orderId(), stop);
                 if (!stop.owner.isOperator() && !declared.contains(stop)) {
@@ -76,8 +86,8 @@ final class StopWatch {
         }
         final boolean awaitsEntry =
                 order.parentId() != SyntheticOrder.NONE && state.orders().findOpen(order.parentId()) != null;
-        final boolean guardsShard =
-                stop.owner.isOperator() && stop.side * order.shard().position().lots() > 0;
+        final boolean guardsShard = shardWide.contains(orderId)
+                && stop.side * order.shard().position().lots() > 0;
         if (order.isArmed() && held(state, stop) <= 0 && !awaitsEntry && !guardsShard) {
             observer.onViolation(Checker.OUTLIVED, describe(order) + " is armed, but its position is closed");
             return false;
@@ -144,9 +154,7 @@ final class StopWatch {
     List<String> unfinished(EngineState state, int[] directions) {
         final List<String> found = new ArrayList<>();
         for (SyntheticOrder order : Owner.openOrders(state)) {
-            if (stops.containsKey(order.orderId())
-                    && order.isTriggered()
-                    && !isReportedDust(state, Owner.of(order), -order.side().sign() * order.leavesLots())) {
+            if (stops.containsKey(order.orderId()) && order.isTriggered() && !awaitsMinimum(state, order)) {
                 found.add(describe(order) + " is triggered and still open");
             }
         }
@@ -159,15 +167,15 @@ final class StopWatch {
         return found;
     }
 
-    /** The stop of a remainder below the venue's minimum may end, with an alert. */
-    private static boolean isGivenUp(EngineState state, Stop stop, List<SyntheticOrder> open) {
-        return coveredLots(stop, open) == 0 && isReportedDust(state, stop.owner, stop.owner.lots(state));
+    /** Alerts belong to positions, so a stop that guards only those of other owners has none. */
+    private boolean awaitsMinimum(EngineState state, SyntheticOrder order) {
+        final Owner owner = Owner.of(order);
+        return Owner.isBelowMinimum(order.shard(), -order.side().sign() * order.leavesLots())
+                && (owner.hasAlert(state) || (shardWide.contains(order.orderId()) && owner.lots(state) == 0));
     }
 
-    /** An operator's stop may also guard the positions of others, and then has none of its own to report. */
     private static boolean isReportedDust(EngineState state, Owner owner, long lots) {
-        return Owner.isBelowMinimum(state.shards().get(owner.shardId()), lots)
-                && (owner.hasAlert(state) || owner.lots(state) == 0);
+        return Owner.isBelowMinimum(state.shards().get(owner.shardId()), lots) && owner.hasAlert(state);
     }
 
     private static String describe(SyntheticOrder order) {

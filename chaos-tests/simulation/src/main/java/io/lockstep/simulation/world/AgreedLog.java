@@ -17,9 +17,14 @@ public final class AgreedLog {
     private final List<Long> hashes = new ArrayList<>();
     private final Map<Integer, Integer> snapshotHashes = new TreeMap<>();
     private final Map<Integer, List<byte[]>> snapshots = new TreeMap<>();
+    private final ModelledQuarantines quarantines = new ModelledQuarantines();
 
     AgreedLog(ClusterObserver observer) {
         this.observer = observer;
+    }
+
+    public ModelledQuarantines quarantines() {
+        return quarantines;
     }
 
     /** From the first one on. */

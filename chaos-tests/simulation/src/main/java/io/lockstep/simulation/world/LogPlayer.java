@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.SnapshotReader;
@@ -12,18 +13,23 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** An engine that is given a log, entry by entry: a member's, or a replay's. */
 public final class LogPlayer {
-    private final EngineHost host = new EngineHost(
-            SimulatedStrategies::create,
-            (session, buffer, offset, length) -> {},
-            new HashGuard(-1),
-            (position, timeNs, hash) -> {});
+    private final StrategyFactory strategies;
+    private final EngineHost host;
     private final Set<Long> closed = new HashSet<>();
 
-    /** A new one. */
-    public LogPlayer() {}
+    /** For a log without quarantines. */
+    public LogPlayer() {
+        this(SimulatedStrategies::create);
+    }
+
+    public LogPlayer(StrategyFactory strategies) {
+        this.strategies = strategies;
+        host = new EngineHost(strategies, (_, _, _, _) -> {}, new HashGuard(-1), (_, _, _) -> {});
+    }
 
     /** One that goes on behind a snapshot. */
-    public LogPlayer(List<byte[]> rows) {
+    public LogPlayer(StrategyFactory strategies, List<byte[]> rows) {
+        this(strategies);
         final SnapshotReader reader = new SnapshotReader(host);
         for (final byte[] row : rows) {
             reader.read(new UnsafeBuffer(row), 0, row.length);
@@ -32,7 +38,7 @@ public final class LogPlayer {
 
     /** Another engine, restored from a snapshot of this one. */
     public LogPlayer restored() {
-        final LogPlayer next = new LogPlayer();
+        final LogPlayer next = new LogPlayer(strategies);
         next.closed.addAll(closed);
         SnapshotWriter.write(host, true, new SnapshotReader(next.host)::read);
         return next;

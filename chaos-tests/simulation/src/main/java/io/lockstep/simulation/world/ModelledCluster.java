@@ -2,6 +2,7 @@ package io.lockstep.simulation.world;
 
 import io.lockstep.simulation.world.LogEntry.Kind;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -268,6 +269,11 @@ public final class ModelledCluster {
 
     /** What a member applies is compared; what it says while it leads is said to sessions. */
     private final class Applied implements ModelledMember.Listener {
+        @Override
+        public StrategyFactory strategies() {
+            return agreed.quarantines();
+        }
+
         @Override
         public void onApplied(ModelledMember member, LogEntry entry, long hash) {
             agreed.onApplied(member, entry, hash);

@@ -1,6 +1,7 @@
 package io.lockstep.simulation.world;
 
 import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.CorruptSnapshotException;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
@@ -31,6 +32,8 @@ final class ModelledMember implements OutputSink {
         void onSnapshot(LogEntry entry, List<byte[]> rows);
 
         void onMark(Mark mark);
+
+        StrategyFactory strategies();
     }
 
     /** What a process knows, and forgets. */
@@ -141,7 +144,7 @@ final class ModelledMember implements OutputSink {
     }
 
     private EngineHost newHost() {
-        return new EngineHost(SimulatedStrategies::create, this, new HashGuard(-1), (position, timeNs, hash) -> {});
+        return new EngineHost(listener.strategies(), this, new HashGuard(-1), (position, timeNs, hash) -> {});
     }
 
     /** From the latest snapshot that can be read; a spoiled one is put away, as the runbook says. */
