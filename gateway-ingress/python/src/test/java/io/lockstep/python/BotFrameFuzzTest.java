@@ -25,6 +25,7 @@ final class BotFrameFuzzTest {
 
     private static byte[] spec() {
         final RecordWriter out = new RecordWriter().putText("MeanRSI_2").putText("a.py:3");
+        out.putText("").putText(""); // default capital and fees
         out.put(1).putText("BTCUSDT").put(1).put(60).put(5).put(500);
         return out.put(1)
                 .putText("fast")

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.story;
 
+import io.lockstep.codecs.log.FillIdsReportEncoder;
 import static io.lockstep.statemachine.story.StoryWords.option;
 
 import io.lockstep.codecs.Decimals;
@@ -54,7 +55,7 @@ final class StoryBooks {
                         log.begin(log.gateClosed)
                                 .accountId(Integer.parseInt(w[1]))
                                 .epoch(option(w, "epoch", 1)));
-            case "funding", "transfer", "balance", "position" -> booking(w);
+            case "funding", "transfer", "balance", "position", "fill-ids" -> booking(w);
             default -> {
                 return new StoryLedger(world).execute(w);
             }
@@ -75,6 +76,8 @@ final class StoryBooks {
                                 .epoch(world.epoch(id))
                                 .transactionId(Long.parseLong(w[2]))
                                 .amountUnits(Decimals.parse(w[3], -8));
+                    case "fill-ids" ->
+                        log.begin(new FillIdsReportEncoder()).tradeId(id).venueTradeId(w[2]).venueOrderId(w[3]);
                     case "transfer" ->
                         log.begin(log.transferReport)
                                 .accountId(id)
