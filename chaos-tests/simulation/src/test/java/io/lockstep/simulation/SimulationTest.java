@@ -67,6 +67,7 @@ final class SimulationTest {
 
     @Test
     @Timeout(value = 600, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldHoldInFixedWorlds() {
         assertThat(violations(1, FIXED_SEEDS)).isEmpty();
     }
@@ -201,6 +202,7 @@ final class SimulationTest {
         "BUDGET_NEVER_EXPIRES, 1"
     })
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    @Tag("long")
     void shouldCatchWhatOnlyRareFaultsShow(Mutant mutant, long seed) {
         assertThat(new MutantRun(mutant).caughtBy(seed, EnumSet.of(mutant.checker())))
                 .containsExactly(mutant.checker());

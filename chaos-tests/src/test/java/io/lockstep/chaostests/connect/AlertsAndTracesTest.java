@@ -51,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two instances of {@code ./lockstep connect} between a real cell, a real SMTP server and two OTLP receivers. */
 @Tag("slow")
+@Tag("long")
 final class AlertsAndTracesTest {
     private static final ObjectMapper JSON = EventJson.newMapper();
     private static final String HALT =

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** All connectors, as a process, between a real cell and real servers. */
 @Tag("slow")
+@Tag("long")
 final class ConnectCellTest {
     private static final String AGAIN = "again.";
     private static final String INTENTS = "cmd.order.v1";

@@ -137,6 +137,7 @@ final class BackupTest {
     }
 
     @Test
+    @Tag("long")
     void shouldAddNothingOfAnotherCell() throws IOException {
         try (MemberCluster other = new MemberCluster(Files.createDirectory(elsewhere.resolve("other")), 2);
                 Backup backup = follow(other, "backup")) {
@@ -164,6 +165,7 @@ final class BackupTest {
     }
 
     @Test
+    @Tag("long")
     void shouldReplaceMembersWhereOldLogHasGone() throws IOException {
         final String[] retain = {
             "retain.cold-dir=" + elsewhere.resolve("cold"), "retain.days=0", "retain.snapshots=1", "snapshots.every=3s"

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leader's stream ends after a member's consensus module has joined it, and before its engine has. */
 @Tag("slow")
+@Tag("long")
 final class InterruptedJoinTest {
     @TempDir
     private Path directory;

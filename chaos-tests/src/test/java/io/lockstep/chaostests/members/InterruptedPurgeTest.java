@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** After a power cut the files are back that a member has just removed, and its archive knows them no more. */
 @Tag("slow")
+@Tag("long")
 final class InterruptedPurgeTest {
     @TempDir
     private Path directory;

@@ -27,6 +27,7 @@ import picocli.CommandLine;
 
 /** {@code ./lockstep replace} in clusters that take orders meanwhile: what it refuses, and what comes of what it does. */
 @Tag("slow")
+@Tag("long")
 final class ReplacementTest {
     /** Where there is payload. */
     private static final int IN_FIRST_FRAME = 40;

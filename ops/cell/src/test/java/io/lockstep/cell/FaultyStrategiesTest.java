@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ordinary bugs fault only their strategies, and identically on three members, an observer and in a replay. */
 @Tag("slow")
+@Tag("long")
 final class FaultyStrategiesTest {
     private static final List<String> BUGS = """
             long[][] all = new long[9_000][9_000];

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each block of incidents.md as it stands there, and looks for what the page says that it prints. */
 @Tag("slow")
+@Tag("long")
 final class IncidentsTest {
     private static final Path PAGE =
             Path.of(System.getProperty("lockstep.root", "../.."), "ops/docs/trading/incidents.md");

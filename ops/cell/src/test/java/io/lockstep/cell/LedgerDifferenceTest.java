@@ -19,6 +19,7 @@ import picocli.CommandLine;
 
 /** Follows the runbook for a ledger difference on a running cell whose strategies trade. */
 @Tag("slow")
+@Tag("long")
 final class LedgerDifferenceTest extends CellOperator {
     private static final List<String> SPOT_SHARDS = List.of("BTCUSDT.spot#0", "ETHUSDT.spot#0");
     private static final Pattern CHANGE = Pattern.compile("approve (\\d+)");

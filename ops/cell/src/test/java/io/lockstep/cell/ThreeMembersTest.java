@@ -110,6 +110,7 @@ final class ThreeMembersTest {
     }
 
     @Test
+    @Tag("long")
     void followerKilledCatchesUpAndAnotherJvmReplaysTheSameState() throws IOException, InterruptedException {
         final CellProcess follower = follower();
         follower.kill();
@@ -123,6 +124,7 @@ final class ThreeMembersTest {
     }
 
     @Test
+    @Tag("long")
     void allMembersKilledAndStartedAgain() throws IOException {
         trading.cell().members().forEach(CellProcess::kill);
         for (final CellProcess member : trading.cell().members()) {
@@ -146,6 +148,7 @@ final class ThreeMembersTest {
     }
 
     @Test
+    @Tag("long")
     void anotherGatewayTakesOver() throws IOException {
         final CellProcess other = trading.cell().gatewayProcess(2);
         other.start();
@@ -163,6 +166,7 @@ final class ThreeMembersTest {
     }
 
     @Test
+    @Tag("long")
     void gatewayThatLostItsSessionWhilePausedSendsNothingStale() throws IOException {
         final ChildProcess gateway = (ChildProcess) trading.cell().gateway();
         awaitArrival();
@@ -176,6 +180,7 @@ final class ThreeMembersTest {
     }
 
     @Test
+    @Tag("long")
     void feedKilledAndStartedAgain() throws IOException {
         trading.cell().feeds().getFirst().kill();
         trading.await(

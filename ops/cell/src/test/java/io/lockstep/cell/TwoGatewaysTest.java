@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * on. So with two feeds of one market. And in the end the venue's ledger has no order twice and the members' logs have every one of them.
  */
 @Tag("slow")
+@Tag("long")
 final class TwoGatewaysTest {
     private static final List<String> SLOW_VENUE = List.of("latency.entry=60ms", "latency.response=200ms");
     private static final int SOME_ORDERS = 40;

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Accounts that never pause are reconciled: engine, gateway and paper venue in virtual time. */
 @Tag("slow")
+@Tag("long")
 final class BusyAccountTest implements ClusterObserver {
     /** The time that positions.md states. */
     private static final int HALTS_WITHIN_S = 35;

@@ -28,6 +28,7 @@ import picocli.CommandLine;
 
 /** The templates and the manual's examples spend all their cash on real candles, without a halt or an overdrawn wallet. */
 @Tag("slow")
+@Tag("long")
 final class FullyInvestedTest {
     private static final Path ROOT = Path.of(System.getProperty("lockstep.root", "../.."));
     private static final Path DATA = Path.of(

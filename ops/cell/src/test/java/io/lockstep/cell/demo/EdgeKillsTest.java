@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * leader are killed in turns: {@code -Dkills=200} says how often in all.
  */
 @Tag("slow")
+@Tag("long")
 final class EdgeKillsTest {
     private static final int KILLS = Integer.getInteger("kills", 3);
     private static final List<String> CHANNELS = List.of("orders", "fills", "positions", "decisions", "events");

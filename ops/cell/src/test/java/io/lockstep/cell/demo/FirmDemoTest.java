@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("long")
 final class FirmDemoTest {
     @Test
     @Timeout(value = 6, unit = TimeUnit.MINUTES)

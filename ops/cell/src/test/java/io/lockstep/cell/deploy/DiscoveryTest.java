@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cell of real processes, and a real ZooKeeper server that is down when the cell starts and when it stops. */
 @Tag("slow")
+@Tag("long")
 final class DiscoveryTest {
     private static final int SOME_ORDERS = 5;
 
