@@ -6,6 +6,7 @@ import sys
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from types import ModuleType
+from unittest.mock import MagicMock
 
 import numpy as np
 import pandas as pd
@@ -17,6 +18,7 @@ from lockstep.freqtrade import protections
 from lockstep.freqtrade.api import helpers, qtpylib
 from lockstep.freqtrade.api.trades import MAX_CLOSED_TRADES, Book, PairLocks, Trade
 from lockstep.freqtrade.config import read_config, read_json
+from lockstep.freqtrade.trader import Trader
 from lockstep.runtime import check
 from lockstep.runtime.checkpoint import Checkpoint
 from lockstep.runtime.loading import load_bot
@@ -211,3 +213,18 @@ def test_a_full_book_survives_a_checkpoint():
     restored.restore(Checkpoint.decode(Checkpoint({"book": book.save()}, {}, 0).encode()).state["book"])
 
     assert repr((restored.open, restored.closed, restored.locks)) == repr((book.open, book.closed, book.locks))
+
+
+@pytest.mark.parametrize(("reason", "filled", "entries"), [("HALTED", 0, 2), ("NO_GATEWAY", 0, 1), ("HALTED", 1, 1)])
+def test_the_next_signal_repeats_an_entry_that_the_engine_gave_up(reason, filled, entries, monkeypatch):
+    monkeypatch.setattr(Book, "current", Book(timedelta(seconds=5)), raising=False)
+    monkeypatch.setattr("lockstep.freqtrade.trader.Exits", MagicMock())
+    monkeypatch.setattr(Trader, "_size", lambda *_: None)
+    bot, strategy, analyses = MagicMock(), MagicMock(), {"A/USDT": MagicMock(entries=[1], row=0)}
+    strategy.dp.current_whitelist.return_value = ["A/USDT"]
+    trader = Trader(bot, strategy, MagicMock(), {"A/USDT": "AUSDT"}, analyses)
+    trader.on_candles(analyses)
+    Book.current.open["A/USDT"].amount = filled
+    trader.on_rejected("A/USDT", reason)
+    trader.on_candles(analyses)
+    assert bot.target_position.call_count == entries

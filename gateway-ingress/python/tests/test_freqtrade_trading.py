@@ -147,7 +147,7 @@ def test_confirm_trade_exit_delays_a_target_but_not_a_stop(engine):
     fills, result = backtest(body, {"UP": [100, 105], "DOWN": [100, 80]}, stake_amount="unlimited", **tight)
 
     assert fills == {"UP": [(1, 49.5, 100), (4, -49.5, 105)], "DOWN": [(1, 49.5, 100), (1, -49.5, 90)]}
-    assert any("trailing stop of 1.0% is tighter" in each for each in result.warnings)
+    assert any("trailing stop of 1.00% is tighter" in each for each in result.warnings)
     assert sum("Mine.py:17: custom_exit raised ZeroDivisionError" in each for each in result.warnings) == 1
 
 
@@ -174,6 +174,11 @@ def test_look_ahead(engine, entry, message):
 """
     with pytest.raises(lockstep.LockstepError, match=message):
         backtest(body, {"UP": range(100, 111)})
+
+
+def test_a_spot_pair_in_other_data_names_the_remedy(engine):
+    with pytest.raises(Exception, match=r"unknown symbol AUSDT\.spot: .* add --market spot"):
+        backtest("", {"A": [100]}, market="usdm", trading_mode="spot", exchange={"pair_whitelist": ["A/USDT"]})
 
 
 def test_the_manual(engine):

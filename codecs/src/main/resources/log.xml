@@ -564,6 +564,7 @@
         <field name="epoch" id="3" type="Epoch"/>
         <field name="acknowledgedSequence" id="4" type="Sequence" description="Outbox entries up to here are in the gateway's hands."/>
         <field name="environment" id="5" type="VenueEnvironment" sinceVersion="3" description="Repeated, so that a cell records it as soon as it is raised to level 6."/>
+        <field name="hasKillFile" id="6" type="uint8" sinceVersion="5" description="1 while a kill file of the gateway blocks the account's orders."/>
     </sbe:message>
 
     <sbe:message name="LeaseRelease" id="42" description="The holder stops in good order.">
@@ -579,7 +580,7 @@
         <field name="acknowledgedSequence" id="4" type="Sequence"/>
     </sbe:message>
 
-    <sbe:message name="ExecutionReport" id="44" description="What became of an attempt. ACCEPTED of attempt 0: an order lies on the venue's book that nobody works.">
+    <sbe:message name="ExecutionReport" id="44" description="What became of an attempt. ACCEPTED of attempt 0: an order lies on the venue's book that nobody works; a backstop has its side, trigger price and quantity.">
         <field name="origin" id="1" type="origin"/>
         <field name="shardId" id="2" type="ShardId"/>
         <field name="attempt" id="3" type="Attempt"/>

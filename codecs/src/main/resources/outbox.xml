@@ -108,6 +108,7 @@
             <validValue name="FIRM_EXPOSURE">75</validValue>
             <validValue name="FIRM_LOSS">76</validValue>
             <validValue name="UNOWNED_POSITION">77</validValue>
+            <validValue name="OPPOSITE_POSITION">78</validValue>
         </enum>
         <enum name="StateCause" encodingType="uint8" description="Why a trading state changed.">
             <validValue name="COMMAND">1</validValue>

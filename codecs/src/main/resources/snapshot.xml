@@ -442,6 +442,10 @@
         <field name="firstUnconfirmedOrderId" id="2" type="OrderId"/>
     </sbe:message>
 
+    <sbe:message name="KillFileRow" id="131" sinceVersion="4" description="An account whose lease holder reports a kill file.">
+        <field name="accountId" id="1" type="AccountId"/>
+    </sbe:message>
+
     <sbe:message name="OrderIdsRow" id="50" sinceVersion="3" description="Follows all orders. Absent while it has its initial values.">
         <field name="highestOpenedOrderId" id="1" type="OrderId" description="-1 while it is not tracked."/>
         <field name="firstSafeOrderId" id="2" type="OrderId" description="The first after the last recovery; 0 without one."/>

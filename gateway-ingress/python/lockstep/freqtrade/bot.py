@@ -11,7 +11,7 @@ import pandas as pd
 
 from lockstep.bot import Bot
 from lockstep.errors import DefinitionError, warn
-from lockstep.events import Bar, Fill, time_of
+from lockstep.events import Bar, Fill, Rejection, time_of
 from lockstep.freqtrade import imports, pairs
 from lockstep.freqtrade.analysis import WINDOW, Analysis
 from lockstep.freqtrade.api.helpers import RunMode
@@ -63,6 +63,9 @@ class FreqtradeBot(Bot):
 
     def on_fill(self, fill: Fill) -> None:
         self._run.on_fill(fill)
+
+    def on_rejected(self, rejection: Rejection) -> None:
+        self._run.on_rejected(rejection)
 
 
 class _Run:
@@ -163,16 +166,20 @@ class _Run:
         self._trader.on_fill(self._pairs[fill.symbol], fill)
         self._save()
 
+    def on_rejected(self, rejection: Rejection) -> None:
+        if self._is_live:  # a backtest finds a failed entry at the next close
+            self._enter(rejection.time)
+            self._trader.on_rejected(self._pairs[rejection.symbol], rejection.reason)
+            self._save()
+
     def _enter(self, now: datetime) -> None:
         self._book.now = now
         if not self._has_started:
             self._has_started = True
             if _STATE_KEY in self._bot.state:
                 self._book.restore(self._bot.state[_STATE_KEY])
-            if not self._is_live:
-                self._trader.exits.warn_if_too_tight(self._analyses.values())
-                if not self._bot.allow_look_ahead:
-                    self._callbacks.hide_future()
+            if not self._is_live and not self._bot.allow_look_ahead:
+                self._callbacks.hide_future()
 
     def _save(self) -> None:
         if self._is_live:

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import inspect
 import math
-from collections.abc import Iterable
 from datetime import timedelta
 
 from lockstep.bot import Bot
-from lockstep.errors import warn
 from lockstep.freqtrade.analysis import Analysis
 from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.api.trades import Book, Trade
@@ -44,15 +42,6 @@ class Exits:
             math.ceil(timedelta(minutes=age) / resolution) * resolution: min(unit.rate_at(profit) - 1, _MAX_PROFIT)
             for age, profit in sorted((int(age), max(each, -1)) for age, each in self._strategy.minimal_roi.items())
         }
-
-    def warn_if_too_tight(self, analyses: Iterable[Analysis]) -> None:
-        distance = abs(self._strategy.trailing_stop_positive or self._strategy.stoploss)
-        extent = max((float((each.high / each.low).mean()) - 1 for each in analyses), default=0)
-        if self._strategy.trailing_stop and distance < extent:
-            warn(
-                f"the trailing stop of {distance:.1%} is tighter than an average candle of {extent:.1%}, so it exits"
-                " near each high, and the profit is overstated: add shorter candles to --source"
-            )
 
     def protect(self, symbol: str, trade: Trade) -> None:
         """Sets the first stops: with the entry order, and again from the price of its fill."""

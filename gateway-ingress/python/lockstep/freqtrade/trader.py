@@ -15,6 +15,7 @@ from lockstep.freqtrade.exits import Exits
 
 _MAX_LEVERAGE = 20.0
 _MAX_TAG_BYTES = 64
+_RETRIED_BY_ENGINE = {"NO_GATEWAY", "STALE_BOOK", "STALE_VALUATION", "SHARD_IN_DOUBT", "ORDER_RATE", "MARGIN_UNKNOWN"}
 
 
 class Trader:
@@ -114,6 +115,12 @@ class Trader:
             analysis = self._analyses.get(pair)
             if analysis and analysis.entries[analysis.row] == -trade.sign and pair in self._whitelist:
                 self._enter(pair, analysis)
+
+    def on_rejected(self, pair: str, reason: str) -> None:
+        """Forgets an entry that the engine has given up, so that the next signal can enter."""
+        trade = self._book.open.get(pair)
+        if trade and not trade.amount and reason not in _RETRIED_BY_ENGINE:
+            del self._book.open[pair]
 
     def reconcile(self, entry_timeout: float) -> None:
         """Finds failed entries, positions that were liquidated or closed by hand, and those of an earlier bot."""

@@ -245,6 +245,10 @@ enum Mutant {
             "a recovered position does not block its strategy",
             Checker.RECOVERED,
             engine("portfolio.UnownedPosition", "add", new Change.DoesNothing())),
+    LOST_BACKSTOP_CANCELLED(
+            "a restore cancels a lost backstop without replacing it",
+            Checker.RECOVERED,
+            engine("order.RecoveredStops", "onUnknownOrder", new Change.DoesNothing())),
     ORDER_IDS_REUSED(
             "a recovery skips no order ids",
             Checker.RECOVERED,

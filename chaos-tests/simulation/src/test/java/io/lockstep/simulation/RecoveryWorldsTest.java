@@ -27,6 +27,7 @@ final class RecoveryWorldsTest {
                 "HISTORY_NOT_CHECKED",
                 "UNOWNED_NOT_IN_SNAPSHOT",
                 "BOUGHT_TWICE",
+                "LOST_BACKSTOP_CANCELLED",
                 "ORDER_IDS_REUSED"
             })
     void shouldCatchAPlantedDefect(Mutant mutant) {

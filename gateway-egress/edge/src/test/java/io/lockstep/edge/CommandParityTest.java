@@ -234,6 +234,8 @@ final class CommandParityTest {
         assertThat(printed.toString()).contains("0.27 BTC on BTCUSDT.usdm#1 (unassigned), stop 1000 KILLED");
         assertThat(commandLine("operator", "cancel-all")).isZero();
         assertThat(printed.toString()).contains("UNPROTECTED: 0.27 BTC", "CANCELLED");
+        assertThat(commandLine("operator", "unkill")).isEqualTo(1);
+        assertThat(printed.toString()).containsSubsequence("still restricted", "UNPROTECTED: 0.27 BTC");
         assertThat(commandLine("operator", "kill --flatten --strategy 1")).isEqualTo(2);
 
         try (ScheduledExecutorService venue = Executors.newSingleThreadScheduledExecutor()) {

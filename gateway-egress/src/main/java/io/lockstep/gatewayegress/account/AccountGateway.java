@@ -213,6 +213,11 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     }
 
     @Override
+    public boolean hasKillFile() {
+        return killSwitch.hasKillFile();
+    }
+
+    @Override
     public OrderHistory history() {
         return lostOrders;
     }

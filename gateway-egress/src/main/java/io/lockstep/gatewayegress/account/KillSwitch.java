@@ -92,6 +92,10 @@ final class KillSwitch {
         }
     }
 
+    boolean hasKillFile() {
+        return files.isAccountStopped();
+    }
+
     /** Whether something that is stopped may still be at the venue. */
     boolean isCancelling() {
         return !killed.isEmpty() && !Collections.disjoint(killed, orders.atVenue());

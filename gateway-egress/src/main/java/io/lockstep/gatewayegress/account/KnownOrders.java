@@ -194,9 +194,9 @@ final class KnownOrders implements Sender.Outcome {
     }
 
     /** It lies on the book, and nobody works it. */
-    void unworked(AttemptId id, VenueOrder order) {
-        reports.report(new AttemptId(id.shardId(), id.orderId(), 0), ExecutionKind.ACCEPTED, order.venueOrderId(), 0);
-        if (id.orderId() != 0) {
+    void unworked(AttemptId id, VenueShard shard, VenueOrder order) {
+        final boolean isReported = reports.unmanaged(id, shard, order);
+        if (id.orderId() != 0 && (isReported || !id.isStop())) { // the engine replaces only a reported backstop
             ended.add(id);
             cancels.cancel(id);
         }

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.WideUnits;
 import io.lockstep.codecs.log.BalanceReportEncoder;
 import io.lockstep.codecs.log.ExecutionKind;
@@ -19,6 +20,7 @@ import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueFunding;
 import io.lockstep.gatewayegress.venue.VenueMargin;
+import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.process.log.LogWriter;
@@ -78,6 +80,21 @@ final class ReportWriter {
     void finalQuantity(AttemptId id, long venueOrderId, long quantityLots) {
         final VenueTrade quantity = new VenueTrade("", 0, 0, Side.BUY, 0, quantityLots, 0, "", true, 0);
         add(under -> write(under, id, ExecutionKind.ACCEPTED, venueOrderId, 0, quantity));
+    }
+
+    /** Reports an open order that the engine does not manage, a backstop with its terms. Returns false without a lease. */
+    boolean unmanaged(AttemptId id, VenueShard shard, VenueOrder order) {
+        final VenueOrder.Stop stop = order.stop();
+        final VenueTrade terms = stop == null || !id.isStop() ? NO_TRADE : terms(shard, stop);
+        final AttemptId unknown = new AttemptId(id.shardId(), id.orderId(), 0);
+        add(under -> write(under, unknown, ExecutionKind.ACCEPTED, order.venueOrderId(), 0, terms));
+        return hasLease;
+    }
+
+    private static VenueTrade terms(VenueShard shard, VenueOrder.Stop stop) {
+        final long ticks = Decimals.parse(stop.triggerPrice(), shard.priceExponent());
+        final long lots = Decimals.parse(stop.quantity(), shard.quantityExponent());
+        return ticks > 0 && lots > 0 ? new VenueTrade("", 0, 0, stop.side(), ticks, lots, 0, "", true, 0) : NO_TRADE;
     }
 
     void trade(AttemptId id, VenueTrade trade) {

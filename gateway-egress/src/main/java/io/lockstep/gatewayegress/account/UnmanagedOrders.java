@@ -24,7 +24,7 @@ final class UnmanagedOrders implements OpenOrders.Listener {
     public void onUnworked(AttemptId id, VenueShard shard, VenueOrder order) {
         LOG.warn(
                 "the venue has an open order on {} that the engine does not manage: {}, {}", shard.symbol(), id, order);
-        orders.unworked(id, order);
+        orders.unworked(id, shard, order);
         if (id.orderId() == 0 && isHaltedByForeignOrders) {
             sender.stop("an order on " + shard.symbol() + " that this cell did not place: " + order);
         }

@@ -59,6 +59,11 @@ public final class OutboxReader {
 
         default void onBudget(AccountBudget budget) {}
 
+        /** Whether a kill file blocks all of the account's orders. */
+        default boolean hasKillFile() {
+            return false;
+        }
+
         /** What lease requests report about earlier orders. */
         default OrderHistory history() {
             return OrderHistory.NONE;
@@ -166,6 +171,7 @@ public final class OutboxReader {
         if (nowNs - renewAskedNs > RENEW_NS) {
             renewAskedNs = nowNs;
             writer.commit(writer.begin(leaseRenew)
+                    .hasKillFile((short) (listener.hasKillFile() ? 1 : 0))
                     .accountId(accountId)
                     .environment(environment)
                     .epoch(epoch)

@@ -1,6 +1,8 @@
 package io.lockstep.gatewayegress.venue;
 
 import io.lockstep.codecs.log.FillOrigin;
+import io.lockstep.codecs.log.Side;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An order as the venue tells of it.
@@ -10,16 +12,39 @@ import io.lockstep.codecs.log.FillOrigin;
  * @param origin whether the venue itself made it, to close a position
  * @param filledQuantity the executed quantity of a FILLED order as a decimal number, which is less than was ordered if the venue
  *     shrank the order; empty in every other status
+ * @param stop null unless the venue has given the terms of a stop
  */
 public record VenueOrder(
-        String clientOrderId, long venueOrderId, Status status, FillOrigin origin, String filledQuantity) {
+        String clientOrderId,
+        long venueOrderId,
+        Status status,
+        FillOrigin origin,
+        String filledQuantity,
+        @Nullable Stop stop) {
+    /** The numbers are decimal, as the venue sent them. */
+    public record Stop(Side side, String quantity, String triggerPrice) {}
+
     public VenueOrder {
         filledQuantity = status == Status.FILLED ? filledQuantity : "";
+    }
+
+    public VenueOrder(
+            String clientOrderId, long venueOrderId, Status status, FillOrigin origin, String filledQuantity) {
+        this(clientOrderId, venueOrderId, status, origin, filledQuantity, null);
     }
 
     /** That somebody placed. */
     public VenueOrder(String clientOrderId, long venueOrderId, Status status) {
         this(clientOrderId, venueOrderId, status, FillOrigin.ORDER, "");
+    }
+
+    /** Venues give an ordinary order an empty or zero trigger price; it is returned unchanged. */
+    public VenueOrder withStop(String side, String quantity, String triggerPrice) {
+        if (triggerPrice.chars().allMatch(each -> each == '0' || each == '.')) {
+            return this;
+        }
+        final Stop terms = new Stop(side.equalsIgnoreCase("buy") ? Side.BUY : Side.SELL, quantity, triggerPrice);
+        return new VenueOrder(clientOrderId, venueOrderId, status, origin, filledQuantity, terms);
     }
 
     /** Where an order stands at the venue. */

@@ -79,6 +79,19 @@ final class BackstopsTest extends AccountFixture {
     }
 
     @Test
+    void shouldKeepALostBackstopUntilItCanBeReported() {
+        respond("openAlgoOrders", "[" + algo(STOP.clientOrderId(1), "NEW", "") + "]");
+        gateway.history().onOrderIds(6, STOP.orderId() - 1);
+        gateway.onLease(6, List.of(shard(3, "BTC")), List.of());
+        run(2);
+        assertThat(gateway.history().isUnreported()).isTrue();
+        assertThat(asked).doesNotContain("algoOrder.cancel");
+        takeOver(List.of());
+        assertThat(executions).contains("ACCEPTED of 41-0");
+        assertThat(asked).contains("algoOrder.cancel");
+    }
+
+    @Test
     void shouldReportAForeignConditionalOrder() {
         takeOver(List.of(STOP));
         respond("openAlgoOrders", "[" + algo("by-hand", "NEW", "") + "]");
@@ -90,9 +103,11 @@ final class BackstopsTest extends AccountFixture {
     @Test
     void shouldSurviveAKillFileAndAShutdown() throws IOException {
         takeOver(List.of(STOP));
+        assertThat(gateway.hasKillFile()).isFalse();
         Files.createFile(directory.resolve("kill"));
         gateway.shutdown().cancelOrders();
         run(2);
+        assertThat(gateway.hasKillFile()).isTrue();
         assertThat(asked).doesNotContain("algoOrder.cancel");
         assertThat(gateway.shutdown().hasOpenOrders()).isFalse();
     }

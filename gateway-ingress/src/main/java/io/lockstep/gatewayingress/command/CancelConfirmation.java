@@ -71,7 +71,7 @@ public final class CancelConfirmation {
         return "account " + open.accountId + ": "
                 + (open.gatewayId == NO_GATEWAY
                         ? "no gateway is connected to cancel " + open.count
-                                + " order(s). Start one, or cancel them at the venue"
+                                + " order(s). Start one, or cancel them at the venue, except for stop orders"
                         : "gateway " + open.gatewayId + " has not confirmed the cancellation of " + open.count
                                 + " order(s). Check its log and its connection to the venue");
     }

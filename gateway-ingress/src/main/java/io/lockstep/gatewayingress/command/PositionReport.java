@@ -5,12 +5,16 @@ import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Lists open positions with their owners and stops. */
 final class PositionReport {
+    private static final String NOT_LISTED = "positions may be unprotected, and could not be listed: ";
+
     private PositionReport() {}
 
     static List<OwnedPosition> within(ClusterQueries cell, Target target) {
@@ -41,6 +45,18 @@ final class PositionReport {
         return lines.isEmpty() ? "" : "\npositions:\n  " + String.join("\n  ", lines);
     }
 
+    /** The positions whose stops will not work even after {@code unkill}, to append to its output. */
+    static String unprotected(Commands commands, Target target) {
+        try {
+            return commands.query(cell -> within(cell, target).stream()
+                    .filter(each -> each.state().isUnprotected() && each.state() != StopState.KILLED)
+                    .map(each -> "\nUNPROTECTED: " + text(cell.directory(), each))
+                    .collect(Collectors.joining()));
+        } catch (IOException e) {
+            return "\n" + NOT_LISTED + e.getMessage();
+        }
+    }
+
     /** The command has been executed, so a failure here is only a warning. */
     static void warnOfUnprotected(Commands commands, ScopedCommand command) {
         try {
@@ -51,7 +67,7 @@ final class PositionReport {
                             .map(each -> "UNPROTECTED: " + text(cell.directory(), each))
                             .toList()));
         } catch (IOException e) {
-            commands.warnings().add("positions may be unprotected, and could not be listed: " + e.getMessage());
+            commands.warnings().add(NOT_LISTED + e.getMessage());
         }
     }
 

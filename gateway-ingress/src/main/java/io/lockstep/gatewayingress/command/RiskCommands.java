@@ -27,7 +27,8 @@ final class RiskCommands {
     @Command(
             name = "kill",
             description =
-                    "The kill switch: cancels all open orders, rejects new ones, and names the gateways that it cannot reach.")
+                    "The kill switch: cancels open orders, rejects new ones, and suspends stops. Backstops stay at the venue."
+                            + " Names the gateways that it cannot reach.")
     static final class Halt extends Subcommand {
         @ArgGroup
         ScopeOptions scope = new ScopeOptions();
@@ -67,7 +68,8 @@ final class RiskCommands {
 
     @Command(
             name = "unkill",
-            description = "Resumes trading in one scope, after four-eyes approval. Lists the scopes that stay halted.")
+            description =
+                    "Resumes trading in one scope, after four-eyes approval. Lists the scopes that stay halted, and unprotected positions.")
     static final class Resume extends Subcommand {
         @ArgGroup
         ScopeOptions scope = new ScopeOptions();

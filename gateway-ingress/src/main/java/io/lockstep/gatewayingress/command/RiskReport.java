@@ -47,12 +47,17 @@ final class RiskReport {
             commands.execute(resume);
         } catch (RejectedCommandException e) {
             throw e.reason() == RejectReason.SECOND_PERSON
-                    ? new IOException(e.getMessage() + query(commands, RiskReport::remaining), e)
+                    ? new IOException(
+                            e.getMessage()
+                                    + query(commands, RiskReport::remaining)
+                                    + PositionReport.unprotected(commands, target),
+                            e)
                     : e;
         }
         final String remaining = query(commands, RiskReport::remaining);
         return target.name()
-                + (remaining.isEmpty() ? ": trading is ACTIVE" : ": this scope itself is not halted" + remaining);
+                + (remaining.isEmpty() ? ": trading is ACTIVE" : ": this scope itself is not halted" + remaining)
+                + PositionReport.unprotected(commands, target);
     }
 
     /** All three lists, to append to other output. */

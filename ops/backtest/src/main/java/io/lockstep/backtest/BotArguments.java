@@ -104,7 +104,15 @@ final class BotArguments {
     }
 
     private static List<FeedInstrument> select(BotSpec spec, PastMarket market) throws BotException {
-        return spec.select(market.instruments(), FeedInstrument::symbol, BotArguments::isSpot);
+        try {
+            return spec.select(market.instruments(), FeedInstrument::symbol, BotArguments::isSpot);
+        } catch (BotException e) {
+            final boolean lacksSpot = spec.symbols().stream().anyMatch(symbol -> symbol.endsWith(".spot"))
+                    && market.instruments().stream().noneMatch(BotArguments::isSpot);
+            throw lacksSpot
+                    ? new BotException(e.getMessage() + ", or add --market spot to read the data as spot", e)
+                    : e;
+        }
     }
 
     private static boolean isSpot(FeedInstrument instrument) {

@@ -77,7 +77,7 @@ final class CommandHandler implements CommandInputs {
         this.levels = levels;
         this.out = out;
         this.clock = clock;
-        assignments = new Assignments(desk, out);
+        assignments = new Assignments(orders, desk, out);
         cancels = new ScopeCancels(orders, desk, levels);
     }
 

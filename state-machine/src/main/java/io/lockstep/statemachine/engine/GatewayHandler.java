@@ -65,9 +65,15 @@ final class GatewayHandler implements GatewayInputs {
 
     @Override
     public RejectReason onLeaseRenew(
-            long sessionId, int accountId, long epoch, long acknowledgedSequence, VenueEnvironment environment) {
+            long sessionId,
+            int accountId,
+            long epoch,
+            long acknowledgedSequence,
+            VenueEnvironment environment,
+            boolean hasKillFile) {
         final RejectReason reason = leases.renew(sessionId, accountId, epoch, acknowledgedSequence, environment);
         if (reason == RejectReason.NONE) {
+            accounts.get(accountId).setKillFile(hasKillFile && levels.has(Behaviour.PROTECTED_POSITIONS));
             recovery.onRenewed(accounts.get(accountId));
         }
         return reason;

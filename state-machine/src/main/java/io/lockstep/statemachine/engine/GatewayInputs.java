@@ -11,7 +11,12 @@ public interface GatewayInputs {
             long sessionId, int accountId, int gatewayId, VenueEnvironment environment, SendHistory history);
 
     RejectReason onLeaseRenew(
-            long sessionId, int accountId, long epoch, long acknowledgedSequence, VenueEnvironment environment);
+            long sessionId,
+            int accountId,
+            long epoch,
+            long acknowledgedSequence,
+            VenueEnvironment environment,
+            boolean hasKillFile);
 
     RejectReason onLeaseRelease(long sessionId, int accountId, long epoch);
 

@@ -143,7 +143,10 @@ public enum RejectReason {
     FIRM_LOSS(
             "the cell's daily loss has reached its share of the firm's limit: only reducing orders pass",
             "Reduce positions, or raise the firm's limit: see ./lockstep risk status."),
-    UNOWNED_POSITION("the shard has a recovered position without an owner: assign or close it");
+    UNOWNED_POSITION("the shard has a recovered position without an owner: assign or close it"),
+    OPPOSITE_POSITION(
+            "the entry would reduce a strategy's opposite position, and leave its own exits nothing to protect",
+            "Trade on another account, or close that position first. To reduce it, submit the order without exits.");
 
     private final String meaning;
     private final String remedy;

@@ -18,6 +18,9 @@ import io.lockstep.codecs.outbox.LeaseBudgetDecoder;
 import io.lockstep.statemachine.engine.bot.DecisionEnd;
 import io.lockstep.statemachine.engine.bot.DecisionPart;
 import io.lockstep.statemachine.engine.bot.IntentKind;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -56,7 +59,9 @@ final class ExternalText {
     private LogLine decision(DecisionView m) {
         final List<String> parts = new ArrayList<>();
         for (int i = 0; i < m.intentCount(); i++) {
-            parts.add(intent(m, i));
+            if (i == 0 || !continuesTag(m, i)) {
+                parts.add(intent(m, i));
+            }
         }
         for (int i = 0; i < m.reasonCount(); i++) {
             parts.add((i == 0 ? "because " : "") + m.reason(i).text());
@@ -91,8 +96,38 @@ final class ExternalText {
                         + names.price(shard, m.priceTicks(i)) + on + " with key " + m.key(i);
             case CANCEL -> "cancel key " + m.key(i);
             case CANCEL_ALL -> "cancel all" + on;
-            default -> m.kind(i) + " " + value + (m.key(i) == 0 ? "" : " at " + m.key(i)) + on;
+            case CLEAR_RULES -> "reset trade rules";
+            case MAX_POSITIONS -> "max open positions " + value;
+            case COOLDOWN -> "cooldown " + seconds(value);
+            case PROFIT_TARGET ->
+                "profit target " + percent(value) + (m.key(i) == 0 ? "" : " after " + seconds(m.key(i)));
+            case PAUSE_ENTRIES -> "pause entries for " + seconds(value) + on;
+            case TRAILING_ACTIVATION -> "trail from " + names.price(shard, value) + on;
+            case PARTIAL_EXIT -> "close " + percent(value) + on;
+            case TAG -> "tag \"" + tag(m, i) + "\"" + on;
         };
+    }
+
+    private static String seconds(long ns) {
+        return Decimals.plain(ns, -9) + " s";
+    }
+
+    private static String percent(long ppm) {
+        return Decimals.plain(ppm, -4) + "%";
+    }
+
+    private static boolean continuesTag(DecisionView m, int i) {
+        return m.kind(i) == IntentKind.TAG && m.kind(i - 1) == IntentKind.TAG && m.key(i) > 0;
+    }
+
+    /** Joins the words of consecutive intents, without padding and control characters. */
+    private static String tag(DecisionView m, int first) {
+        final ByteBuffer words =
+                ByteBuffer.allocate(m.intentCount() * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        for (int i = first; i < m.intentCount() && (i == first || continuesTag(m, i)); i++) {
+            words.putLong(m.value(i));
+        }
+        return new String(words.array(), StandardCharsets.UTF_8).replaceAll("\\p{Cc}", "");
     }
 
     /** Null for any other output. */

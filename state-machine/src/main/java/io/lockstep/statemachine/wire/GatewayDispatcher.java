@@ -115,11 +115,16 @@ final class GatewayDispatcher {
     }
 
     private RejectReason onLeaseRenew(long sessionId, LeaseRenewDecoder message, int blockLength) {
-        final VenueEnvironment environment = blockLength < LeaseRenewDecoder.BLOCK_LENGTH
+        final VenueEnvironment environment = blockLength < LeaseRenewDecoder.hasKillFileEncodingOffset()
                 ? VenueEnvironment.UNKNOWN
                 : WireEnums.orFirst(ENVIRONMENTS, message.environmentRaw());
         return inputs.onLeaseRenew(
-                sessionId, message.accountId(), message.epoch(), message.acknowledgedSequence(), environment);
+                sessionId,
+                message.accountId(),
+                message.epoch(),
+                message.acknowledgedSequence(),
+                environment,
+                blockLength >= LeaseRenewDecoder.BLOCK_LENGTH && message.hasKillFile() == 1);
     }
 
     private RejectReason onLeaseRelease(long sessionId, LeaseReleaseDecoder message) {

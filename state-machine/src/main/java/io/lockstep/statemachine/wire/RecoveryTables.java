@@ -2,6 +2,8 @@ package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.snapshot.ConfirmedIdsRowDecoder;
 import io.lockstep.codecs.snapshot.ConfirmedIdsRowEncoder;
+import io.lockstep.codecs.snapshot.KillFileRowDecoder;
+import io.lockstep.codecs.snapshot.KillFileRowEncoder;
 import io.lockstep.codecs.snapshot.OrderIdsRowDecoder;
 import io.lockstep.codecs.snapshot.OrderIdsRowEncoder;
 import io.lockstep.codecs.snapshot.RecoveryExitsRowDecoder;
@@ -19,7 +21,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.portfolio.UnownedPosition;
 
-/** The snapshot rows for used order ids, send journals and the findings of a recovery. Each read returns the row's length. */
+/** The snapshot rows for used order ids, send journals, kill files and the findings of a recovery. Each read returns the row's length. */
 final class RecoveryTables {
     private RecoveryTables() {}
 
@@ -62,6 +64,9 @@ final class RecoveryTables {
                 rows.done(rows.begin(new ConfirmedIdsRowEncoder())
                         .accountId(id)
                         .firstUnconfirmedOrderId(account.firstUnconfirmedOrderId()));
+            }
+            if (account != null && account.hasKillFile()) {
+                rows.done(rows.begin(new KillFileRowEncoder()).accountId(id));
             }
         }
         for (int id = 0; id < state.shards().end(); id++) {
@@ -108,6 +113,11 @@ final class RecoveryTables {
     static int read(RecoveryExitsRowDecoder row, EngineState state) {
         state.levels().restoreEarlyExits(row.hasEarlyExits() != 0);
         state.scopes().total().setEarlierKill(row.hasEarlierKill() != 0);
+        return row.encodedLength();
+    }
+
+    static int read(KillFileRowDecoder row, EngineState state) {
+        state.accounts().get(row.accountId()).setKillFile(true);
         return row.encodedLength();
     }
 }

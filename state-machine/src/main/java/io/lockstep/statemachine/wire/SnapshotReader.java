@@ -18,6 +18,7 @@ import io.lockstep.codecs.snapshot.DiskRowDecoder;
 import io.lockstep.codecs.snapshot.EnvironmentRowDecoder;
 import io.lockstep.codecs.snapshot.FeedsRowDecoder;
 import io.lockstep.codecs.snapshot.InstrumentRowDecoder;
+import io.lockstep.codecs.snapshot.KillFileRowDecoder;
 import io.lockstep.codecs.snapshot.LedgerChangeRowDecoder;
 import io.lockstep.codecs.snapshot.LedgerRowDecoder;
 import io.lockstep.codecs.snapshot.LimitRowDecoder;
@@ -198,6 +199,8 @@ public final class SnapshotReader {
                 RecoveryTables.read(wrap(new SendJournalRowDecoder(), buffer, at), state);
             case UnownedPositionRowDecoder.TEMPLATE_ID ->
                 RecoveryTables.read(wrap(new UnownedPositionRowDecoder(), buffer, at), state);
+            case KillFileRowDecoder.TEMPLATE_ID ->
+                RecoveryTables.read(wrap(new KillFileRowDecoder(), buffer, at), state);
             case ConfirmedIdsRowDecoder.TEMPLATE_ID ->
                 RecoveryTables.read(wrap(new ConfirmedIdsRowDecoder(), buffer, at), state);
             case RecoveryRowDecoder.TEMPLATE_ID ->

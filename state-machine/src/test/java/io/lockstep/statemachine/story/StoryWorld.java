@@ -4,16 +4,11 @@ import static io.lockstep.statemachine.story.StoryWords.lots;
 import static io.lockstep.statemachine.story.StoryWords.option;
 import static io.lockstep.statemachine.story.StoryWords.text;
 import static io.lockstep.statemachine.story.StoryWords.ticks;
-import static io.lockstep.statemachine.story.StoryWords.units;
 import static io.lockstep.statemachine.story.StoryWords.word;
 
-import io.lockstep.codecs.log.ExecutionKind;
-import io.lockstep.codecs.log.ExecutionReportEncoder;
 import io.lockstep.codecs.log.FeedState;
-import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
-import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.PositionSide;
 import io.lockstep.codecs.log.Scope;
@@ -23,7 +18,6 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.order.Attempt;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.recorded.InputRecorder;
@@ -245,6 +239,7 @@ public final class StoryWorld {
                 log.send(
                         as(GATEWAY),
                         log.begin(log.leaseRenew)
+                                .hasKillFile((short) option(w, "killFile", 0))
                                 .environment(word(w, VenueEnvironment.values(), VenueEnvironment.UNKNOWN))
                                 .accountId(Integer.parseInt(w[1]))
                                 .epoch(Long.parseLong(w[2]))
@@ -262,8 +257,8 @@ public final class StoryWorld {
                                 .accountId(Integer.parseInt(w[1]))
                                 .epoch(Long.parseLong(w[2]))
                                 .acknowledgedSequence(Long.parseLong(w[3])));
-            case "report" -> report(w);
-            case "fill" -> fill(w);
+            case "report" -> new StoryReports(this).report(w);
+            case "fill" -> new StoryReports(this).fill(w);
             default -> throw new IllegalArgumentException("no such line: " + String.join(" ", w));
         }
     }
@@ -442,57 +437,9 @@ public final class StoryWorld {
         log.send(as(FEED), log.depthUpdate);
     }
 
-    private ExecutionReportEncoder execution(String[] w, ExecutionKind kind) {
-        final String[] parts =
-                w[1].replace("backstop", "EA-" + Attempt.BACKSTOP).split("/EA-");
-        final long epoch = epoch((int) option(w, "shard", 0));
-        return log.begin(log.executionReport)
-                .shardId((int) option(w, "shard", 0))
-                .orderId(Long.parseLong(parts[0]))
-                .attempt(Integer.parseInt(parts[1]))
-                .kind(kind)
-                .side(Side.BUY)
-                .liquidity(Liquidity.MAKER)
-                .epoch(epoch)
-                .venueOrderId(0)
-                .tradeId(0)
-                .priceTicks(0)
-                .quantityLots(0)
-                .feeUnits(0)
-                .venueTimeNs(log.timeNs())
-                .venueCode((int) option(w, "code", 0))
-                .fillOrigin(FillOrigin.ORDER)
-                .feeAsset("");
-    }
-
     /** Of the lease of a shard's account. */
     long epoch(int shardId) {
         final Shard shard = host.state().shards().find(shardId);
         return shard == null ? 0 : shard.account().epoch();
-    }
-
-    private void report(String[] w) {
-        log.send(
-                as(GATEWAY),
-                execution(w, ExecutionKind.valueOf(w[2]))
-                        .venueOrderId(option(w, "venue", 0))
-                        .quantityLots(option(w, "completed", 0))
-                        .epoch(option(w, "epoch", epoch((int) option(w, "shard", 0))))
-                        .venueCode((int) option(w, "code", 0)));
-    }
-
-    /** {@code fill 1/EA-1 4@100 trade=5 fee=1 TAKER SELL}. */
-    private void fill(String[] w) {
-        log.send(
-                as(GATEWAY),
-                execution(w, ExecutionKind.FILL)
-                        .quantityLots(lots(w[2]))
-                        .priceTicks(ticks(w[2]))
-                        .tradeId(option(w, "trade", 0))
-                        .feeUnits(units(w, "fee"))
-                        .feeAsset(text(w, "feeAsset"))
-                        .fillOrigin(word(w, FillOrigin.values(), FillOrigin.ORDER))
-                        .side(Arrays.asList(w).contains("SELL") ? Side.SELL : Side.BUY)
-                        .liquidity(Arrays.asList(w).contains("TAKER") ? Liquidity.TAKER : Liquidity.MAKER));
     }
 }

@@ -201,4 +201,26 @@ final class ExternalInputsTest {
         answer.resultsCount(1).next().value(0);
         return MessageHeaderEncoder.ENCODED_LENGTH + answer.encodedLength();
     }
+
+    @Test
+    void shouldPrintTradeRulesAndTagsAsText() {
+        run("three-markets", "portfolio 1 bot:1s/1 0");
+        final var intents =
+                log.begin(decision).strategyId(1).end(DecisionEnd.COMMIT).intentsCount(3);
+        intents.next().kind(IntentKind.PROFIT_TARGET).shardId(0).value(42_082).key(60_000_000_000L);
+        intents.next()
+                .kind(IntentKind.TAG)
+                .shardId(0)
+                .value(7_455_253_295_727_207_790L)
+                .key(0);
+        intents.next().kind(IntentKind.TAG).shardId(0).value('2').key(1);
+        decision.reasonsCount(0);
+        decision.checkpointCount(0);
+
+        assertThat(new InputText(new Names(world.host().state()))
+                        .of(log.buffer(), 0, decision.limit())
+                        .text())
+                .contains("profit target 4.2082% after 60 s, tag \"near_avg2\" on BTCUSDT.spot#0")
+                .containsOnlyOnce("tag");
+    }
 }

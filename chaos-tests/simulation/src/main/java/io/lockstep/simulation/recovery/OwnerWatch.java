@@ -100,8 +100,11 @@ final class OwnerWatch {
     private void check(SyntheticOrder order) {
         final Shard shard = order.shard();
         final int id = order.strategyId();
-        owners.put(order.orderId(), id);
-        if (order.side().sign() * held(shard, id) < 0) {
+        final boolean isRepeated = owners.put(order.orderId(), id) != null;
+        final long lots = id == SyntheticOrder.NO_STRATEGY ? shard.owners().sharedLots(shard) : held(shard, id);
+        // The outbox can repeat a backstop that was checked when it was placed, and is now being cancelled.
+        if (order.side().sign() * lots < 0
+                || (isRepeated && order.isBackstop() && order.goal() == SyntheticOrder.Goal.CANCEL)) {
             return;
         }
         final String entry =

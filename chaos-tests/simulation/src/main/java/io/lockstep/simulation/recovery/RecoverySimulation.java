@@ -75,6 +75,7 @@ public final class RecoverySimulation implements ClusterObserver {
                 }
             }
             trade(10 * SECOND, () -> false);
+            restoreWithBackstops();
             settle();
             reader.finish();
             sends.check(VenueLedgerFile.read(directory.resolve(VenueLedger.FILE_NAME)), this::onViolation);
@@ -103,6 +104,22 @@ public final class RecoverySimulation implements ClusterObserver {
         loss.restore(entries, random.nextBoolean());
         owners.onRestore(log.size());
         trade(60 * SECOND, () -> !loss.isUnreported());
+    }
+
+    /** Nobody intervenes after this restore, so the cell alone must protect what it recovers. */
+    private void restoreWithBackstops() throws IOException {
+        world.useBackstops(random.nextInt(2_000, 10_000));
+        trade(60 * SECOND, world::isAnswered);
+        final int backup = log.size();
+        trade(random.nextLong(5 * SECOND, 12 * SECOND), () -> false);
+        final LostBackstopWatch backstops = new LostBackstopWatch(world);
+        restore(random.nextInt(backup, (backup + log.size()) / 2 + 1));
+        world.pass(2 * SECOND);
+        for (int seconds = 0; seconds < 120 && !backstops.findings().isEmpty(); seconds++) {
+            world.pass(SECOND);
+        }
+        backstops.findings().forEach(each -> onViolation(Checker.RECOVERED, each));
+        trade(3 * SECOND, () -> false);
     }
 
     /** Just after a send. The machine then boots with its clock behind, until that is synchronised. */

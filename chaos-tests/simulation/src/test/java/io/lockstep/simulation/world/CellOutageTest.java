@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +93,45 @@ final class CellOutageTest implements ClusterObserver {
                     VenueLedgerFile.read(directory.resolve(VenueLedger.FILE_NAME)), committed, ModelledGateway.CELL);
             assertThat(List.of(audit.lost(), audit.invented(), audit.duplicates()))
                     .allMatch(Collection::isEmpty);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"binance", "okx", "bybit"})
+    void shouldProtectPositionsThatWereOpenedAfterTheBackup(String venue) throws IOException {
+        try (World world = new World(SETTINGS.at(VenueRegistry.named(venue)), 7, directory, this)) {
+            world.market().deepen();
+            world.start();
+            world.useBackstops(10_000);
+            world.pass(VirtualTime.SECOND);
+            final List<LogEntry> log = world.cluster().agreed().entries();
+            final int backup = log.size();
+            IntStream.range(0, LOTS.size()).forEach(shardId -> open(world, shardId));
+            world.pass(3 * VirtualTime.SECOND);
+            final List<Long> triggers = Stream.of(new Protection(world.engine()).positions())
+                    .map(each -> each.backstop().ticks())
+                    .toList();
+
+            final DataLoss loss = new DataLoss(world, new SplittableRandom(1));
+            loss.restore(backup, false);
+            for (int ticks = 0; ticks < 2_000 && loss.isUnreported(); ticks++) {
+                world.tick();
+                loss.poll();
+                log.subList(backup, log.size()).forEach(loss::onApplied);
+            }
+            world.pass(10 * VirtualTime.SECOND);
+
+            assertThat(new Protection(world.engine()).positions())
+                    .allMatch(each -> each.backstop().state() == BackstopState.CONFIRMED)
+                    .extracting(OwnedPosition::stopTicks)
+                    .isEqualTo(triggers);
+            assertThat(world.venue().openStops()).hasSameSizeAs(LOTS);
+            for (int shardId = 0; shardId < LOTS.size(); shardId++) {
+                world.market().jump(shardId, LOTS.get(shardId) > 0 ? -25_000 : 55_000);
+            }
+            world.pass(20 * VirtualTime.SECOND);
+            assertThat(new Protection(world.engine()).positions()).isEmpty();
+            assertThat(world.venue().openStops()).isEmpty();
         }
     }
 

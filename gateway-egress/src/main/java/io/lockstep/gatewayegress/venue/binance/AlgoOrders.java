@@ -20,7 +20,8 @@ final class AlgoOrders {
     }
 
     static VenueOrder order(FlatJson json, String p, VenueOrder.Status status) throws IOException {
-        return new VenueOrder(json.text(p + "clientAlgoId"), json.number(p + "algoId"), status);
+        return new VenueOrder(json.text(p + "clientAlgoId"), json.number(p + "algoId"), status)
+                .withStop(json.optional(p + "side"), json.optional(p + "quantity"), json.optional(p + "triggerPrice"));
     }
 
     /** FINISHED means filled or cancelled: only the triggered order shows which. */

@@ -186,6 +186,10 @@ enum BinanceDialect {
                 Objects.requireNonNullElse(json.find(prefix + "executedQty"), ""));
     }
 
+    static VenueOrder openOrder(FlatJson json) throws IOException {
+        return order(json, "").withStop(json.optional("side"), json.optional("origQty"), json.optional("stopPrice"));
+    }
+
     /** The venue's own orders have names that nobody else can give. */
     private static FillOrigin origin(String name) {
         if (name.startsWith("autoclose-")) {

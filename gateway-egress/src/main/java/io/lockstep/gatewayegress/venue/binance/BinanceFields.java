@@ -58,8 +58,8 @@ enum BinanceFields implements KnownFields {
                     "the terms are constant, and the triggered order is queried",
                     "E o.at o.o o.S o.f o.q o.ai o.ap o.aq o.act o.tp o.p o.V o.wt o.pm o.cp o.pP o.R o.tt o.gtd o.rm o.ia st")),
     ALGO_ORDER(
-            "algoId clientAlgoId algoStatus actualOrderId",
-            terms("algoType orderType symbol side positionSide timeInForce quantity triggerPrice price icebergQuantity"
+            "algoId clientAlgoId algoStatus actualOrderId side quantity triggerPrice",
+            terms("algoType orderType symbol positionSide timeInForce price icebergQuantity"
                     + " selfTradePreventionMode workingType priceMatch closePosition priceProtect reduceOnly activatePrice"
                     + " callbackRate goodTillDate tpTriggerPrice tpPrice slTriggerPrice slPrice tpOrderType"),
             new Ignored(
@@ -87,8 +87,8 @@ enum BinanceFields implements KnownFields {
 
     /** An answer about an order, over web socket ({@code result.}) or REST. */
     ORDER(
-            "clientOrderId orderId status executedQty",
-            terms("symbol side type timeInForce price origQty origQuoteOrderQty stopPrice icebergQty trailingDelta"
+            "clientOrderId orderId status executedQty side origQty stopPrice",
+            terms("symbol type timeInForce price origQuoteOrderQty icebergQty trailingDelta"
                     + " trailingTime strategyId strategyType selfTradePreventionMode pegPriceType pegOffsetType"
                     + " pegOffsetValue peggedPrice origType positionSide reduceOnly closePosition workingType"
                     + " priceProtect priceMatch goodTillDate activatePrice priceRate orderListId origClientOrderId"

@@ -66,7 +66,7 @@ final class BinanceQueries implements AccountQueries {
                 params,
                 BinanceFields.ORDER,
                 then,
-                documents -> BinanceLists.read(documents, document -> BinanceDialect.order(document, "")));
+                documents -> BinanceLists.read(documents, BinanceDialect::openOrder));
     }
 
     @Override

@@ -124,6 +124,11 @@ enum BybitDialect {
                 json.optional(p + "cumExecQty"));
     }
 
+    static VenueOrder openOrder(FlatJson json, String p) throws IOException {
+        return order(json, p)
+                .withStop(json.optional(p + "side"), json.optional(p + "qty"), json.optional(p + "triggerPrice"));
+    }
+
     /** A response only acknowledges a request; its outcome arrives as an event. */
     static VenueOrder acknowledged(FlatJson json) throws IOException {
         return new VenueOrder(

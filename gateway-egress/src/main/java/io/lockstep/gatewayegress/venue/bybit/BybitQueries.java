@@ -119,7 +119,7 @@ final class BybitQueries implements AccountQueries {
     /** Includes conditional orders. */
     @Override
     public void openOrders(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
-        new Pages<>(session, "order/realtime", (json, p) -> Optional.of(BybitDialect.order(json, p)))
+        new Pages<>(session, "order/realtime", (json, p) -> Optional.of(BybitDialect.openOrder(json, p)))
                 .read(List.of(dialect.about(shard) + "&limit=50"), then);
     }
 

@@ -20,7 +20,11 @@ final class OkxStops {
 
     record Pending(String symbol, VenueOrder order) {
         static Pending read(FlatJson json, String p) throws IOException {
-            return new Pending(json.text(p + "instId"), open(json, p));
+            final String trigger = json.optional(p + "ordType").equals("trigger") ? "triggerPx" : "slTriggerPx";
+            return new Pending(
+                    json.text(p + "instId"),
+                    open(json, p)
+                            .withStop(json.optional(p + "side"), json.optional(p + "sz"), json.optional(p + trigger)));
         }
 
         static List<VenueOrder> of(VenueShard shard, List<Pending> all) {

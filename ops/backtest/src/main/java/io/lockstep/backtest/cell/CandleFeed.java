@@ -7,6 +7,7 @@ import io.lockstep.venue.exchange.BacktestControls;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -21,6 +22,7 @@ final class CandleFeed {
     private final DeferredOrders deferred;
     private final CandleInputs engine;
     private final QuietCandles quiet;
+    private final TightTrailingStops tightStops;
     private final Slots<PricePath> paths = new Slots<>();
     private final Slots<SimulatedInstrument> instruments;
     private boolean hasBars;
@@ -40,6 +42,7 @@ final class CandleFeed {
         this.deferred = deferred;
         this.instruments = instruments;
         engine = log.engine().candles();
+        tightStops = new TightTrailingStops(instruments.end());
         quiet = new QuietCandles(log.state(), engine, instruments);
         for (int id = 0; id < instruments.end(); id++) {
             final SimulatedInstrument instrument = instruments.find(id);
@@ -53,6 +56,10 @@ final class CandleFeed {
     void start() {
         hasBars = engine.hasBars();
         quiet.start();
+    }
+
+    Optional<String> warning() {
+        return tightStops.warning();
     }
 
     long ambiguousCandles() {
@@ -81,6 +88,9 @@ final class CandleFeed {
             final TickCandle candle = candles.get(i);
             final SimulatedInstrument instrument = instrument(candle);
             if (candle.movesPrice()) {
+                if (!step.isOpening()) {
+                    tightStops.addCandle(candle);
+                }
                 quoteClose(instrument, candle);
             }
             if (hasBars && candle.volumeLots() > 0) {
@@ -99,6 +109,7 @@ final class CandleFeed {
                 candles,
                 (path, _) -> venue.matchExistingOrdersOnly(path.instrument().venueBook()));
         each(candles, PricePath::open);
+        tightStops.addStops(log.state().orders());
         each(candles, PricePath::toFirstExtreme);
         each(candles, PricePath::toSecondExtreme);
         each(candles, PricePath::toClose);

@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A cell in virtual time: whoever drives it says how late it is, then what the market does. In between happens what is due:
@@ -39,6 +40,11 @@ public interface Cell {
 
     /** Closes a shard's position at its last price, if its size allows that, and ends the instrument's market data. */
     default void delist(Shard shard) {}
+
+    /** A warning if the candles are too long for the orders. */
+    default Optional<String> candleWarning() {
+        return Optional.empty();
+    }
 
     /** The number of candles that reached both the stop and the target of a position, and were resolved as a stop. */
     default long ambiguousCandles() {

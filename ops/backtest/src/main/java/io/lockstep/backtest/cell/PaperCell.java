@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -218,6 +219,11 @@ public final class PaperCell implements Cell {
     @Override
     public long ambiguousCandles() {
         return candles.ambiguousCandles();
+    }
+
+    @Override
+    public Optional<String> candleWarning() {
+        return candles.warning();
     }
 
     @Override

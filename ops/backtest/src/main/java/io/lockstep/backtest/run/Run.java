@@ -267,6 +267,7 @@ final class Run {
                     + ", during which positions stay open at the last price: select a period with --from and --to");
         }
         warnings.addAll(delistings.warnings());
+        cell.candleWarning().ifPresent(warnings::add);
         noteEndedData();
         cell.shortfalls().forEach(why -> notes.add("orders without funds were not sent: " + why));
         if (cell.ambiguousCandles() > 0) {

@@ -142,6 +142,21 @@ final class CandleModelTest {
         assertThat(fills).endsWith(exit + " in hour 1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"10000, 1", "90000, 0"})
+    void shouldWarnOfATrailingStopTighterThanACandle(long ppm, int count) throws IOException {
+        run.hourly("XYZUSDT", FLAT, "100 110 100 100");
+
+        final Result result = play(s -> {
+            s.order(BUY, 1).market();
+            s.order(SELL, 1).terms().type(OrderType.TRAILING_STOP, 0).trigger(TriggerBy.LAST, 0, ppm);
+        });
+
+        assertThat(result.warnings())
+                .filteredOn(each -> each.contains("tighter than an average candle of 5.00%"))
+                .hasSize(count);
+    }
+
     @Test
     void shouldFillAtTheOpenAfterAGapInTheData() throws IOException {
         run.hourly("XYZUSDT", FLAT, FLAT, "", "", "", "", "", "90 105 89 100");

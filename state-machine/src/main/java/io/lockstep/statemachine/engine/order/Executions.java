@@ -37,6 +37,7 @@ public final class Executions implements Leases.Listener {
     private final OrderListener listener;
     private final Levels levels;
     private final RecoveredFills recovered;
+    private final RecoveredStops recoveredStops;
     private final BackstopOrders backstops;
 
     public Executions(
@@ -60,6 +61,7 @@ public final class Executions implements Leases.Listener {
         this.out = out;
         listener = strategies;
         recovered = new RecoveredFills(orders, strategies, levels);
+        recoveredStops = new RecoveredStops(orders, desk.worker());
         this.levels = levels;
     }
 
@@ -71,6 +73,9 @@ public final class Executions implements Leases.Listener {
             final int state = order == null ? 0 : order.attempt.state.ordinal() + 1;
             out.anomaly(
                     AnomalyKind.UNKNOWN_OPEN_ORDER, shard.shardId(), report.orderId(), report.venueOrderId(), state);
+            if (levels.has(Behaviour.BACKSTOPS)) {
+                recoveredStops.onUnknownOrder(shard, report);
+            }
             return RejectReason.NONE;
         }
         if (order == null || report.attempt() == 0) {

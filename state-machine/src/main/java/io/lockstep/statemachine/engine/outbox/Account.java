@@ -22,6 +22,7 @@ public final class Account {
     int holderGatewayId = NO_GATEWAY;
     long expiresNs;
     private long firstUnconfirmedOrderId;
+    private boolean hasKillFile;
     long expiryTimerId = Timers.NONE;
 
     long lastSequence;
@@ -90,6 +91,15 @@ public final class Account {
 
     public void setFirstUnconfirmedOrderId(long orderId) {
         firstUnconfirmedOrderId = orderId;
+    }
+
+    /** Whether a kill file blocked the lease holder's orders at its last renewal. */
+    public boolean hasKillFile() {
+        return hasKillFile;
+    }
+
+    public void setKillFile(boolean exists) {
+        hasKillFile = exists;
     }
 
     public long expiresNs() {

@@ -229,6 +229,7 @@ public final class Leases {
         account.expiryTimerId = Timers.NONE;
         account.holderSessionId = Account.NO_SESSION;
         account.holderGatewayId = Account.NO_GATEWAY;
+        account.setKillFile(false);
         out.leaseChanged(account);
         listener.onLeaseEnded(account);
     }

@@ -6,14 +6,18 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.protection.Protection;
 import org.jspecify.annotations.Nullable;
 
 /** Applies an operator's decision on an unowned position. Nothing is traded, and the ledger does not change. */
 public final class Assignments {
+    private final SyntheticOrders orders;
     private final OrderDesk desk;
     private final Outputs out;
 
-    public Assignments(OrderDesk desk, Outputs out) {
+    public Assignments(SyntheticOrders orders, OrderDesk desk, Outputs out) {
+        this.orders = orders;
         this.desk = desk;
         this.out = out;
     }
@@ -22,7 +26,7 @@ public final class Assignments {
      * Owners are portfolio strategies, or {@link SyntheticOrder#NO_STRATEGY} for the shared part.
      *
      * @param lots 0 moves the whole part, and confirms all owners of the shard
-     * @param stopTicks the receiving strategy's new stop-loss; 0 keeps its exits
+     * @param stopTicks the receiving strategy's new stop-loss; 0 keeps its stop, or else takes that of the shared part
      */
     public RejectReason assign(Shard shard, int fromId, int toId, long lots, long stopTicks) {
         final ShardOwners owners = shard.owners();
@@ -42,11 +46,14 @@ public final class Assignments {
         } else if (lots < 0 || lots > Math.abs(held) / unitsPerLot || stopTicks < 0 || (stopTicks > 0 && to == null)) {
             return RejectReason.INVALID_VALUE;
         }
+        final long movedStopTicks = moves && from == null ? sharedStopTicks(shard) : 0;
         if (moves) {
             move(shard, from, to, lots == 0 ? held : Long.signum(held) * lots * unitsPerLot);
         }
         if (to != null && stopTicks > 0) {
             to.requestExit(ExitKind.STOP_LOSS, stopTicks);
+        } else if (to != null && movedStopTicks > 0 && closing.sign() * to.lots() < 0 && !to.reliesOnStop()) {
+            to.requestExit(ExitKind.STOP_LOSS, movedStopTicks);
         }
         if (lots == 0) {
             owners.unowned().clear();
@@ -55,6 +62,22 @@ public final class Assignments {
         }
         out.positionChanged(shard);
         return RejectReason.NONE;
+    }
+
+    /** The farthest stop of the shared part; 0 if it has none. */
+    private long sharedStopTicks(Shard shard) {
+        long farthest = 0;
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            final long ticks = order.terms().triggerTicks();
+            if (order.shard() == shard
+                    && !shard.owners().isExit(order)
+                    && Protection.isStop(order)
+                    && ticks > 0
+                    && (farthest == 0 || order.side().sign() * (ticks - farthest) > 0)) {
+                farthest = ticks;
+            }
+        }
+        return farthest;
     }
 
     /** At the entry price, so that the unrealised PnL moves too. */

@@ -211,6 +211,8 @@ public final class Protection {
                 || isKilled(scopes.find(Scope.ACCOUNT, shard.account().accountId()))
                 || isKilled(scopes.find(Scope.STRATEGY, strategyId))) {
             return StopState.KILLED;
+        } else if (shard.account().hasKillFile()) {
+            return StopState.KILL_FILE;
         } else if (hasStalePrices(shard, nowNs)) {
             return StopState.NO_PRICES;
         } else if (!shard.account().isLeased()) {

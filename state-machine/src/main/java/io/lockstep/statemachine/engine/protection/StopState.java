@@ -13,7 +13,8 @@ public enum StopState {
     CANCELLED("the stop was cancelled, and has not been set again"),
     PARTIAL("the stops cover only a part of the position"),
     BLOCKED("the triggered stop waits until the venue confirms an order or the position"),
-    UNOWNED("the owner of recovered fills is unknown, so strategies are blocked: use command assign, or command close");
+    UNOWNED("the owner of recovered fills is unknown, so strategies are blocked: use command assign, or command close"),
+    KILL_FILE("a gateway's kill file blocks the stop: delete the file, which ./lockstep status names");
 
     /** An alert waits this long, so that a failover or a single retry raises none. */
     public static final long ALERT_DELAY_NS = 3_000_000_000L;

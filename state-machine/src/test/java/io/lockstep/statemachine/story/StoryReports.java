@@ -1,0 +1,77 @@
+package io.lockstep.statemachine.story;
+
+import static io.lockstep.statemachine.story.StoryWords.lots;
+import static io.lockstep.statemachine.story.StoryWords.option;
+import static io.lockstep.statemachine.story.StoryWords.text;
+import static io.lockstep.statemachine.story.StoryWords.ticks;
+import static io.lockstep.statemachine.story.StoryWords.units;
+import static io.lockstep.statemachine.story.StoryWords.word;
+
+import io.lockstep.codecs.log.ExecutionKind;
+import io.lockstep.codecs.log.ExecutionReportEncoder;
+import io.lockstep.codecs.log.FillOrigin;
+import io.lockstep.codecs.log.Liquidity;
+import io.lockstep.codecs.log.Side;
+import io.lockstep.statemachine.engine.order.Attempt;
+import java.util.Arrays;
+
+/** The story lines for a gateway's execution reports. */
+final class StoryReports {
+    private final StoryWorld world;
+    private final LogEncoder log;
+
+    StoryReports(StoryWorld world) {
+        this.world = world;
+        log = world.log();
+    }
+
+    private ExecutionReportEncoder execution(String[] w, ExecutionKind kind) {
+        final String[] parts =
+                w[1].replace("backstop", "EA-" + Attempt.BACKSTOP).split("/EA-");
+        final long epoch = world.epoch((int) option(w, "shard", 0));
+        return log.begin(log.executionReport)
+                .shardId((int) option(w, "shard", 0))
+                .orderId(Long.parseLong(parts[0]))
+                .attempt(Integer.parseInt(parts[1]))
+                .kind(kind)
+                .side(Side.BUY)
+                .liquidity(Liquidity.MAKER)
+                .epoch(epoch)
+                .venueOrderId(0)
+                .tradeId(0)
+                .priceTicks(0)
+                .quantityLots(0)
+                .feeUnits(0)
+                .venueTimeNs(log.timeNs())
+                .venueCode((int) option(w, "code", 0))
+                .fillOrigin(FillOrigin.ORDER)
+                .feeAsset("");
+    }
+
+    void report(String[] w) {
+        log.send(
+                world.as(StoryWorld.GATEWAY),
+                execution(w, ExecutionKind.valueOf(w[2]))
+                        .venueOrderId(option(w, "venue", 0))
+                        .side(word(w, Side.values(), Side.BUY))
+                        .priceTicks(option(w, "trigger", 0))
+                        .quantityLots(option(w, "completed", option(w, "lots", 0)))
+                        .epoch(option(w, "epoch", world.epoch((int) option(w, "shard", 0))))
+                        .venueCode((int) option(w, "code", 0)));
+    }
+
+    /** {@code fill 1/EA-1 4@100 trade=5 fee=1 TAKER SELL}. */
+    void fill(String[] w) {
+        log.send(
+                world.as(StoryWorld.GATEWAY),
+                execution(w, ExecutionKind.FILL)
+                        .quantityLots(lots(w[2]))
+                        .priceTicks(ticks(w[2]))
+                        .tradeId(option(w, "trade", 0))
+                        .feeUnits(units(w, "fee"))
+                        .feeAsset(text(w, "feeAsset"))
+                        .fillOrigin(word(w, FillOrigin.values(), FillOrigin.ORDER))
+                        .side(Arrays.asList(w).contains("SELL") ? Side.SELL : Side.BUY)
+                        .liquidity(Arrays.asList(w).contains("TAKER") ? Liquidity.TAKER : Liquidity.MAKER));
+    }
+}
