@@ -15,12 +15,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 final class PositionWorldsTest {
     @ParameterizedTest
-    @ValueSource(longs = {1, 3, 4, 6, 9, 10, 12, 15, 18, 22, 41, 86, 99, 102, 1046, 2073, 3254, 50294, 100045})
+    @ValueSource(longs = {1, 3, 4, 6, 9, 10, 12, 15, 18, 22, 41, 86, 99, 102, 1046, 2073, 3254, 50294})
     void shouldProtectAndClosePositions(long seed) {
         final Outcome outcome = Campaign.run(new Trace(seed, Knobs.of(seed, true)), null);
 
         assertThat(outcome.violations()).isEmpty();
         assertThat(outcome.fills()).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {100045, 100128, 100298, 100338, 100468, 100499, 100887})
+    void shouldHoldOnTheExchangeOfTheSeed(long seed) {
+        assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)
+                        .violations())
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import io.lockstep.strategyapi.Param;
 import io.lockstep.strategyapi.Portfolio;
 import io.lockstep.strategyapi.PortfolioStrategy;
 import io.lockstep.strategyapi.Variable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,8 @@ final class Scripted implements PortfolioStrategy {
         TRAIL,
         BUY,
         SELL,
-        CANCEL
+        CANCEL,
+        TIMEOUT
     }
 
     private final Portfolio portfolio;
@@ -63,7 +65,7 @@ final class Scripted implements PortfolioStrategy {
         doneRound.set(round.get());
     }
 
-    private static void make(Call call, Instrument instrument, double value, double price) {
+    private void make(Call call, Instrument instrument, double value, double price) {
         switch (call) {
             case POSITION -> instrument.targetPosition(value);
             case WEIGHT -> instrument.targetWeight(value);
@@ -74,6 +76,7 @@ final class Scripted implements PortfolioStrategy {
             case BUY -> instrument.buyLimit(value, price);
             case SELL -> instrument.sellLimit(value, price);
             case CANCEL -> instrument.cancelOrders();
+            case TIMEOUT -> portfolio.profitTarget(Duration.ofMillis((long) value), -1);
         }
     }
 }

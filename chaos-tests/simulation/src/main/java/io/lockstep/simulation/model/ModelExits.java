@@ -136,6 +136,7 @@ final class ModelExits {
         next.quantity = old.leaves();
         next.trigger = old.trigger;
         next.best = old.best;
+        next.retriesLeft = old.retriesLeft;
         next.displaces = old.displaces;
         next.list = old.list;
         next.partner = old.partner;
@@ -218,7 +219,23 @@ final class ModelExits {
                     case STALE_BOOK -> ModelExitRules.isClose(strategy, leg);
                     default -> false;
                 }
-                && displace(shard, strategy, leg, leg.quantity());
+                && (displace(shard, strategy, leg, leg.quantity()) || closesTheRest(shard, strategy, leg));
+    }
+
+    /** An operator's close of the whole position waits behind smaller immediate orders. */
+    private boolean closesTheRest(ModelShard shard, int strategy, Input.Leg leg) {
+        final long left = rules.held(shard, leg.side()) - leg.quantity();
+        final long leaving = open(shard, leg.side()).stream()
+                .filter(order -> !rests(order) && order.leg.algorithm() != Algorithm.TWAP)
+                .mapToLong(ModelOrder::reserved)
+                .sum();
+        return ModelExitRules.isClose(strategy, leg)
+                && ModelExitRules.isUrgent(leg)
+                && shard.account.isLeased()
+                && left >= 0
+                && left < ModelExitRules.step(shard)
+                && leaving > 0
+                && leaving < leg.quantity();
     }
 
     boolean displace(ModelShard shard, int strategy, Input.Leg leg, long lots) {

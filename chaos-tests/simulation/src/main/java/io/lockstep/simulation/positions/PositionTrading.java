@@ -168,7 +168,7 @@ public final class PositionTrading {
         for (int i = 0; i < scopes.end(); i++) {
             final RiskScope scope = scopes.get(i);
             if (scope.state() == io.lockstep.statemachine.engine.risk.TradingState.HALTED
-                    && scope.cause() == StateCause.COMMAND) {
+                    && (scope.cause() == StateCause.COMMAND || scope.hasEarlierKill())) {
                 isClear = false;
                 world.desk()
                         .say(world.desk()

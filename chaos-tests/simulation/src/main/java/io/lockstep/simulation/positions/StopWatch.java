@@ -102,12 +102,19 @@ final class StopWatch {
             }
         } else if (order.state() != OrderState.FILLED
                 && order.reason() != RejectReason.LIST_ENDED
-                && held(state, stop) > coveredLots(stop, Owner.openOrders(state))
+                && dueLots(state, order, stop) > coveredLots(stop, Owner.openOrders(state))
                 && !stop.owner.hasAlert(state)) {
             observer.onViolation(
                     Checker.PROTECTED,
                     describe(order) + " ended without an alert, and left " + held(state, stop) + " lots");
         }
+    }
+
+    /** After a loss of records, a stop continues under a new id at its own size, which may be less than the position. */
+    private static long dueLots(EngineState state, SyntheticOrder ended, Stop stop) {
+        return ended.orderId() < state.orders().firstSafeId()
+                ? Math.min(held(state, stop), ended.leavesLots())
+                : held(state, stop);
     }
 
     private void checkCovered(EngineState state, Stop stop, List<SyntheticOrder> open) {

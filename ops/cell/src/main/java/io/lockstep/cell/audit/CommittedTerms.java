@@ -52,7 +52,12 @@ record CommittedTerms(
 
     private boolean isStop(VenueLedgerFile.Line order, int priceExponent) {
         final boolean isConditional = order.text("type").equals("STOP_MARKET");
-        return (isConditional || order.text("type").equals("STOP_LOSS"))
+        // A spot request in this protocol has no direction: the venue derives it from the last price, which may have
+        // passed the trigger.
+        final boolean isLate = order.text("type").equals("TAKE_PROFIT")
+                && order.text("market").equals("SPOT")
+                && order.text("ids").equals("uuid");
+        return (isConditional || isLate || order.text("type").equals("STOP_LOSS"))
                 && Decimals.parse(order.text(isConditional ? "triggerPrice" : "stopPrice"), priceExponent)
                         == priceTicks;
     }

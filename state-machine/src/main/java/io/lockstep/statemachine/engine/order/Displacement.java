@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.portfolio.ShardOwners;
+import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 
 /** Moves resting orders out of the way of an exit: those that reserve its position, and those that it would trade with. */
@@ -32,18 +33,33 @@ final class Displacement {
         return closesShare(exit) && excessOverShare(exit.shard(), exit.terms.side, exit.leavesLots()) > 0;
     }
 
-    /** Whether a tick strategy's new market order, together with the open sales, would sell the coins of portfolios. */
+    /** Whether a tick strategy's new market order, together with the open ones, would close a portfolio's position. */
     boolean oversellsShare(Proposal sale) {
         final Shard shard = sale.shard();
         return sale.terms().type == OrderType.MARKET
-                && shard.instrument().kind().isSpot()
+                && shard.owners().isLimitedToShare(shard, sale.strategyId())
                 && isTickStrategyClose(shard, sale.strategyId(), sale.terms())
                 && excessOverShare(shard, sale.side(), sale.quantityLots()) > 0;
     }
 
     boolean makeRoomFor(Proposal close) {
         return (oversellsShare(close) && trimShare(close.shard(), close.side(), close.quantityLots()))
-                || makeRoom(close.shard(), close.side(), close.quantityLots());
+                || makeRoom(close.shard(), close.side(), close.quantityLots())
+                || followsPartialExit(close);
+    }
+
+    /** Whether an operator closes a whole position while orders for only a part of it are in flight. The close waits for them. */
+    private boolean followsPartialExit(Proposal close) {
+        final Shard shard = close.shard();
+        long inFlightLots = shard.exposure().workingLots(close.side());
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            inFlightLots -= order.shard() == shard && rests(order, close.side(), false) ? order.reservedLots : 0;
+        }
+        return ExitRules.isOperatorClose(close.strategyId(), close.terms())
+                && close.quantityLots()
+                        > -close.side().sign() * shard.position().lots() - ExitRules.stepLots(shard)
+                && inFlightLots > 0
+                && inFlightLots < close.quantityLots();
     }
 
     boolean makeRoomInShare(SyntheticOrder exit) {
@@ -76,7 +92,7 @@ final class Displacement {
     private static boolean isTickStrategyClose(Shard shard, int strategyId, OrderTerms terms) {
         return strategyId != SyntheticOrder.NO_STRATEGY
                 && shard.owners().find(strategyId) == null
-                && (terms.reduceOnly || (terms.side == Side.SELL && ShardOwners.hasNoSpareCoins(shard)));
+                && (terms.reduceOnly || ShardOwners.onlyCloses(shard, terms.side));
     }
 
     private boolean release(Shard shard, Side side, long lots, boolean isOfShare) {

@@ -102,7 +102,7 @@ public final class OrderDesk {
         }
         if (levels.has(Behaviour.PROTECTED_POSITIONS)
                 && worker.lists().displacement.oversellsShare(legs[0])) {
-            return RejectReason.BALANCE;
+            return legs[0].shard().instrument().kind().isSpot() ? RejectReason.BALANCE : RejectReason.REDUCE_ONLY;
         }
         // From here on the orders must succeed.
         for (int leg = 0; leg < count; leg++) {

@@ -219,6 +219,7 @@ final class PositionExits {
         exit.terms.quantityLots = old.leavesLots();
         exit.terms.reduceOnly = true;
         exit.extremeTicks = old.extremeTicks;
+        exit.retriesLeft = old.retriesLeft; // a snapshot has only the remaining retries
         exit.closesShareOnly = old.closesShareOnly;
         moveLinks(old, exit);
         worker.begin(exit, old.held || isDue);

@@ -141,6 +141,9 @@ final class ExitOrders {
         final int side = protectedSide(leg);
         final int targetSide = Long.signum(leg.target().value());
         final boolean hadStop = side != 0 && side == exits.side() && leg.reliesOnStop();
+        if (side == 0) {
+            reportRemainder(leg); // before the levels are bound to the next position
+        }
         exits.bindChanges(targetSide == 0 ? side : targetSide);
         if (hadStop && side != exits.side() && risk.exitRules().apply()) {
             closeBeforeReversal(leg);
@@ -165,7 +168,7 @@ final class ExitOrders {
             }
         }
         exits.acceptChanges();
-        if (leg.hasClosableRemainder()) {
+        if (leg.hasClosableRemainder() && !leg.holdsLimitOrders() && leg.firstLimitOrder() == null) {
             beginCloseOut(leg, null);
         }
         if (leg.trade().review()) {

@@ -157,13 +157,13 @@ public final class OpenTrade {
         return true;
     }
 
-    /** False while the position is being closed out or reversed, because the exits then belong to the next one. */
+    /** False while an exit closes the position, or it is reversed, because the exits then belong to the next one. */
     private boolean ownsExits() {
         // A price or another owner's trade can take an open trade below the venue's minimum.
         final boolean keepsTarget = leg.side() == 0 && leg.exits().orderId(ExitKind.TAKE_PROFIT) != SyntheticOrder.NONE;
         final int side = keepsTarget ? (int) state[SIDE] : leg.side();
         return side != 0
-                && !leg.target().isClosingOut()
+                && leg.target().closeOut() != Target.CloseOut.EXIT_TRIGGERED
                 && Long.signum(leg.target().value()) != -side
                 && leg.exits().side() != -side;
     }

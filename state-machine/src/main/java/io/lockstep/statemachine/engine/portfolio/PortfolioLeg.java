@@ -81,7 +81,7 @@ public final class PortfolioLeg {
     }
 
     boolean hasClosableRemainder() {
-        return trade.hasRemainder() && side() != 0 && !holdsLimitOrders() && firstLimitOrder() == null;
+        return trade.hasRemainder() && side() != 0;
     }
 
     void closeOut(Target.CloseOut cause) {
@@ -146,6 +146,7 @@ public final class PortfolioLeg {
         final SyntheticOrder working = portfolio.orders().findOpen(target.orderId());
         return exits.retryNs() != 0
                 || target.failures() > 0
+                || (trade.hasRemainder() && !target.isClosingOut())
                 || (target.isClosingOut() && working != null && working.side().sign() == side());
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine.portfolio;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import org.jspecify.annotations.Nullable;
@@ -69,19 +70,42 @@ public final class ShardOwners {
         final long units = shard.position().units() - unitsBefore;
         final PortfolioLeg owner = find(strategyId);
         if (owner != null) {
-            owner.book(priceTicks, units, feeUnits);
+            // In hedge mode an owner's position cannot reverse, so an excess has closed those of others.
+            final long ownUnits = sparesExits && !shard.positionSide().permits(units)
+                    ? closingPart(units, owner.position().units())
+                    : units;
+            owner.book(priceTicks, ownUnits, feeUnits);
+            if (ownUnits != units) {
+                closeFromOutside(priceTicks, sharedUnits(shard) - (units - ownUnits), units - ownUnits, true);
+            }
         } else if (legs.end() > 0
-                && (strategyId == SyntheticOrder.NO_STRATEGY || (sparesExits && units < 0 && hasNoSpareCoins(shard)))) {
+                && (strategyId == SyntheticOrder.NO_STRATEGY
+                        || (sparesExits && onlyCloses(shard, units < 0 ? Side.SELL : Side.BUY)))) {
             closeFromOutside(priceTicks, sharedUnits(shard) - units, units, sparesExits);
         }
         shard.lostStops().onTrade(shard);
         unowned.clearIfClosed(shard);
     }
 
-    /** Whether a spot wallet holds only the position. A tick strategy that sells more than the shared part then sells the portfolios' coins. */
-    public static boolean hasNoSpareCoins(Shard shard) {
+    /** Whether owners cannot hold opposite positions: on spot, and in hedge mode. */
+    private static boolean isOneSided(Shard shard) {
+        return shard.instrument().kind().isSpot() || shard.positionSide() != PositionSide.NET;
+    }
+
+    /** Whether a side can only take from the position. Beyond the shared part, a tick strategy then takes from the portfolios. */
+    public static boolean onlyCloses(Shard shard, Side side) {
         return shard.instrument().kind().isSpot()
-                && shard.accounts().heldUnits() <= shard.position().units();
+                ? side == Side.SELL
+                        && shard.accounts().heldUnits() <= shard.position().units()
+                : !shard.positionSide().permits(side.sign());
+    }
+
+    /** Whether this is a tick strategy that must leave the portfolios' positions alone, because their stops need them. */
+    public boolean isLimitedToShare(Shard shard, int strategyId) {
+        return legs.end() > 0
+                && strategyId != SyntheticOrder.NO_STRATEGY
+                && find(strategyId) == null
+                && isOneSided(shard);
     }
 
     /**
@@ -140,10 +164,7 @@ public final class ShardOwners {
     /** The quantity that an owner can close with orders on a side; not positive if there is none. */
     public long closableLots(Shard shard, int strategyId, Side side) {
         final PortfolioLeg leg = find(strategyId);
-        if (leg == null
-                && strategyId != SyntheticOrder.NO_STRATEGY
-                && legs.end() > 0
-                && shard.instrument().kind().isSpot()) {
+        if (isLimitedToShare(shard, strategyId)) {
             return -side.sign() * sharedLots(shard);
         }
         return leg != null

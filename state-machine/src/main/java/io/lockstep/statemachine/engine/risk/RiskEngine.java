@@ -349,7 +349,11 @@ public final class RiskEngine {
         }
         final long held = side.sign() * shard.position().lots();
         final long reached = Money.add(held, shard.exposure().workingLots(side) + order.additionalLots());
-        if (!checks.show(Check.POSITION_SIDE, reached, 0, shard.positionSide().permits(side.sign() * reached))) {
+        if (!checks.show(
+                Check.POSITION_SIDE,
+                reached,
+                0,
+                shard.positionSide().permits(side.sign() * reached) && !exceedsHedgedShare())) {
             return RejectReason.POSITION_SIDE;
         }
         if (order.isExit) {
@@ -364,5 +368,16 @@ public final class RiskEngine {
         }
         final RejectReason reason = scopeChecks.check(order);
         return reason == RejectReason.NONE ? budgetChecks.checkExposure(order) : reason;
+    }
+
+    /** In hedge mode a strategy cannot close another owner's position. Exits are fitted to their share elsewhere. */
+    private boolean exceedsHedgedShare() {
+        final Shard shard = order.shard();
+        if (shard.positionSide().permits(order.side().sign()) || order.isExit || order.isLinked || !exitRules.apply()) {
+            return false;
+        }
+        final long ownLots = shard.owners().closableLots(shard, order.strategyId, order.side());
+        return order.lots + (shard.owners().isLimitedToShare(shard, order.strategyId) ? order.othersLots() : 0)
+                > ownLots;
     }
 }
