@@ -384,7 +384,7 @@ public final class OrderDesk {
                 final boolean closes =
                         order.terms.side.sign() * shard.position().lots() < 0;
                 trim(order, closes ? closable : 0);
-                closable -= Math.min(closable, order.isEnded() ? 0 : order.leavesLots());
+                closable -= Math.min(closable, order.claimedLots());
             }
             order = next != null && next.isEnded() ? orders.firstOpen() : next;
         }

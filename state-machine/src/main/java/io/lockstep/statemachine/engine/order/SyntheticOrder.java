@@ -184,6 +184,14 @@ public final class SyntheticOrder {
         return Math.max(Math.max(terms.quantityLots, wantedLots()) - filledLots, attempt.liveLots());
     }
 
+    /** The part of a position that it may still close. A deferred attempt is withdrawn unsent if it is out of date. */
+    long claimedLots() {
+        if (isEnded() || (attempt.isDeferred() && goal == Goal.CANCEL)) {
+            return 0;
+        }
+        return attempt.isDeferred() ? wantedLots() - filledLots : leavesLots();
+    }
+
     /** What its next attempt asks for. */
     long nextPart() {
         return terms.algorithm == Algorithm.ICEBERG ? Math.min(terms.displayLots, leavesLots()) : leavesLots();
