@@ -91,6 +91,7 @@ final class OwnStrategiesTest {
 
     /** One that starts from a snapshot needs the jar before it has read any of the log. */
     @Test
+    @Tag("long")
     void shouldFetchALostJarFromAnotherMember() throws Exception {
         final Path jar = TurnsStrategy.jar(directory, "lost", TurnsStrategy.SOURCE);
         final Cell.Plan plan = new Cell.Plan(
