@@ -177,11 +177,11 @@ class Position:
     unrealised_return: float = 0.0
     """`unrealised_pnl` as a fraction of the position's cost: 0.05 is a gain of 5%, also if short."""
     entry_time: datetime | None = None
-    """Of the open trade's first fill."""
+    """The time of the open trade's first fill."""
     exit_time: datetime | None = None
     """When the last trade ended."""
     tag: str = ""
-    """Of the open trade, or else of the last one."""
+    """The value for the open trade, or else for the last one."""
 
     def __bool__(self) -> bool:
         return not self.is_flat

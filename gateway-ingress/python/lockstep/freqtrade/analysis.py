@@ -101,5 +101,5 @@ class Analysis:
         return self._frame.iloc[max(0, self.row + 1 - WINDOW) : self.row + 1]
 
     def columns(self) -> dict[str, NDArray[Any]]:
-        """What decisions read, for the look-ahead check. The prefix keeps the columns from trading directly."""
+        """The columns that decisions read, for the look-ahead check. The prefix keeps them from trading directly."""
         return {f"dataframe.{name}": values for name, values in (self._inputs | self.flags).items()}

@@ -25,7 +25,7 @@ class BotServer:
     def __init__(self, spec: Spec, folder: Path) -> None:
         self._spec = spec
         self.warnings = list(spec.warnings)
-        """Those that the bot has already issued in this process."""
+        """The warnings that the bot has already issued in this process."""
         self.address = f"socket:{folder / 'bot'}"
         self._socket = socket.socket(socket.AF_UNIX)
         self._socket.bind(str(folder / "bot"))

@@ -1,4 +1,4 @@
-"""What a strategy reads through `self.dp` and `self.wallets`."""
+"""The data that a strategy reads through `self.dp` and `self.wallets`."""
 
 from __future__ import annotations
 

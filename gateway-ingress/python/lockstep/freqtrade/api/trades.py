@@ -134,7 +134,7 @@ class Lock(NamedTuple):
 
 
 class Book:
-    """What the bot remembers beyond the engine's positions. A live bot saves it with each decision."""
+    """The bot's trade state beyond the engine's positions. A live bot saves it with each decision."""
 
     current: ClassVar[Book]
     """That of this process's bot, for the static methods of `Trade` and `PairLocks`."""

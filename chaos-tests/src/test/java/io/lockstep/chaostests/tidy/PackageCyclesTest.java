@@ -47,7 +47,7 @@ final class PackageCyclesTest {
         return UNLAYERED.matcher(name).replaceFirst("$1");
     }
 
-    /** What remains of a graph when nodes without incoming or outgoing edges are removed repeatedly. */
+    /** The subgraph that remains when nodes without incoming or outgoing edges are removed repeatedly. */
     static Map<String, Set<String>> cycles(Map<String, Set<String>> graph) {
         final Map<String, Set<String>> remaining = new TreeMap<>();
         graph.forEach((node, used) -> remaining.put(node, new TreeSet<>(used)));

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The code that operators upload to a member: strategy jars, which it runs, and bot packages, which it only keeps for runners. It serves all {@link Attachments}. */
+/**
+ * The code that operators upload to a member: strategy jars, which it runs, and bot packages, which it only keeps for runners. It serves
+ * all {@link Attachments}.
+ */
 public final class CodeStore {
     private static final Logger LOG = LoggerFactory.getLogger(CodeStore.class);
 

@@ -71,7 +71,12 @@ final class EngineSample {
         this.state = state;
         names = new Names(state);
         use = new LimitUse(state);
-        List.of(TradingGauge.OWNED_POSITION, TradingGauge.STOP_PRICE, TradingGauge.BACKSTOP_QUANTITY, TradingGauge.BACKSTOP_PRICE, TradingGauge.POSITION_UNPROTECTED)
+        List.of(
+                        TradingGauge.OWNED_POSITION,
+                        TradingGauge.STOP_PRICE,
+                        TradingGauge.BACKSTOP_QUANTITY,
+                        TradingGauge.BACKSTOP_PRICE,
+                        TradingGauge.POSITION_UNPROTECTED)
                 .forEach(gauge -> families.put(gauge, gauge.newFamily()));
     }
 

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** What a graceful shutdown does with one account's orders: cancels them, and lists those that remain at the venue. Backstops stay. */
+/** At a graceful shutdown, cancels one account's orders, and lists those that remain at the venue. Backstops stay. */
 public final class AccountShutdown {
     private final int cell;
     private final Map<Integer, VenueShard> shards;

@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links backstops to the orders that they place, at venues where those have other names. A fill can arrive before the trigger's event, or without it, so no fill counts as foreign until the shard's stops have been queried.
+ * Links backstops to the orders that they place, at venues where those have other names. A fill can arrive before the trigger's event, or
+ * without it, so no fill counts as foreign until the shard's stops have been queried.
  */
 final class TriggeredStops {
     private static final int REMEMBERED = 1_000;
@@ -95,7 +96,8 @@ final class TriggeredStops {
     }
 
     /**
-     * Notes that a stop has filled; its fills may still be to come. Returns whether that was known long ago. If the engine still asks about it then, the fills were booked as foreign, and will not end it.
+     * Notes that a stop has filled; its fills may still be to come. Returns whether that was known long ago. If the engine still asks about
+     * it then, the fills were booked as foreign, and will not end it.
      */
     boolean onFilled(AttemptId stop, long venueOrderId, long nowNs) {
         link(stop, venueOrderId);

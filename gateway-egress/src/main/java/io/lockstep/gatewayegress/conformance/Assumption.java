@@ -2,7 +2,7 @@ package io.lockstep.gatewayegress.conformance;
 
 import java.util.Locale;
 
-/** What the gateway relies on at every venue. */
+/** The gateway's assumptions about every venue. */
 public enum Assumption {
     PLACE("a resting order is acknowledged, streamed, found by its client id and listed"),
     AMEND("an order can be replaced by a cancel and a new attempt"),

@@ -22,7 +22,7 @@ public record VenueBalance(
     private static final Pattern AMOUNT = Pattern.compile("-?[0-9]{1,40}(\\.[0-9]{1,40})?");
     private static final int DECIMALS = 8;
 
-    /** What is not available is locked. */
+    /** Counts all unavailable funds as locked. */
     public VenueBalance(String asset, BigInteger walletUnits, long availableUnits, long venueTimeNs) {
         this(
                 asset,

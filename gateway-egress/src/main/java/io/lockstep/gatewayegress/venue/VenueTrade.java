@@ -126,7 +126,8 @@ public record VenueTrade(
     }
 
     /**
-     * Venues list the fills of both position sides together. One of the other side becomes a placeholder without a quantity, which only advances the shard's place in that list.
+     * Venues list the fills of both position sides together. One of the other side becomes a placeholder without a quantity, which only
+     * advances the shard's place in that list.
      *
      * @param positionSide the venue's name of the fill's side
      */

@@ -8,7 +8,10 @@ import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import java.util.Arrays;
 
-/** Writes the records FUNDS, LEG and OPEN_TRADE: a portfolio's money, and the prices and positions that have changed since they were last sent. */
+/**
+ * Writes the records FUNDS, LEG and OPEN_TRADE: a portfolio's money, and the prices and positions that have changed since they were last
+ * sent.
+ */
 final class BotView {
     private static final int FIELDS = 14;
     private static final int TRADE_FIELDS = 3 + OpenTrade.TAG_WORDS;

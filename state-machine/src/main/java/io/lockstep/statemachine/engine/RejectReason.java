@@ -160,7 +160,7 @@ public enum RejectReason {
         this.remedy = remedy;
     }
 
-    /** What a user can do about it, as a full sentence; empty if the meaning leaves nothing to add. */
+    /** The remedy, as a full sentence; empty if the meaning leaves nothing to add. */
     public String remedy() {
         return remedy;
     }

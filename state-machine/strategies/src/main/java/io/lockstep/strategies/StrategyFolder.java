@@ -63,7 +63,7 @@ public final class StrategyFolder implements StrategyFactory {
         wanted = FileSystems.getDefault().getPathMatcher("glob:" + (isFolder ? "*" + JAR : path.getFileName()));
     }
 
-    /** What the log would call them, from the oldest file to the newest. A restored member has only those that its log has used. */
+    /** Their names in the log, from the oldest file to the newest. A restored member has only those that its log has used. */
     public synchronized List<String> ids() {
         final List<StrategyKind> inFolder = kinds();
         return Stream.concat(

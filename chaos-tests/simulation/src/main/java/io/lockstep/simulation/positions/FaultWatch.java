@@ -11,7 +11,10 @@ import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** Checks {@link Checker#ISOLATED} at the input at which a portfolio strategy faults. An error that escapes the engine is {@link Checker#THROWN}. */
+/**
+ * Checks {@link Checker#ISOLATED} at the input at which a portfolio strategy faults. An error that escapes the engine is {@link
+ * Checker#THROWN}.
+ */
 final class FaultWatch {
     private final ClusterObserver observer;
     private final BitSet faulted = new BitSet();

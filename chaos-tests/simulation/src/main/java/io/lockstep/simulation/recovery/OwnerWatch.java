@@ -118,7 +118,7 @@ final class OwnerWatch {
         }
     }
 
-    /** What a strategy's orders have traded beyond the position that the engine gives it. */
+    /** The quantity that a strategy's orders have traded beyond the position that the engine gives it. */
     long missing(Shard shard, int strategyId) {
         return booked.stream()
                         .filter(each -> each.shardId == shard.shardId() && each.strategyId == strategyId)

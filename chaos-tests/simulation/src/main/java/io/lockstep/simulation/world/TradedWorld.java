@@ -48,7 +48,7 @@ public final class TradedWorld {
         return List.of(exchange.spot(), exchange.perpetual());
     }
 
-    /** Where the markets share a wallet, each account needs its own key. */
+    /** If the markets share a wallet, each account needs its own key. */
     static String apiKey(Enum<?> market) {
         return VenueRegistry.exchange(market).equals(VenueRegistry.DEFAULT) ? ModelledWire.API_KEY : market.name();
     }

@@ -16,7 +16,7 @@ public interface EventSource {
     /** Returns when no power failure can lose the log up to this position. Files are durable already. */
     default void awaitDurable(long position) throws IOException, InterruptedException {}
 
-    /** Where the log leaves the history of a cursor; empty if it does not, or that cannot be determined. */
+    /** The point at which the log diverges from the history of a cursor; empty if it does not, or that cannot be determined. */
     default Optional<Fork> findFork(StreamStart cursor, @Nullable Fork previous)
             throws IOException, InterruptedException {
         return Optional.empty();

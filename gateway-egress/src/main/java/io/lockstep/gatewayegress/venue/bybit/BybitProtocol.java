@@ -21,7 +21,7 @@ record BybitProtocol(BybitDialect dialect, VenueKey key) implements VenueProtoco
             TimeUnit.SECONDS.toNanos(10));
     private static final long LOGON_VALID_MS = 10_000;
 
-    /** Of an IP address, which is banned above 600 in any 5 s. */
+    /** The request limit of an IP address, which is banned above 600 in any 5 s. */
     private static final int REQUESTS_PER_SECOND = 100;
 
     @Override

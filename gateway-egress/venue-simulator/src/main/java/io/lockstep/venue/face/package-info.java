@@ -1,4 +1,4 @@
-/** What the paper venue's front ends for other exchanges share. */
+/** Shared code of the paper venue's OKX and Bybit front ends. */
 @NullMarked
 package io.lockstep.venue.face;
 

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Turns Bybit's public frames into market data. */
 final class BybitProtocol extends FeedProtocol<StreamedBook> {
-    /** What an instrument's earlier frames have established, apart from its book. */
+    /** The state from an instrument's earlier frames, apart from its book. */
     private static final class State {
         private final TradeNumbers trades = new TradeNumbers();
         private long markTicks;

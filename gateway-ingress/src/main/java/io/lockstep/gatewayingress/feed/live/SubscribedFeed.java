@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The live feed of an exchange that sends a book's snapshot when it is subscribed to. Each market has its own WebSockets. */
 public final class SubscribedFeed implements Feed {
-    /** What differs between such exchanges. */
+    /** The exchange-specific part. */
     public interface Api {
         /** The current trading rules of those of the instruments that are listed. */
         List<FeedInstrument> rules(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)

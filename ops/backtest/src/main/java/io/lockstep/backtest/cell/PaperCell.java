@@ -111,7 +111,8 @@ public final class PaperCell implements Cell {
     }
 
     /**
-     * Lists the fee and slippage that a spot purchase pays from its cash, so that the engine reserves it. Not for {@code spot-perp}, whose signal
+     * Lists the fee and slippage that a spot purchase pays from its cash, so that the engine reserves it. Not for {@code spot-perp}, whose
+     * signal
      * reads the listed fee and must equal the live one.
      */
     private static FeedInstrument withFee(Listing listing, Settings settings) {

@@ -53,7 +53,7 @@ public record Plan(
         return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, listener);
     }
 
-    /** Of a cell whose strategies are not started yet. */
+    /** The plan for a cell whose strategies are not started yet. */
     public PaperCell.Settings settings(PastMarket market) {
         return new PaperCell.Settings(
                 market.instruments(), Run.stopped(cell), fees, new Latency(latency, 1), capitalUnits);

@@ -7,7 +7,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Reports rejected orders as they happen: the first of each reason at once, and then whenever its count has doubled, at most every five seconds. */
+/**
+ * Reports rejected orders as they happen: the first of each reason at once, and then whenever its count has doubled, at most every five
+ * seconds.
+ */
 final class RejectionReporter {
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
 

@@ -14,7 +14,7 @@ public final class LedgerAccount {
     private final int assetId;
     private final Comparison comparison = new Comparison();
     long balanceUnits;
-    /** Of a wallet: see {@link ShardAccounts#lockedUnits}. */
+    /** A wallet's locked funds: see {@link ShardAccounts#lockedUnits}. */
     long lockedUnits;
 
     private long wraps;

@@ -11,7 +11,8 @@ import io.lockstep.statemachine.engine.risk.RiskScopes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The backstops that a shard should have now: one for each owner with a stop. Together they never exceed the venue's net position, less what other orders claim of it. The plan is derived from the position and the open orders, and is not part of the state.
+ * The backstops that a shard should have now: one for each owner with a stop. Together they never exceed the venue's net position, less
+ * what other orders claim of it. The plan is derived from the position and the open orders, and is not part of the state.
  */
 final class BackstopPlan {
     /** One owner's wanted backstop. */
@@ -177,7 +178,8 @@ final class BackstopPlan {
     }
 
     /**
-     * The quantity that an order cannot share with a backstop. Spot orders lock their coins. On a derivative, resting orders claim nothing, and neither does a close if the venue's reduce-only rule guards against selling twice.
+     * The quantity that an order cannot share with a backstop. Spot orders lock their coins. On a derivative, resting orders claim nothing,
+     * and neither does a close if the venue's reduce-only rule guards against selling twice.
      */
     private long claimedLots(SyntheticOrder order) {
         final Shard shard = order.shard();
@@ -203,7 +205,7 @@ final class BackstopPlan {
         return false;
     }
 
-    /** Of this backstop and its predecessor or successor. */
+    /** The open quantity of this backstop and its predecessor or successor. */
     private static long openLots(SyntheticOrder backstop) {
         long lots = 0;
         for (SyntheticOrder each = backstop.shard().backstops().first(); each != null; each = each.next) {

@@ -9,7 +9,8 @@ import io.lockstep.statemachine.engine.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the stop orders at the venue in line with their {@link BackstopPlan}. A shard is reviewed after each input that changes its orders or position, and once a second for trailing stops and retries. Each review decides from the current state alone.
+ * Keeps the stop orders at the venue in line with their {@link BackstopPlan}. A shard is reviewed after each input that changes its orders
+ * or position, and once a second for trailing stops and retries. Each review decides from the current state alone.
  */
 public final class Backstops {
     private static final long SECOND_NS = 1_000_000_000L;

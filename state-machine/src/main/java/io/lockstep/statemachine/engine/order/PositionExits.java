@@ -121,7 +121,10 @@ final class PositionExits {
         }
     }
 
-    /** Whether an order waits for a failed risk check to pass. Of remainders that are worth too little, only an operator's stop does: a strategy would wait for its order's end. */
+    /**
+     * Whether an order waits for a failed risk check to pass. Of remainders that are worth too little, only an operator's stop does: a
+     * strategy would wait for its order's end.
+     */
     boolean outlasts(SyntheticOrder order, RejectReason reason) {
         return switch (reason) {
             case ATTEMPTS_EXHAUSTED, QUANTITY_STEP, QUANTITY_BELOW_MINIMUM, PRICE_STEP -> false;

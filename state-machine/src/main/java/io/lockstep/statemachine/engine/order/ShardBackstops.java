@@ -23,7 +23,7 @@ public final class ShardBackstops {
         return open.first();
     }
 
-    /** How many backstops in a row were not sent, rejected, or cancelled by somebody else. */
+    /** The number of consecutive backstops that were not sent, rejected, or cancelled by somebody else. */
     public int failures() {
         return failures;
     }

@@ -40,7 +40,7 @@ public final class OpenTrade {
         return state[EXIT_NS];
     }
 
-    /** Of the open trade, or else of the last one. */
+    /** The value for the open trade, or else for the last one. */
     public long tagWord(int index) {
         return state[TAG + index];
     }

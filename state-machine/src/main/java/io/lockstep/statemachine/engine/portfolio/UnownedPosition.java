@@ -5,7 +5,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 
-/** What a shard's recovered fills, whose orders are not in the log, have left without a known owner. */
+/** The position that a shard's recovered fills, whose orders are not in the log, have left without a known owner. */
 public final class UnownedPosition {
     /** Snapshots store the ordinal. */
     public enum Extent {

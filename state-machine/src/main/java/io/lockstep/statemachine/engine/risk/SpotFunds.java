@@ -15,7 +15,7 @@ public final class SpotFunds {
     /** Left unspent by a portfolio's market purchase, besides the fee, in case the price moves before the order arrives. */
     public static final long HEADROOM_PPM = 1_000;
 
-    /** What the open orders of all shards reserve in one wallet. */
+    /** The funds that the open orders of all shards reserve in one wallet. */
     private record Reservations(ShardSum priced, ShardSum atMarket, ShardSum withHeadroom) {}
 
     private final Valuation valuation;

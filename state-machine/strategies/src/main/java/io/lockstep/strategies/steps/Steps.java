@@ -47,7 +47,7 @@ public final class Steps {
         return OF_THREAD.get();
     }
 
-    /** What one strategy has used for its latest input. */
+    /** The budget that one strategy has used for its latest input. */
     static final class InputUsage {
         private long input;
         private long steps;

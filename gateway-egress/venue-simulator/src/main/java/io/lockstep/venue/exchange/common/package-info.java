@@ -1,4 +1,4 @@
-/** What every layer uses: decimals, time, limits, JSON and error codes. */
+/** Shared by all layers: decimals, time, limits, JSON and error codes. */
 @NullMarked
 package io.lockstep.venue.exchange.common;
 
