@@ -9,10 +9,7 @@
   <description>Starts a whole cell and its parts, and audits it: the class path of the shipped tools.</description>
 
   <properties>
-    <!-- A cell's tests mostly wait for the market, so two run at a time. In this order the browser tests do not overlap for long. -->
-    <forkCount>2</forkCount>
-    <surefire.runOrder>alphabetical</surefire.runOrder>
-    <!-- A test is a sequence of waits that each have a limit, on cores that another cell uses too. -->
+    <!-- A test is a sequence of waits that each have a limit. -->
     <test.timeout>5 m</test.timeout>
   </properties>
 

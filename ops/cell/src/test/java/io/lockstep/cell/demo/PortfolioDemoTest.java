@@ -26,6 +26,7 @@ import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -145,8 +146,12 @@ final class PortfolioDemoTest {
                     () -> trading.leader() != null
                             && trading.cell().status().stream()
                                     .allMatch(member -> member.role().matches("LEADER|FOLLOWER")));
-            addInstrument(data.resolve("feed-1/cell.conf"));
             addInstrument(data.resolve("cell.conf"));
+            // The feed watches the deployment file, in which a later section overrides an earlier one.
+            Files.writeString(
+                    trading.cell().deployment().file(),
+                    Files.readString(data.resolve("cell.conf")),
+                    StandardOpenOption.APPEND);
             assertThat(succeed(
                             StrategyMain.commandLine(),
                             "deploy",
