@@ -158,7 +158,7 @@ function Halted() {
   const resume = () => command('Resume trading', 'PUT', '/v1/trading-states', { state: 'ACTIVE' });
   return html`<div class="banner" role="status">
     <b>${isAll ? (isHalted ? 'All trading is halted.' : 'Trading is reduce-only.') : 'Trading is restricted:'}</b>
-    <span>${isAll ? (isHalted ? 'Open orders were cancelled, and new orders are rejected.' : 'Orders that would increase a position are rejected.') : summary.restricted.map((each) => `${scopeName(each.scope)} is ${each.state === 'HALTED' ? 'halted' : 'reduce-only'}`).join('; ')}</span>
+    <span>${isAll ? (isHalted ? 'New orders are rejected, but positions can be closed.' : 'Orders that would increase a position are rejected.') : summary.restricted.map((each) => `${scopeName(each.scope)} is ${each.state === 'HALTED' ? 'halted' : 'reduce-only'}`).join('; ')}</span>
     ${waits ? html`<a href="#risk">Resumption is pending approval</a>` : isAll && may('risk') && html`<button onClick=${resume}>Request resumption</button>`}
   </div>`;
 }

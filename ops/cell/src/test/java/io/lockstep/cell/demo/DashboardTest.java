@@ -96,6 +96,8 @@ final class DashboardTest {
             you.awaitText("Open the full statement");
             you.look("report");
             assertThat(you.obstacles()).isEmpty();
+            you.click("Request resumption");
+            approveResumption(you, second);
             shouldServeATraderOnALaptopAndOnAPhone(you);
         }
     }
@@ -265,6 +267,10 @@ final class DashboardTest {
         you.awaitText("requested by operator");
         you.look("risk");
         shouldListAlertsInTheInbox(you);
+        approveResumption(you, second);
+    }
+
+    private static void approveResumption(Dashboard you, Dashboard second) throws IOException {
         second.go("risk");
         second.click("Approve");
         you.await("!" + Dashboard.shows("All trading is halted."));

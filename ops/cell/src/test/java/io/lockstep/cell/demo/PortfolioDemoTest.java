@@ -112,7 +112,7 @@ final class PortfolioDemoTest {
                         .kind());
     }
 
-    private static void addInstrument(Path cellFile) throws IOException {
+    private static void addInstrument(Path cellFile, Path deployment) throws IOException {
         Files.writeString(
                 cellFile,
                 Files.readString(cellFile)
@@ -122,6 +122,8 @@ final class PortfolioDemoTest {
                         .replaceFirst(
                                 "\\{ id = 0, account = 0, instrument = 0,(.*)",
                                 "$0\n{ id = 5, account = 0, instrument = 5,$1"));
+        // The feed watches the deployment file, in which a later section overrides an earlier one.
+        Files.writeString(deployment, Files.readString(cellFile), StandardOpenOption.APPEND);
     }
 
     @Test
@@ -146,12 +148,7 @@ final class PortfolioDemoTest {
                     () -> trading.leader() != null
                             && trading.cell().status().stream()
                                     .allMatch(member -> member.role().matches("LEADER|FOLLOWER")));
-            addInstrument(data.resolve("cell.conf"));
-            // The feed watches the deployment file, in which a later section overrides an earlier one.
-            Files.writeString(
-                    trading.cell().deployment().file(),
-                    Files.readString(data.resolve("cell.conf")),
-                    StandardOpenOption.APPEND);
+            addInstrument(trading.cell().cellFile(), trading.cell().deployment().file());
             assertThat(succeed(
                             StrategyMain.commandLine(),
                             "deploy",
