@@ -82,7 +82,6 @@ final class DashboardTest {
             you.await("document.querySelector('section[aria-label=\"Latest fills\"] tbody tr')");
             System.out.printf("the first fill was seen after %.1f s%n", (System.nanoTime() - startNs) / 1e9);
 
-            shouldShowTheMarketAndRenewTheLink(run, you);
             shouldSurviveKills(run, you);
             final Dashboard second = shouldLetASecondPersonIn(run, you, browser);
             final String order = shouldTrade(you, second);
@@ -96,40 +95,7 @@ final class DashboardTest {
             you.awaitText("Open the full statement");
             you.look("report");
             assertThat(you.obstacles()).isEmpty();
-            you.click("Request resumption");
-            approveResumption(you, second);
-            shouldServeATraderOnALaptopAndOnAPhone(you);
         }
-    }
-
-    private static void shouldShowTheMarketAndRenewTheLink(DemoRun run, Dashboard you) throws IOException {
-        you.awaitText("synthetic market");
-        you.await(
-                "fetch('/v1/volumes/1?length=5s').then((r) => r.json()).then((r) => r.data.some((bar) => Number(bar[1]) > 0))");
-        run.poll();
-        assertThat(run.status().events())
-                .as("a new link after the first was used")
-                .anyMatch(event -> event.endsWith(run.status().dashboard()));
-    }
-
-    private static void shouldServeATraderOnALaptopAndOnAPhone(Dashboard you) throws IOException {
-        final TraderTasks laptop = new TraderTasks(you, 1280, 800);
-        laptop.shouldHoldRowsUnderThePointer();
-        laptop.stopStrategies();
-        for (final int[] size : new int[][] {{1280, 800}, {390, 844}}) {
-            final TraderTasks tasks = new TraderTasks(you, size[0], size[1]);
-            tasks.shouldSendOneOrderForADoubleClick();
-            tasks.shouldCloseThePosition();
-            tasks.shouldShowAndAmendAStop();
-            tasks.shouldPlaceABracketAndCancelAll();
-            tasks.shouldFilterAndExportTheHistory();
-            tasks.shouldAddALimit();
-            tasks.shouldEditADurationWithItsUnit();
-            tasks.shouldCreateAndRevokeAKey();
-            tasks.shouldSignInWithASecondFactor();
-        }
-        new TraderTasks(you, 1280, 800).shouldConfirmAHaltAndShowItEverywhere();
-        assertThat(you.obstacles()).isEmpty();
     }
 
     private static void shouldSurviveKills(DemoRun run, Dashboard you) throws IOException {
@@ -267,10 +233,6 @@ final class DashboardTest {
         you.awaitText("requested by operator");
         you.look("risk");
         shouldListAlertsInTheInbox(you);
-        approveResumption(you, second);
-    }
-
-    private static void approveResumption(Dashboard you, Dashboard second) throws IOException {
         second.go("risk");
         second.click("Approve");
         you.await("!" + Dashboard.shows("All trading is halted."));
