@@ -8,6 +8,11 @@
   <name>Lockstep compatibility</name>
   <description>Tests only: what was released works, and what was stored opens.</description>
 
+  <properties>
+    <!-- A runbook test is a sequence of commands that each have a limit. -->
+    <test.timeout>10 m</test.timeout>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.lockstep</groupId><artifactId>cell</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
