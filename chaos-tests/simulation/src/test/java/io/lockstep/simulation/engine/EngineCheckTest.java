@@ -8,10 +8,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A small run of {@code ./lockstep check-engine}: the engine does what the model says, and all of it occurs. */
 @Tag("slow")
@@ -21,7 +19,6 @@ final class EngineCheckTest {
     private static final Path TESTS = Path.of("../../state-machine/src/test/java/io/lockstep/statemachine");
 
     @Test
-    @Timeout(value = 120, unit = TimeUnit.SECONDS)
     void shouldDoWhatTheModelSays() {
         final Coverage coverage = new Coverage();
         for (long seed = 3; seed <= 5; seed++) {

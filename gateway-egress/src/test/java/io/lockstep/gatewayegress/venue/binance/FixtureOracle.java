@@ -31,7 +31,9 @@ final class FixtureOracle {
             case "session event" -> event(isSpot, unwrapped(text));
             case "session order" -> answer(new JSONObject(text));
             case "session refusal" -> refused(new JSONObject(text));
-            case "session open orders", "session orders" ->
+            case "session open orders" ->
+                list(elements(text).stream().map(FixtureOracle::openOrder).toList());
+            case "session orders" ->
                 list(elements(text).stream().map(FixtureOracle::order).toList());
             case "session trades" ->
                 list(elements(text).stream().map(FixtureOracle::trade).toList());
@@ -102,6 +104,15 @@ final class FixtureOracle {
         return order(o.getString(isCancel ? "C" : "c"), o.getLong("i"), o.getString("X"), o.optString("z", ""));
     }
 
+    private static String openOrder(JSONObject order) {
+        final String trigger = order.optString("stopPrice", "0");
+        final String stop = "stop=Stop[side=%s, quantity=%s, triggerPrice=%s]"
+                .formatted(order.optString("side"), order.optString("origQty"), trigger);
+        return new BigDecimal(trigger).signum() == 0
+                ? order(order)
+                : order(order).replace("stop=null", stop);
+    }
+
     private static String order(JSONObject order) {
         return order(
                 order.getString("clientOrderId"),
@@ -113,7 +124,7 @@ final class FixtureOracle {
     private static String order(String clientOrderId, long orderId, String status, String executed) {
         return "VenueOrder[clientOrderId=" + clientOrderId + ", venueOrderId=" + orderId + ", status="
                 + STATUS.get(status) + ", origin=" + origin(clientOrderId) + ", filledQuantity="
-                + (status.equals("FILLED") ? executed : "") + "]";
+                + (status.equals("FILLED") ? executed : "") + ", stop=null]";
     }
 
     private static String origin(String clientOrderId) {
