@@ -1,9 +1,9 @@
 package io.lockstep.statemachine.story;
 
-import io.lockstep.codecs.log.FillIdsReportEncoder;
 import static io.lockstep.statemachine.story.StoryWords.option;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.log.FillIdsReportEncoder;
 import java.util.Arrays;
 
 /** The lines of a story about marks, and about what the venue says of its own books. */
@@ -77,7 +77,10 @@ final class StoryBooks {
                                 .transactionId(Long.parseLong(w[2]))
                                 .amountUnits(Decimals.parse(w[3], -8));
                     case "fill-ids" ->
-                        log.begin(new FillIdsReportEncoder()).tradeId(id).venueTradeId(w[2]).venueOrderId(w[3]);
+                        log.begin(new FillIdsReportEncoder())
+                                .tradeId(id)
+                                .venueTradeId(w[2])
+                                .venueOrderId(w[3]);
                     case "transfer" ->
                         log.begin(log.transferReport)
                                 .accountId(id)
