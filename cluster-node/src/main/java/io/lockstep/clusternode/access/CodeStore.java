@@ -92,7 +92,7 @@ public final class CodeStore {
         return response;
     }
 
-    /** Whoever may read the log needs its jars. Only members and backups get the rest. */
+    /** Every log reader needs the jars. Only members and backups get the other files. */
     private byte[] attachment(String path, Role role) throws IOException {
         if (role != Role.MEMBER && !path.startsWith(KeptStrategies.FOLDER + "/")) {
             throw new IOException("the role " + role + " may fetch only strategy jars");

@@ -106,7 +106,7 @@ public final class RecoverySimulation implements ClusterObserver {
         trade(60 * SECOND, () -> !loss.isUnreported());
     }
 
-    /** Nobody intervenes after this restore, so the cell alone must protect what it recovers. */
+    /** No operator acts after this restore, so the cell must protect the recovered positions by itself. */
     private void restoreWithBackstops() throws IOException {
         world.useBackstops(random.nextInt(2_000, 10_000));
         trade(60 * SECOND, world::isAnswered);

@@ -42,7 +42,7 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
         return shard.positionSide() != (isLong ? PositionSide.SHORT : PositionSide.LONG);
     }
 
-    /** An order without a client id goes by the venue's id, so that nobody has to query whose it is. */
+    /** An order without a client id is identified by the venue's id, which avoids a query for its owner. */
     static Execution read(FlatJson json, String p, VenueShard shard) throws IOException {
         final VenueTrade.OriginalIds ids =
                 new VenueTrade.OriginalIds(BybitDialect.id(json, p + "execId"), BybitDialect.id(json, p + "orderId"));

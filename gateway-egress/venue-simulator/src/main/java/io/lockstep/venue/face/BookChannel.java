@@ -38,7 +38,7 @@ public final class BookChannel {
     /** Tells somebody all there is; where nothing is known yet, the first that is known is told to everybody. */
     public void begin(Consumer<Message> listener) {
         if (!isTold()) {
-            advance(_ -> {}); // nobody else listens
+            advance(_ -> {}); // no other listener
         }
         if (isTold()) {
             listener.accept(new Message(true, number, asks, bids));

@@ -23,7 +23,7 @@ public final class ShardBackstops {
         return open.first();
     }
 
-    /** The number of consecutive backstops that were not sent, rejected, or cancelled by somebody else. */
+    /** The number of consecutive backstops that were not sent, rejected, or cancelled externally. */
     public int failures() {
         return failures;
     }
