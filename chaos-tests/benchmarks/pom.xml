@@ -24,6 +24,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>venue-simulator</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cell</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>backtest</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>chaos-tests</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>commands</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>edge</artifactId></dependency>

@@ -183,6 +183,8 @@ final class BenchSmokeTest {
                         "backtest.candles.onlyRead",
                         "backtest.candles.timesAsFastAsTa4j",
                         "backtest.portfolio.singleInstrumentRatio",
+                        "backtest.metered.ema-rsi",
+                        "backtest.metered.rotation",
                         "backtest.search.twoCoreRatio")
                 .allSatisfy((name, figure) -> assertThat(figure).isPositive());
     }

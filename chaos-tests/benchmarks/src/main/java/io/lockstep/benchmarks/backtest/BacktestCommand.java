@@ -71,6 +71,7 @@ public final class BacktestCommand implements Callable<Integer> {
             figures.add("backtest.quotes.engineRatio", quotes / bare, "ratio");
             bench.run(figures, "trades", SyntheticFiles.trades(folder, rows));
             PortfolioBench.run(figures, folder, rows / PortfolioBench.INSTRUMENTS, options.orDefault(rounds, 5, 1));
+            MeteringBench.run(figures, folder, rows / 2, options.orDefault(rounds, 5, 1));
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }

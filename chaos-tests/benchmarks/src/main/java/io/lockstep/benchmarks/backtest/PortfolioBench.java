@@ -13,6 +13,7 @@ import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.packed.PackedFile;
 import io.lockstep.marketfiles.text.TextOptions;
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.hosting.HostedStrategy;
 import io.lockstep.strategyapi.Bars;
 import io.lockstep.strategyapi.Instrument;
@@ -36,6 +37,7 @@ final class PortfolioBench {
     private static final int MAX_SINGLE_CANDLES = 2_000_000;
     private static final double MINUTES_PER_YEAR = 525_600;
     private static final long CAPITAL_UNITS = 100_000_000_000_000L;
+    private static final StrategyFactory CROSSOVER = (_, context) -> new HostedStrategy(context, Crossover::new);
 
     /** Crosses two averages on each instrument, with a stop-loss and a trailing stop on every position. */
     private static final class Crossover implements PortfolioStrategy {
@@ -67,20 +69,20 @@ final class PortfolioBench {
     static void run(Figures figures, Path folder, int minutes, int rounds) throws IOException {
         final int singleMinutes = Math.min(MAX_SINGLE_CANDLES, INSTRUMENTS * minutes);
         final List<String> one = files(folder, 1, singleMinutes);
-        backtest(one); // warms up the JIT compiler
-        final double single = singleMinutes / seconds(one, rounds);
+        backtest(one, CROSSOVER); // warms up the JIT compiler
+        final double single = singleMinutes / seconds(one, CROSSOVER, rounds);
         final List<String> all = files(folder, INSTRUMENTS, minutes);
         if (minutes < MINUTES_PER_YEAR) {
-            backtest(all);
+            backtest(all, CROSSOVER);
         }
-        final double portfolio = INSTRUMENTS * minutes / seconds(all, rounds);
+        final double portfolio = INSTRUMENTS * minutes / seconds(all, CROSSOVER, rounds);
         figures.add("backtest.portfolio.singleInstrument", single, "events/s");
         figures.add("backtest.portfolio", portfolio, "events/s");
         figures.add("backtest.portfolio.singleInstrumentRatio", portfolio / single, "ratio");
         figures.add("backtest.portfolio.yearAtThisRate", INSTRUMENTS * MINUTES_PER_YEAR / portfolio, "s");
     }
 
-    private static List<String> files(Path folder, int instruments, int rows) throws IOException {
+    static List<String> files(Path folder, int instruments, int rows) throws IOException {
         final Path own = Files.createTempDirectory(folder, "portfolio");
         final List<String> files = new ArrayList<>();
         for (int i = 0; i < instruments; i++) {
@@ -96,22 +98,22 @@ final class PortfolioBench {
         return files;
     }
 
-    private static double seconds(List<String> files, int rounds) throws IOException {
+    static double seconds(List<String> files, StrategyFactory strategy, int rounds) throws IOException {
         final double[] seconds = new double[rounds];
         for (int round = 0; round < rounds; round++) {
             final long beganNs = System.nanoTime();
-            backtest(files);
+            backtest(files, strategy);
             seconds[round] = (System.nanoTime() - beganNs) / 1e9;
         }
         return Median.of(seconds);
     }
 
-    private static void backtest(List<String> files) throws IOException {
+    private static void backtest(List<String> files, StrategyFactory strategy) throws IOException {
         final PastMarket market = Sources.open(files, List.of());
         final Plan plan = new Plan(
                 PlainCell.portfolio(market.instruments(), "crossover", "crossover", market.pauseNs()),
                 Map.of(),
-                (_, context) -> new HostedStrategy(context, Crossover::new),
+                strategy,
                 new Fees(200, 500, 200, 500),
                 new Latency.Bounds(0, 0, 0, 0),
                 Map.of("USDT", CAPITAL_UNITS));
