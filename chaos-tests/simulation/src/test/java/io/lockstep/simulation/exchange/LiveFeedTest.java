@@ -20,9 +20,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The feed at an exchange that does what exchanges do: whatever happens, a book that was told is the exchange's. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 final class LiveFeedTest {
     private static final List<String> ALL = List.of("BTCUSDT", "ETHUSDT");
     private static final Duration NEVER = Duration.ZERO;
