@@ -1,9 +1,11 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.ResolveRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.ReportedFills;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueTrade;
@@ -32,7 +34,7 @@ final class KnownOrders implements Sender.Outcome {
     private final Cancels cancels;
     private final Consumer<AttemptId> free;
     private final ShrunkOrders shrunk;
-    private final ReportedFills fills = new ReportedFills();
+    private final ReportedFills<AttemptId> fills = new ReportedFills<>();
     private final Set<AttemptId> onTheWay = new HashSet<>();
     private final Set<AttemptId> onBook = new HashSet<>();
     private final Set<AttemptId> onBookView = Collections.unmodifiableSet(onBook);
@@ -168,7 +170,7 @@ final class KnownOrders implements Sender.Outcome {
     /** An end without all its fills is queried first. Otherwise the engine would send the quantity of a lost fill again. */
     void onStreamed(AttemptId id, VenueShard shard, VenueOrder order) {
         final boolean ends = order.status() != VenueOrder.Status.OPEN && !id.isStop() && !ended.contains(id);
-        if (!ends || !fills.areIncomplete(id, shard, order)) {
+        if (!ends || Decimals.parse(order.filledQuantity(), shard.quantityExponent()) <= fills.lots(id)) {
             tell(id, order);
         } else if (!startQuery(id)) {
             changed.add(id);

@@ -62,6 +62,13 @@ final class TradeReader {
     /** Whose an order at the venue is: which attempt it is of, or that the venue made it. */
     private record Owner(AttemptId id, FillOrigin origin) {}
 
+    /** The request for one page of trades. Its cursor is that of the lease under which it was sent. */
+    private record Read(long nowNs, VenueShard shard, TradeCursor cursor, Runnable then, Runnable failed) {
+        boolean isUnreported(VenueTrade trade) {
+            return !trade.isOfOtherSide() && !cursor.isReported(trade);
+        }
+    }
+
     /**
      * Reads nothing yet.
      *
@@ -177,31 +184,16 @@ final class TradeReader {
 
     /** @param failed is called instead if the trades could not all be read */
     void read(long nowNs, VenueShard shard, Runnable then, Runnable failed) {
-        final TradeCursor cursor = cursor(shard.shardId());
-        session.trades(nowNs, shard, cursor.next(), answer -> {
-            if (answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var trades)) {
-                final Runnable advance = () -> {
-                    cursor.onRead(nowNs, shard, trades);
-                    if (trades.size() >= session.tradesAtOnce()) {
-                        read(nowNs, shard, then, failed);
-                    } else {
-                        then.run();
-                    }
-                };
-                final List<VenueTrade> unreported = trades.stream()
-                        .filter(trade -> !trade.isOfOtherSide() && !cursor.isReported(trade))
-                        .toList();
+        final Read read = new Read(nowNs, shard, cursor(shard.shardId()), then, failed);
+        session.trades(nowNs, shard, read.cursor.next(), answer -> {
+            if (answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var page)) {
+                final List<VenueTrade> unreported =
+                        page.stream().filter(read::isUnreported).toList();
+                final Runnable report = () -> report(read, page, 0);
                 if (unreported.isEmpty()) {
-                    advance.run();
+                    report.run();
                 } else {
-                    stops.identify(
-                            shard,
-                            () -> learnAll(
-                                    nowNs,
-                                    shard,
-                                    unreported,
-                                    () -> handOn(nowNs, shard, unreported, 0, advance, failed)),
-                            failed);
+                    stops.identify(shard, () -> learnAll(nowNs, shard, unreported, report), failed);
                 }
             } else {
                 failed.run();
@@ -229,21 +221,27 @@ final class TradeReader {
         });
     }
 
-    private void handOn(
-            long nowNs, VenueShard shard, List<VenueTrade> trades, int from, Runnable then, Runnable failed) {
-        for (int i = from; i < trades.size(); i++) {
-            final VenueTrade trade = trades.get(i);
-            if (cursor(shard.shardId()).isReported(trade)) {
+    private void report(Read read, List<VenueTrade> page, int from) {
+        final VenueShard shard = read.shard;
+        if (!read.cursor.equals(cursor(shard.shardId()))) {
+            // A new lease reads from its own start. Without the trades before it, this page could seem older than the
+            // cell.
+            read(read.nowNs, shard, read.then, read.failed);
+            return;
+        }
+        for (int i = from; i < page.size(); i++) {
+            final VenueTrade trade = page.get(i);
+            if (!read.isUnreported(trade)) {
                 continue;
             }
             final Owner owner = owner(shard, trade);
             if (owner == null) {
                 final int next = i;
-                session.query(nowNs, trade.venueOrderId(), shard, answer -> {
-                    if (onOrder(nowNs, shard, trade.venueOrderId(), answer)) {
-                        handOn(nowNs, shard, trades, next, then, failed);
+                session.query(read.nowNs, trade.venueOrderId(), shard, answer -> {
+                    if (onOrder(read.nowNs, shard, trade.venueOrderId(), answer)) {
+                        report(read, page, next);
                     } else {
-                        failed.run();
+                        read.failed.run();
                     }
                 });
                 return;
@@ -254,9 +252,14 @@ final class TradeReader {
             if (!isOfBefore(owner.id, trade)) {
                 sink.onTrade(owner.id, trade.madeBy(owner.origin));
             }
-            cursor(shard.shardId()).onReported(trade);
+            read.cursor.onReported(trade);
         }
-        then.run();
+        read.cursor.onRead(read.nowNs, shard, page);
+        if (page.size() >= session.tradesAtOnce()) {
+            read(read.nowNs, shard, read.then, read.failed);
+        } else {
+            read.then.run();
+        }
     }
 
     private boolean isOfBefore(AttemptId id, VenueTrade trade) {

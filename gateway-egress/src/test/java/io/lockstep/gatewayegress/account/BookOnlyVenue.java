@@ -28,6 +28,8 @@ final class BookOnlyVenue implements VenueSession {
     private final Listener listener;
     private final int cell;
     final List<VenueTrade> trades = new ArrayList<>();
+    Consumer<Consumer<VenueAnswer<VenueOrder>>> onQueryByNumber =
+            then -> then.accept(new VenueAnswer.Refused<>(UNKNOWN_ORDER, "Order does not exist."));
     int cancelsAsked;
 
     /** How many cancels it refuses from now on. */
@@ -112,7 +114,7 @@ final class BookOnlyVenue implements VenueSession {
 
     @Override
     public void query(long nowNs, long venueOrderId, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
-        then.accept(new VenueAnswer.Refused<>(UNKNOWN_ORDER, "Order does not exist."));
+        onQueryByNumber.accept(then);
     }
 
     @Override

@@ -8,22 +8,29 @@ import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.VenueAnswer;
+import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Trades that no order of ours led to, as OKX lists them. */
 final class TradeReaderTest {
     private static final VenueShard SHARD =
             new VenueShard(3, 3, Venue.OKX_SWAP, "BTC-USDT-SWAP", -1, -2, PositionSide.NET, "BTC", "USDT", "USDT", 0);
 
+    private static final long STARTED_NS = 2;
+
     private final BookOnlyVenue venue = new BookOnlyVenue(new SilentListener(), 1);
     private final List<String> told = new ArrayList<>();
     private final TradeReader reader = new TradeReader(
             1,
-            0,
+            STARTED_NS,
             venue,
             new TriggeredStops(venue, () -> {
                 throw new AssertionError("this venue does not rename stops");
@@ -52,6 +59,25 @@ final class TradeReaderTest {
         assertThat(read()).containsExactly("-4 of 0 DELEVERAGING");
         reader.startAt(3, 949);
         assertThat(read()).as("a new lease").hasSize(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ORDER", "LIQUIDATION", "DELEVERAGING"})
+    void shouldReportAnOutageFillIfALeaseBeginsDuringTheRead(FillOrigin origin) {
+        final List<Consumer<VenueAnswer<VenueOrder>>> queries = new ArrayList<>();
+        venue.onQueryByNumber = queries::add;
+        venue.trades.add(trade("before-the-cell", 6, 40, FillOrigin.ORDER));
+        venue.trades.add(trade(new AttemptId(3, 9, 1).clientOrderId(1), 7, 41, FillOrigin.ORDER));
+        venue.trades.add(trade("", 8, 47, FillOrigin.ORDER));
+        venue.trades.add(trade("foreign", 9, 48, origin));
+        reader.startAt(3, 0);
+        assertThat(read()).containsExactly("41 of 9 ORDER");
+
+        reader.startAt(3, 0);
+        told.clear();
+        queries.getFirst().accept(new VenueAnswer.Ok<>(new VenueOrder("algo-2", 8, VenueOrder.Status.FILLED)));
+        reader.read(0, SHARD, () -> {});
+        assertThat(told).containsExactly("41 of 9 ORDER", "47 of 0 ORDER", "48 of 0 " + origin);
     }
 
     @Test

@@ -2,32 +2,27 @@ package io.lockstep.gatewayegress.venue.bybit;
 
 import io.lockstep.codecs.Decimals;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.ReportedFills;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The topics {@code execution} and {@code order}. They are not ordered against each other, so an order's end waits for its fills. */
 final class AccountEvents {
-    private static final int REMEMBERED_ORDERS = 10_000;
     private static final long FILLS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private record End(VenueShard shard, VenueOrder order, long filledLots, long venueTimeNs, long receivedNs) {}
 
     private final Collection<VenueShard> shards;
     private final VenueSession.Listener listener;
-
-    /** Lots by order and trade id. */
-    private final SequencedMap<Long, Map<Long, Long>> fills = new LinkedHashMap<>();
-
+    private final ReportedFills<Long> fills = new ReportedFills<>();
     private final SequencedMap<Long, End> waiting = new LinkedHashMap<>();
 
     /** @param shards a live view */
@@ -72,13 +67,9 @@ final class AccountEvents {
     }
 
     private void onFill(VenueShard shard, VenueTrade trade) {
-        if (fills.computeIfAbsent(trade.venueOrderId(), _ -> new HashMap<>()).put(trade.tradeId(), trade.quantityLots())
-                == null) {
+        if (fills.add(trade.venueOrderId(), trade)) {
             listener.onTrade(shard, trade);
             endIfComplete(trade.venueOrderId());
-        }
-        if (fills.size() > REMEMBERED_ORDERS) {
-            fills.pollFirstEntry();
         }
     }
 
@@ -111,11 +102,7 @@ final class AccountEvents {
 
     private void endIfComplete(long orderId) {
         final End end = waiting.get(orderId);
-        if (end != null
-                && end.filledLots
-                        == fills.getOrDefault(orderId, Map.of()).values().stream()
-                                .mapToLong(Long::longValue)
-                                .sum()) {
+        if (end != null && end.filledLots == fills.lots(orderId)) {
             waiting.remove(orderId);
             listener.onOrder(end.shard, end.order, end.venueTimeNs);
         }

@@ -1,0 +1,43 @@
+package io.lockstep.gatewayegress.venue;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/**
+ * The fills of recent orders that were passed on. An order that has executed more has a fill that is late or lost.
+ *
+ * @param <K> identifies an order
+ */
+public final class ReportedFills<K> {
+    private static final int REMEMBERED_ORDERS = 10_000;
+
+    /** Lots by order and trade id, because a fill can arrive twice. */
+    private final SequencedMap<K, Map<Long, Long>> fills = new LinkedHashMap<>();
+
+    /** Returns whether the fill is new. */
+    public boolean add(K order, VenueTrade trade) {
+        final Map<Long, Long> ofOrder = fills.computeIfAbsent(order, _ -> new HashMap<>());
+        if (fills.size() > REMEMBERED_ORDERS) {
+            fills.pollFirstEntry();
+        }
+        return ofOrder.put(trade.tradeId(), trade.quantityLots()) == null;
+    }
+
+    public long lots(K order) {
+        long sum = 0;
+        for (final long lots : fills.getOrDefault(order, Map.of()).values()) {
+            sum += lots;
+        }
+        return sum;
+    }
+
+    public void forget(K order) {
+        fills.remove(order);
+    }
+
+    public void clear() {
+        fills.clear();
+    }
+}
