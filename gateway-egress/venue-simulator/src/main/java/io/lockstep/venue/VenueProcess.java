@@ -176,7 +176,9 @@ public final class VenueProcess implements WorkLoop.Worker {
             return 0; // nothing may happen that is not written down; its market stands still, too
         }
         venue.advance(nowNs, epochNs.getAsLong());
-        return mailbox.drain(REQUESTS_PER_ROUND) + player.poll(nowNs);
+        final int work = mailbox.drain(REQUESTS_PER_ROUND) + player.poll(nowNs);
+        server.handlers().marketStreams().flush();
+        return work;
     }
 
     private void lookAround() {

@@ -92,12 +92,12 @@ final class LostBackstopWatch {
             return 0;
         }
         // A backstop must reach the venue's minimum at its trigger price.
-        final long ticks = Math.min(shard.book().bidTicks(), farthestTicks.getOrDefault(shard.shardId(), Long.MAX_VALUE));
+        final long ticks =
+                Math.min(shard.book().bidTicks(), farthestTicks.getOrDefault(shard.shardId(), Long.MAX_VALUE));
         long lots = 0;
         for (OwnedPosition part : new Protection(world.engine()).positions(shard)) {
             if ((part.strategyId() == SyntheticOrder.NO_STRATEGY || part.stopTicks() > 0)
-                    && !Protection.isBelowMinimum(
-                            shard, part.lots(), ticks)) {
+                    && !Protection.isBelowMinimum(shard, part.lots(), ticks)) {
                 lots += Math.max(0, Long.signum(netLots) * part.lots());
             }
         }

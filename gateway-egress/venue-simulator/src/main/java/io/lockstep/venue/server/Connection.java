@@ -47,17 +47,21 @@ public final class Connection {
     }
 
     public void sendText(byte[] text) {
-        sendText(Unpooled.wrappedBuffer(text));
+        write(Unpooled.wrappedBuffer(text));
+        flush();
     }
 
-    /** Sends a text, which belongs to the connection from here on. */
-    void sendText(ByteBuf text) {
+    private void write(ByteBuf text) {
         if (!channel.isWritable()) {
             text.release();
             channel.close();
             return;
         }
-        channel.writeAndFlush(new TextWebSocketFrame(text), channel.voidPromise());
+        channel.write(new TextWebSocketFrame(text), channel.voidPromise());
+    }
+
+    void flush() {
+        channel.flush();
     }
 
     /** An event; a connection that fell silent tells none any more. */
@@ -67,12 +71,12 @@ public final class Connection {
         }
     }
 
-    /** As {@link #sendEvent(byte[])}. */
-    void sendEvent(ByteBuf text) {
+    /** Takes ownership of an event, which is sent at the next {@link #flush}. */
+    void writeEvent(ByteBuf text) {
         if (isSilent) {
             text.release();
         } else {
-            sendText(text);
+            write(text);
         }
     }
 

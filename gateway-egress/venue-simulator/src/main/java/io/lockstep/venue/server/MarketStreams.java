@@ -10,8 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Who listens to which stream of the market. A client is told under the name that it asked for. */
@@ -33,6 +35,7 @@ public final class MarketStreams {
     private record Subscription(Connection connection, String name, boolean isCombined) {}
 
     private final Map<Stream, List<Subscription>> subscriptions = new HashMap<>();
+    private final Set<Connection> unflushed = new LinkedHashSet<>();
     private final FaultPlan faults;
     private boolean hadListener;
 
@@ -119,14 +122,15 @@ public final class MarketStreams {
         }
     }
 
-    private static void send(List<Subscription> listeners, byte[] data, int offset, int length) {
+    private void send(List<Subscription> listeners, byte[] data, int offset, int length) {
         String lastName = "";
         ByteBuf combined = Unpooled.EMPTY_BUFFER;
         ByteBuf plain = Unpooled.EMPTY_BUFFER;
         for (final Subscription each : listeners) {
+            unflushed.add(each.connection);
             if (!each.isCombined) {
                 plain = plain.isReadable() ? plain : Unpooled.copiedBuffer(data, offset, length);
-                each.connection.sendEvent(plain.retainedDuplicate());
+                each.connection.writeEvent(plain.retainedDuplicate());
                 continue;
             }
             if (!each.name.equals(lastName)) {
@@ -134,10 +138,16 @@ public final class MarketStreams {
                 lastName = each.name;
                 combined = combined(lastName, data, offset, length);
             }
-            each.connection.sendEvent(combined.retainedDuplicate());
+            each.connection.writeEvent(combined.retainedDuplicate());
         }
         combined.release();
         plain.release();
+    }
+
+    /** Frames wait for this call, so that those of one duty cycle share a system call and a wake-up. */
+    public void flush() {
+        unflushed.forEach(Connection::flush);
+        unflushed.clear();
     }
 
     private static ByteBuf combined(String name, byte[] data, int offset, int length) {
