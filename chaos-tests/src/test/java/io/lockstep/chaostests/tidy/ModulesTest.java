@@ -60,7 +60,7 @@ final class ModulesTest {
         chaos-tests/simulation: cell codecs events firm-risk gateway-egress gateway-ingress observer process state-machine strategies\
          venue-simulator
         chaos-tests/benchmarks: archive-tools backtest cell chaos-tests cluster-node codecs commands connect edge events\
-         gateway-egress gateway-ingress market-files process services state-machine venue-simulator
+         gateway-egress gateway-ingress market-files process services state-machine strategies venue-simulator
         ops/compatibility:
         """;
 
