@@ -27,7 +27,7 @@ final class PositionWorldsTest {
     @ValueSource(
             longs = {
                 100045, 100128, 100298, 100338, 100468, 100499, 100887, 701566, 710628, 750471, 780497, 843094, 851316,
-                863954, 883218
+                863954, 883218, 930933
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

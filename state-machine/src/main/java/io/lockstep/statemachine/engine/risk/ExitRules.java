@@ -117,8 +117,27 @@ public final class ExitRules {
 
     private long partLots(CheckedOrder order) {
         final long step = stepLots(order.shard());
-        return partLots(
-                order.shard(), Math.min(order.lots, confirmedLots(order) / step * step), maxStepsByValue(order));
+        final long maxLots = Math.min(confirmedLots(order), exemptLots(order)) / step * step;
+        return partLots(order.shard(), Math.min(order.lots, maxLots), maxStepsByValue(order));
+    }
+
+    /**
+     * A derivative's minimum order value does not apply up to the net position. A stop below that value therefore closes only that much, if
+     * another owner offsets the rest.
+     */
+    private static long exemptLots(CheckedOrder order) {
+        final Instrument instrument = order.shard().instrument();
+        final long netLots = -order.side().sign() * order.shard().position().lots() - order.othersLots();
+        if (netLots >= order.lots
+                || netLots < Math.max(stepLots(order.shard()), instrument.minQuantityLots())
+                || !order.terms().type().isStop()
+                || !order.terms().type().isAtMarket()
+                || instrument.kind().isSpot()
+                || !instrument.filters().marketHasMinNotional()) {
+            return Long.MAX_VALUE;
+        }
+        final long units = instrument.notionalUnits(order.valuedTicks(), order.lots);
+        return units > 0 && units < instrument.minNotionalUnits() ? netLots : Long.MAX_VALUE;
     }
 
     private static long maxStepsByValue(CheckedOrder order) {
