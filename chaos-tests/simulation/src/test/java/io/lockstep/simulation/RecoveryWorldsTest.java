@@ -22,7 +22,7 @@ final class RecoveryWorldsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {710596, 730606, 770496, 800476, 821614, 911166, 920594})
+    @ValueSource(longs = {710596, 730606, 770496, 800476, 821614, 911166, 920594, 940344})
     void shouldRecoverOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed).atExchangeOf(seed)), RecoverySimulation.CHECKERS, null)
                         .violations())

@@ -90,9 +90,9 @@ public final class ExitRules {
     /** Whether the book may still be that of a backup. A recovered stop can be beyond those prices without having been reached. */
     public boolean mayHaveRestoredPrices(Shard shard, long nowNs) {
         return apply()
-                && scopes.total().isRecovering()
                 && (recovery.awaitsComparison(shard.account().accountId())
-                        || !shard.book().isFresh(nowNs, shard.limit(RiskLimit.STALE_AFTER_NS)));
+                        || (scopes.total().isRecovering()
+                                && !shard.book().isFresh(nowNs, shard.limit(RiskLimit.STALE_AFTER_NS))));
     }
 
     /** Marks an urgent order that only closes its owner's position as an exit, and limits it to its next part. */
@@ -173,12 +173,19 @@ public final class ExitRules {
                 : Math.ceilDiv(steps, Math.ceilDiv(steps, maxSteps)) * step;
     }
 
-    /** The quantity available to this order, if trading is halted and the venue holds less than the ledger, or may. */
+    /** The lost log may have closed the position. An early resume releases only the operator's market orders. */
+    private boolean awaitsComparison(CheckedOrder order) {
+        final boolean isManual =
+                order.strategyId == SyntheticOrder.NO_STRATEGY && order.terms().type() == OrderType.MARKET;
+        return recovery.awaitsComparison(order.shard().account().accountId())
+                && (scopes.total().isRecovering() || !isManual)
+                && !isOperatorClose(order.shard(), order.strategyId, order.terms());
+    }
+
+    /** The quantity available to this order during a recovery, or if trading is halted and the venue holds less than the ledger. */
     private long confirmedLots(CheckedOrder order) {
         final Shard shard = order.shard();
-        if (scopes.total().isRecovering()
-                && recovery.awaitsComparison(shard.account().accountId())
-                && !isOperatorClose(order.shard(), order.strategyId, order.terms())) {
+        if (awaitsComparison(order)) {
             return 0;
         }
         final long differenceUnits = shard.accounts().heldDifferenceUnits();

@@ -253,7 +253,7 @@ public final class RiskEngine {
         final boolean isUnowned = shard.owners().unowned().exists();
         final boolean mayLackFills =
                 recovery.awaitsComparison(shard.account().accountId()) && levels.has(Behaviour.RECOVERED_OWNERS);
-        if ((isUnowned || mayLackFills) && !checks.flag(Check.OWNERS_KNOWN, isManualOrClosing())) {
+        if ((isUnowned || mayLackFills) && !checks.flag(Check.OWNERS_KNOWN, isManualOrClosing(mayLackFills))) {
             return isUnowned ? RejectReason.UNOWNED_POSITION : RejectReason.SHARD_IN_DOUBT;
         }
         return checks.show(Check.IN_DOUBT, shard.inDoubt(), 0, reduces || shard.inDoubt() == 0)
@@ -261,10 +261,12 @@ public final class RiskEngine {
                 : RejectReason.SHARD_IN_DOUBT;
     }
 
-    private boolean isManualOrClosing() {
+    /** @param mayLackFills whether the position may be closed already, so that a plain limit order could open another */
+    private boolean isManualOrClosing(boolean mayLackFills) {
         final Shard shard = order.shard();
+        final boolean mayClose = !mayLackFills || order.isLinked || ExitRules.isUrgent(order.terms());
         return order.strategyId == SyntheticOrder.NO_STRATEGY
-                || order.lots <= shard.owners().closableLots(shard, order.strategyId, order.side());
+                || (mayClose && order.lots <= shard.owners().closableLots(shard, order.strategyId, order.side()));
     }
 
     private boolean isOpen(Instrument instrument) {
