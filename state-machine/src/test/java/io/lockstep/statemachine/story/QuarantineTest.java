@@ -88,6 +88,7 @@ final class QuarantineTest implements StrategyFactory {
         assertThat(run(
                         "report 3/EA-1 CANCELLED",
                         "report 4/EA-1 CANCELLED",
+                        "balance 0 BTC 10",
                         "agreed trading ACTIVE",
                         "quote 0 50@88 50@89"))
                 .containsPattern("(?i)place.*SELL 10");
