@@ -62,18 +62,27 @@ final class ModelExitRules {
         return isExit(wish) && isClose(wish.strategy(), wish.leg());
     }
 
-    boolean passesHalt(Wish wish) {
+    private static boolean isLinked(Wish wish) {
         final ModelOrder self = wish.self();
-        final boolean isTarget = self != null
-                && (self.list == ListKind.OCO || self.list == ListKind.BRACKET)
-                && reduces(wish)
-                && wish.lots() <= confirmed(wish);
-        return isKilled(wish.shard(), wish.strategy()) ? isForced(wish) : isExit(wish) || isTarget;
+        return self != null && (self.list == ListKind.OCO || self.list == ListKind.BRACKET);
+    }
+
+    boolean isTarget(Wish wish) {
+        return isLinked(wish) && wish.leg().type() == OrderType.LIMIT && held(wish.shard(), wish.side()) > 0;
+    }
+
+    boolean passesHalt(Wish wish) {
+        final boolean mayRest = isLinked(wish) && reduces(wish) && wish.lots() <= confirmed(wish);
+        return isKilled(wish.shard(), wish.strategy()) ? isForced(wish) : isExit(wish) || mayRest;
     }
 
     private long confirmed(Wish wish) {
         final ModelShard shard = wish.shard();
-        if (world.total.unconfirmedAccounts.contains(shard.account.id) && !isClose(wish.strategy(), wish.leg())) {
+        final boolean isManual =
+                wish.strategy() == ModelWorld.OPERATORS && wish.leg().type() == OrderType.MARKET;
+        final boolean waits =
+                isManual ? world.total.unconfirmedAccounts.contains(shard.account.id) : shard.account.mayLackFills;
+        if (waits && !isClose(wish.strategy(), wish.leg())) {
             return 0;
         }
         final LedgerKey key = shard.instrument.isSpot()

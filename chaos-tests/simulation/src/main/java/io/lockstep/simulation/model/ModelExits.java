@@ -111,8 +111,8 @@ final class ModelExits {
     boolean outlasts(ModelOrder order, RejectReason reason) {
         if (order.leg.type() == OrderType.LIMIT) {
             return switch (reason) {
-                case HALTED -> isExit(order);
-                case NO_GATEWAY, STALE_BOOK, SHARD_IN_DOUBT, ORDER_RATE -> restsAgain(order);
+                case HALTED, SHARD_IN_DOUBT -> isExit(order);
+                case NO_GATEWAY, STALE_BOOK, ORDER_RATE -> restsAgain(order);
                 default -> false;
             };
         }

@@ -169,9 +169,14 @@ final class ModelRisk {
                 && !reduces) {
             return RejectReason.PRICES_NOT_LIVE;
         }
+        if (shard.account.mayLackFills && exits.isTarget(wish)) {
+            return RejectReason.SHARD_IN_DOUBT;
+        }
+        final boolean mayOpen = wish.lots() > exits.held(shard, wish.side())
+                || (shard.account.mayLackFills && !ModelExitRules.isUrgent(wish.leg()));
         if ((shard.isUnowned || shard.account.mayLackFills)
                 && wish.strategy() != SyntheticOrder.NO_STRATEGY
-                && wish.lots() > exits.held(shard, wish.side())) {
+                && mayOpen) {
             return shard.isUnowned ? RejectReason.UNOWNED_POSITION : RejectReason.SHARD_IN_DOUBT;
         }
         if (world.inDoubt(shard) > 0 && !reduces) {

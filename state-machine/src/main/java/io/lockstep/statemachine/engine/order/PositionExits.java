@@ -171,8 +171,9 @@ final class PositionExits {
                 isPersistent(order)
                         && (order.filledLots == 0
                                 || (order.strategyId == SyntheticOrder.NO_STRATEGY && order.terms.type.isStop()));
-            case HALTED -> isPersistent(order) || (order.terms.type == OrderType.LIMIT && isExit(order));
-            case NO_GATEWAY, STALE_BOOK, SHARD_IN_DOUBT, ORDER_RATE -> isPersistent(order) || returnsToBook(order);
+            case HALTED, SHARD_IN_DOUBT ->
+                isPersistent(order) || (order.terms.type == OrderType.LIMIT && isExit(order));
+            case NO_GATEWAY, STALE_BOOK, ORDER_RATE -> isPersistent(order) || returnsToBook(order);
             default -> isPersistent(order);
         };
     }

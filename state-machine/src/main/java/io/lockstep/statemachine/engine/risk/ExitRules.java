@@ -58,6 +58,14 @@ public final class ExitRules {
                 && fits(shard, order.strategyId(), order.side(), order.attempt().quantityLots(), order.reservedLots());
     }
 
+    /** Whether this is a limit order of a bracket or OCO on the side that closes its owner's position. */
+    static boolean isTarget(CheckedOrder order) {
+        final Shard shard = order.shard();
+        return order.isLinked
+                && order.terms().type() == OrderType.LIMIT
+                && shard.owners().closableLots(shard, order.strategyId, order.side()) > 0;
+    }
+
     private static boolean fits(Shard shard, int strategyId, Side side, long lots, long reservedLots) {
         final long othersLots = shard.exposure().workingLots(side) - reservedLots;
         return lots > 0

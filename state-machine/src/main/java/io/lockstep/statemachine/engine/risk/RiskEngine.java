@@ -253,6 +253,10 @@ public final class RiskEngine {
         final boolean isUnowned = shard.owners().unowned().exists();
         final boolean mayLackFills =
                 recovery.awaitsComparison(shard.account().accountId()) && levels.has(Behaviour.RECOVERED_OWNERS);
+        if (mayLackFills && ExitRules.isTarget(order)) {
+            checks.flag(Check.OWNERS_KNOWN, false);
+            return RejectReason.SHARD_IN_DOUBT;
+        }
         if ((isUnowned || mayLackFills) && !checks.flag(Check.OWNERS_KNOWN, isManualOrClosing(mayLackFills))) {
             return isUnowned ? RejectReason.UNOWNED_POSITION : RejectReason.SHARD_IN_DOUBT;
         }
@@ -261,10 +265,10 @@ public final class RiskEngine {
                 : RejectReason.SHARD_IN_DOUBT;
     }
 
-    /** @param mayLackFills whether the position may be closed already, so that a plain limit order could open another */
+    /** @param mayLackFills whether the position may be closed already, so that a limit order could open another */
     private boolean isManualOrClosing(boolean mayLackFills) {
         final Shard shard = order.shard();
-        final boolean mayClose = !mayLackFills || order.isLinked || ExitRules.isUrgent(order.terms());
+        final boolean mayClose = !mayLackFills || ExitRules.isUrgent(order.terms());
         return order.strategyId == SyntheticOrder.NO_STRATEGY
                 || (mayClose && order.lots <= shard.owners().closableLots(shard, order.strategyId, order.side()));
     }
